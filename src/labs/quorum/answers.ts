@@ -6,7 +6,7 @@ export const answers: PresetAnswers = {
   'far-apart': [
     {
       when: ['v1.elections > 0'],
-      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is too short. It must cover a freeze of the leader, a Fetch that waits 500 ms, and a round trip.',
+      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is too short. It must cover the leader’s freeze, a round trip, and the 500 ms that the leader waits for new records.',
     },
     { when: [], text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} avoids elections here.' },
   ],
@@ -18,27 +18,27 @@ export const answers: PresetAnswers = {
         elected: 'v3, ROLE, n2, Leader',
         replaced: 'v3, ROLE, n1, Leader, after elected',
       },
-      text: 'Without pre-vote, the leader changes whichever direction is cut, and there can be two leaders for {replaced - elected}. With pre-vote, the leader stays in both cases.',
+      text: 'Without pre-vote, a cut in either direction changes the leader, and two controllers can both act as the leader for {replaced - elected}. With pre-vote, the leader stays in both cases.',
     },
   ],
   'kip-1236-pre-vote': [
     {
       when: ['v2.timeouts > 0', 'v1.elections = 0', 'v2.elections = 0', 'v3.elections = 0', 'v4.elections = 0'],
-      text: 'None of the four interpretations causes an election. The follower can still time out, but the leader refuses its pre-vote.',
+      text: 'None of the four variants has an election. The follower can still time out, but it then asks the leader before it starts an election (pre-vote), and the leader refuses.',
     },
   ],
   'update-raft-voter': [
     {
       when: ['sent > 0', 'v3.timeouts = 0', 'v3.margin = v1.margin'],
       moments: { sent: 'v3, SENT, UpdateRaftVoter' },
-      text: 'UpdateRaftVoter delays one Fetch. Its response also resets the fetch timer, so the margin is the same as in Kafka 4.0.',
+      text: 'UpdateRaftVoter delays one Fetch. But the response to UpdateRaftVoter also restarts the fetch timer, so the margin is the same as in Kafka 4.0.',
     },
   ],
   'kip-1236-readings': [
     {
       when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0', 'reset < expires'],
       moments: { expires: 'v1, ROLE, n2, Prospective', reset: 'v1, FETCH_TIMER, n2, #2' },
-      text: 'The KIP’s problem is real: n2 times out at {expires}, although its leader is healthy. Unlike in the KIP, a response first resets its timer at {reset}.',
+      text: 'The KIP’s problem is real: n2 times out at {expires}, although its leader is healthy. One detail differs from the KIP: a Fetch response restarts n2’s timer at {reset}.',
     },
   ],
 }

@@ -24,7 +24,7 @@ export function convert({ v, seed, world: { workload, latency }, variants }: Sce
     world: worldWithQuorum(workload.controllers ?? USUAL_CONTROLLERS, latency),
     variants: variants.map(variantOf),
     ...(!variants.every(hasRelease) && {
-      note: `Older releases run as ${releaseName(OLDEST)}, the oldest of this lab.`,
+      note: `Older releases run as ${releaseName(OLDEST)}, which is the oldest release that this lab simulates.`,
     }),
   })
   return 'scenario' in parsed ? parsed.scenario : undefined

@@ -27,7 +27,7 @@ const ownFields = {
         ? ms
         : refuse(
             place,
-            'Only the loss of a request can be reported to its sender.',
+            'A sender can get an error for a lost request, but not for a lost response.',
             'Remove this field, or choose a request.',
           ),
   }),
@@ -87,7 +87,7 @@ const kinds = {
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
     fields: { peer, way },
     details: link,
-    modeled: 'Messages sent in a cut direction during the fault are lost. Messages that are already in transit arrive.',
+    modeled: 'While the link is cut, each message that is sent in the cut direction is lost. Messages that are already on their way still arrive.',
   },
   'slow link': {
     label: 'has a slow link',
@@ -98,16 +98,16 @@ const kinds = {
     fields: { peer, way, slower },
     details: (fault) => `${link(fault)} (${formatExtraLatency(fault)})`.trim(),
     modeled:
-      'Messages sent during the fault have extra latency. Overlapping faults add up. A message can overtake a slower one.',
+      'Messages sent during the fault have extra latency. If several faults overlap, their latencies add up. A later message can arrive before a slower one.',
   },
   'lose message': {
     label: 'loses a message',
     noun: 'message loss',
-    help: 'One message from this node is lost, counted from the start of the fault. The sender gets no error, or BROKER_NOT_AVAILABLE as after a connection reset. For a lost TCP packet, use a slow link, because TCP retransmits it.',
+    help: 'One message from this node is lost. The messages are counted from the start of the fault. The sender either does not notice, or gets BROKER_NOT_AVAILABLE as after a connection reset. To simulate a lost TCP packet, use a slow link instead, because TCP sends the packet again.',
     fields: { peer: { ...peer, label: 'To' }, message, nth, toldAfter },
     details: lostMessage,
     modeled:
-      'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
+      'The fault counts the messages of one type on one link from its start, and drops the one that you choose. Messages that are lost for other reasons count too. The sender then waits for the request timeout before its next request, or for the retry backoff if the connection was reset.',
   },
   pause: {
     label: 'freezes',
@@ -120,7 +120,7 @@ const kinds = {
     fields: { resumes },
     details: ({ resumes }) => (resumes === 'inbox' ? '(resumes with queued messages)' : undefined),
     modeled:
-      'The whole process is suspended. It handles no messages and completes no waiting Fetch. When it resumes, it first completes the overdue Fetch requests. Then it handles its timers or its queued messages.',
+      'The whole process is suspended. It does not handle messages, and does not answer the Fetch requests that wait for new records. When it resumes, it first answers those whose wait is over. Then it handles its timers or its queued messages.',
   },
   stop: {
     label: 'is killed',
@@ -129,10 +129,10 @@ const kinds = {
     usual: ['Kill it', 'The process ends, and keeps its log and its vote'],
     noun: 'crash',
     wording: restartWording('is killed'),
-    help: 'The process exits and loses its timers and its waiting and in-flight requests. After a restart, it still has its log and its vote.',
+    help: 'The process exits, and loses its timers and all unfinished requests. After a restart, it still has its log and its vote.',
     modeled:
-      'The node loses its waiting Fetch requests, timers, in-flight requests and high watermark. It restarts with its log and its vote when the fault ends. Responses to its earlier requests are lost.',
-    leavesOut: 'The loss of unflushed data. The whole log is on disk.',
+      'The node loses its timers, all unfinished requests, and its knowledge of which records are committed (the high watermark). When the fault ends, the node restarts with its log and its vote. Responses to its earlier requests are lost.',
+    leavesOut: 'The loss of data that is not yet flushed. In the simulation, the whole log is on disk.',
   },
   'shut down': {
     label: 'shuts down',
@@ -148,9 +148,9 @@ const kinds = {
     label: 'resigns',
     plural: 'resign',
     noun: 'resignation',
-    help: 'The leader resigns and sends EndQuorumEpoch. This has no effect if the node is not the leader.',
+    help: 'The leader resigns and tells the other voters (EndQuorumEpoch). This has no effect if the node is not the leader.',
     isMomentary: true,
-    modeled: 'The leader fails all waiting Fetch requests and sends its preferred successors to the other voters.',
+    modeled: 'The leader answers all waiting Fetch requests with an error, and sends the list of its preferred successors to the other voters.',
   },
   append: {
     label: 'appends a record',
@@ -159,7 +159,7 @@ const kinds = {
     help: 'The leader appends a record and responds to the waiting Fetch requests. This has no effect if the node is not the leader.',
     isMomentary: true,
     modeled:
-      'The leader appends the record after controller.quorum.append.linger.ms. That completes every waiting Fetch.',
+      'The leader appends the record after controller.quorum.append.linger.ms. Then it answers every waiting Fetch.',
     leavesOut: 'Transactions, and batches larger than one record.',
   },
 } satisfies FaultKinds

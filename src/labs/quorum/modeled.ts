@@ -6,7 +6,7 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Roles and epochs',
     models:
-      'All states and transitions of QuorumState in each release. The log and the vote survive a restart. A voter grants its vote only if the candidate’s log is up to date, by last epoch and end offset.',
+      'The simulator has all states and transitions of each release’s QuorumState. The log and the vote survive a restart. A voter grants its vote only if the candidate’s log is at least as recent as its own. It compares the epoch of the last record first, and then the end offset.',
     leavesOut:
       'Adding and removing voters at runtime (kraft.version=1), directory IDs, and bootstrap servers that are not voters.',
     held: 'recordings of KafkaRaftClient',
@@ -14,14 +14,14 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Raft thread',
     models:
-      'Each node has 1 thread that works in Kafka’s order. It handles 1 message, checks its timers, sends the requests that are due, and waits. A message that arrives during the wait is handled before the timers are checked. A timer that expires in the same millisecond comes first.',
+      'Each node has one thread, which works in the same order as Kafka’s. It handles one message, checks its timers, sends the requests that are due, and waits. A message that arrives during the wait is handled before the timers are checked. But if a timer expires in the very millisecond in which a message arrives, the timer comes first.',
     leavesOut: 'CPU time, disk writes and fsync. Processing takes no time.',
     held: 'recordings of KafkaRaftClient',
   },
   {
     title: 'Fetch and long polling',
     models:
-      'A Fetch without new data waits at the leader for 500 ms (MAX_FETCH_WAIT_MS, not configurable). New records complete it early. Since Kafka 4.1, a new high watermark does too. A state transition of the leader can fail it. Only a valid Fetch counts for check-quorum.',
+      'If the leader has no new records, it waits 500 ms before it answers a Fetch (MAX_FETCH_WAIT_MS, not configurable). It answers earlier if new records arrive, and since Kafka 4.1 also if more records have been committed. If the leader loses its role, it can answer with an error. When the leader checks that it still has a majority, it counts only valid Fetch requests.',
     leavesOut:
       'FetchSnapshot, and the record that an idle controller writes every 500 ms (metadata.max.idle.interval.ms). That record shortens most waits in a real cluster.',
     held: 'recordings of KafkaRaftClient',
@@ -29,7 +29,7 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Requests between nodes',
     models:
-      'At most 1 request to each node is in flight, with a timeout and a backoff. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset.',
+      'A node sends one request at a time to each other node. Each request has a timeout, and a backoff follows if it fails. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset.',
     leavesOut: 'TCP and the connections of KafkaNetworkChannel, including their setup and backoff.',
     held: 'recordings of KafkaRaftClient',
   },
@@ -43,10 +43,10 @@ export const modeledQuorum: readonly ModeledFact[] = [
 ]
 
 export const quorumLimitations: readonly string[] = [
-  'A fetch timeout of 0 and durations of more than 1 day follow Kafka’s source code. No recording covers them.',
+  'A fetch timeout of 0 and durations of more than 1 day follow Kafka’s source code. We have not compared them with real Kafka.',
   'Since Kafka 4.0, a follower stores its vote with its leader. If it voted for itself, it restarts as a candidate. This rule is taken from Kafka’s source code only.',
-  'A leader without a high watermark rejects UpdateRaftVoter with REQUEST_TIMED_OUT. This rule is taken from Kafka’s source code only.',
+  'A leader that does not yet know which records are committed rejects UpdateRaftVoter with REQUEST_TIMED_OUT. This rule is taken from Kafka’s source code only.',
   'Since Kafka 3.9.1, a voter can send a Fetch to itself while it looks for the leader. This request has the default latency, although it would not leave the host.',
-  'The quorum has no brokers or clients. The effect of a missing leader on them is not modeled.',
+  'The quorum has no brokers or clients. The simulator does not show what a missing leader means for them.',
   'In Kafka 3.7, an observer with an expired fetch timer picks a random node in every iteration of a busy loop. The simulator does this once per millisecond.',
 ]

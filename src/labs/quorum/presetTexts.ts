@@ -19,91 +19,91 @@ export const presetTexts: PresetTexts = {
     problem: FOLLOWER_PROBLEM,
     keywords: ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'KAFKA-19354'],
     background:
-      'A leader announces itself only to voters. An observer that gets no response asks random nodes until one names the new leader.',
+      'An observer copies the metadata log but does not vote, and a new leader does not announce itself to observers. If the old leader stops answering, the observer asks random nodes until one of them names the new leader.',
   },
   'update-raft-voter': {
     problem: FOLLOWER_PROBLEM,
     keywords: ['KIP-853', 'KAFKA-16926'],
     background:
-      'A follower has 1 request in flight to the leader. While that is UpdateRaftVoter, the next Fetch has to wait.',
+      'UpdateRaftVoter is the request in which a follower tells the leader about itself. A follower sends only one request at a time to the leader, so its next Fetch has to wait for the response.',
   },
   'spinning-follower': {
     problem: FOLLOWER_PROBLEM,
     keywords: ['high CPU usage', 'spin', 'KIP-853'],
     background:
-      'In Kafka 4.1, the timer for UpdateRaftVoter limits how long the Raft thread waits. If it has expired and the request cannot be sent, the thread polls without waiting.',
+      'A follower sends only one request at a time to the leader. In Kafka 4.1, if it is time to send UpdateRaftVoter while a Fetch is still unanswered, the follower’s Raft thread does not sleep. It checks again and again, which uses CPU time.',
   },
   'far-apart': {
     problem: QUESTIONS,
     keywords: ['stretch cluster', 'multi region', 'KRaft latency', 'controller GC pause'],
     background:
-      'The fetch timeout must cover a round trip, the 500 ms that an idle Fetch waits at the leader, and the longest pause. A longer one delays each failover.',
+      'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait, a round trip, and the leader’s longest pause. But with a longer timeout, the followers also replace a failed leader later.',
   },
   'thousand-at-200': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996', 'KIP-1236'],
     background:
-      'A Fetch response resets a follower’s fetch timer. An idle Fetch waits 500 ms at the leader, so each one takes that long plus a round trip. The margin is what is left of the timeout. Here a response is lost permanently. A lost packet would only delay it, like a slow link.',
+      'Each Fetch response restarts the follower’s fetch timer. When the leader has no new records, it waits 500 ms before it answers, so each Fetch takes 500 ms plus a round trip. The margin is the time that is left on the timer when the response arrives. In this example, one response never arrives. If only a packet were lost, TCP would send it again, and the response would just be late.',
   },
   'short-fetch-timeout': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: ['KIP-1236'],
     background:
-      'A follower whose fetch timer expires asks for pre-votes. The leader rejects that, but another follower that has timed out grants it. Together they are a majority of 3 voters.',
+      'When a follower times out, it first asks the other voters whether they would vote for it (a pre-vote). The leader says no, but a follower that has also timed out says yes. Two of the three voters are a majority, so an election starts.',
   },
   'half-the-fetch-timeout': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: ['KIP-1236', 'KAFKA-16926'],
     background:
-      'Since Kafka 4.2, the leader repeats BeginQuorumEpoch only to voters that have not fetched for half the fetch timeout. A repeat changes nothing at a voter that already follows it.',
+      'A leader announces itself with BeginQuorumEpoch. Since Kafka 4.2, it repeats this request only to voters that have not fetched for half the fetch timeout. If the voter already follows this leader, the repeated request does not change anything.',
   },
   'kip-1236-lost-messages': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: ['KIP-1236'],
     background:
-      'A follower has only 1 Fetch in flight, and waits for the request timeout before it sends another. BeginQuorumEpoch from its known leader does not reset its fetch timer.',
+      'A follower sends only one Fetch at a time. If that Fetch is lost, the follower waits for the request timeout before it sends another. The leader’s repeated announcement (BeginQuorumEpoch) does not restart the follower’s fetch timer.',
   },
   'minimum-fetch-timeout': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: ['KIP-1236'],
     background:
-      'An idle Fetch takes a round trip plus 500 ms at the leader. A response that arrives exactly at the deadline is too late.',
+      'When the leader has no new records, a Fetch takes 500 ms plus a round trip. If the response arrives in the same millisecond in which the fetch timeout expires, it is too late.',
   },
   'kip-1236-readings': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, 'KIP-1236'],
     background:
-      'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example names no fetch timeout, so this preset takes its 500 ms fetch timer literally. Kafka’s order differs from the KIP’s: only a response resets the timer, a follower has 1 Fetch in flight, and the leader repeats BeginQuorumEpoch after half the fetch timeout.',
+      'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout. That is twice the 500 ms for which a leader without new records waits before it answers a Fetch. The KIP’s example does not state a fetch timeout, but it mentions a fetch timer of 500 ms, so we use that value. Real Kafka differs from the example in three ways. Only a response restarts the timer, a follower sends only one Fetch at a time, and the leader repeats its announcement (BeginQuorumEpoch) after half the fetch timeout.',
   },
   'kip-1236-pre-vote': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, 'KIP-996', 'KIP-1236'],
     background:
-      'With pre-vote, a follower whose timer expires first asks the others without raising the epoch (KIP-996). The leader, and followers that have fetched from it, refuse.',
+      'With pre-vote (KIP-996), a follower that times out does not start an election at once. It first asks the other voters whether they would vote for it. The leader says no, and so do the followers that have fetched from the leader.',
   },
   'one-lost-answer': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
     background:
-      'A follower has 1 Fetch in flight. Since Kafka 3.8, it retries a lost one after controller.quorum.request.timeout.ms. That helps only if the retry completes before the fetch timeout.',
+      'A follower sends only one Fetch at a time. Since Kafka 3.8, it retries a lost Fetch after controller.quorum.request.timeout.ms. The retry helps only if its response arrives before the fetch timeout expires.',
   },
   'begin-quorum-epoch': {
     problem: FOLLOWER_PROBLEM,
     keywords: [...fetchTimeoutLogs, 'heartbeat', 'KAFKA-16536', 'KAFKA-16926'],
     background:
-      'Since Kafka 3.9, the leader repeats BeginQuorumEpoch, so that a voter can find it. A follower that already knows the leader does not reset its fetch timer for it.',
+      'Since Kafka 3.9, the leader repeats its announcement (BeginQuorumEpoch), so that every voter can find it. If a follower already knows the leader, the announcement does not restart its fetch timer.',
   },
   'begin-quorum-epoch-lost-first': {
     problem: FOLLOWER_PROBLEM,
     keywords: ['Completed transition to Unattached', 'KAFKA-17030'],
     background:
-      'A voter learns of a new leader through BeginQuorumEpoch. Since Kafka 3.9.1, a voter without a leader also sends Fetch requests, whose responses name the leader.',
+      'A new leader announces itself to the voters with BeginQuorumEpoch. Since Kafka 3.9.1, a voter that does not know the leader also sends Fetch requests, and the responses tell it who the leader is.',
   },
   'return-of-a-node': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [CANDIDATE_LOG, 'FENCED_LEADER_EPOCH', 'network partition', 'KIP-996'],
     background:
-      'Without pre-vote, a voter that is cut off raises its epoch with each election that it starts. When it returns, the higher epoch makes the leader step down. With pre-vote, its epoch stays the same (KIP-996).',
+      'Each election has a number, the epoch. In old releases, a voter that is cut off keeps starting elections, so its epoch grows. When the voter returns, the leader sees the higher epoch and steps down. With pre-vote (KIP-996), the voter first needs a majority to agree to an election, so its epoch stays the same.',
   },
   'leader-cut-off': {
     problem: LEADER_UNAVAILABLE,
@@ -118,72 +118,72 @@ export const presetTexts: PresetTexts = {
       'KAFKA-15489',
     ],
     background:
-      'The followers start an election after the fetch timeout. In every release, their random timers decide how long it takes. The old leader resigns when no majority has fetched from it for 1.5 times the fetch timeout.',
+      'The followers start an election after the fetch timeout. In every release, random timers decide how long the election takes. The old leader resigns if it does not hear from a majority of the voters for 1.5 times the fetch timeout.',
   },
   'bound-249-250': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'KIP-1236'],
     background:
-      'An idle Fetch takes a round trip plus 500 ms at the leader. If that reaches the fetch timeout, the followers time out although nothing has failed.',
+      'When the leader has no new records, a Fetch takes 500 ms plus a round trip. If that sum reaches the fetch timeout, the followers time out although nothing has failed.',
   },
   'below-the-bound': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, CHECK_QUORUM_LOG, 'lower bound'],
     background:
-      'An idle Fetch takes a round trip plus 500 ms at the leader. So the smallest stable fetch timeout depends on the latency, which a fixed minimum ignores.',
+      'When the leader has no new records, a Fetch takes 500 ms plus a round trip. So the shortest fetch timeout that works depends on the latency. A fixed minimum cannot take that into account.',
   },
   'asymmetric-latency': {
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, 'asymmetric latency'],
     background:
-      'The fetch timer runs from one Fetch response to the next. That time contains both directions of the link and the wait at the leader.',
+      'The fetch timer runs from one Fetch response to the next. In that time, the Fetch travels to the leader, waits there for new records, and its response travels back.',
   },
   'leader-pause': {
     problem: LEADER_UNAVAILABLE,
     keywords: [...fetchTimeoutLogs, 'GC pause'],
     background:
-      'A follower’s fetch timer is already running when a pause starts. The pause must end in time for a Fetch response to arrive before that timer expires.',
+      'When the leader pauses, each follower’s fetch timer is already running. The leader must continue early enough for its Fetch response to arrive before that timer expires.',
   },
   'clean-resign': {
     problem: LEADER_UNAVAILABLE,
     keywords: ['Completed transition to ResignedState', 'NOT_LEADER_OR_FOLLOWER', 'EndQuorumEpoch'],
     background:
-      'A leader that resigns sends EndQuorumEpoch with its preferred successors. The first one starts an election at once, so no fetch timeout has to expire.',
+      'A leader that resigns tells the other voters, and lists its preferred successors (EndQuorumEpoch). The first successor starts an election at once, without waiting for its fetch timeout.',
   },
   'one-way-cuts': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'asymmetric network partition', 'split brain', 'KIP-996'],
     background:
-      'A Fetch needs both directions of a link, so a cut in either one makes the follower time out. Whether it disrupts the leader depends on which voters receive its Vote requests, and on pre-vote.',
+      'A Fetch and its response need both directions of a link, so the follower times out if either direction is cut. Whether the leader then loses its role depends on which voters receive the follower’s Vote requests. It also depends on whether the follower must first ask for their agreement to an election (pre-vote).',
   },
   'five-voters': {
     problem: LEADER_UNAVAILABLE,
     keywords: [CHECK_QUORUM_LOG, 'check-quorum', 'KAFKA-15489'],
     background:
-      'A leader checks that a majority of voters, counting itself, has fetched within 1.5 times the fetch timeout. Otherwise it resigns.',
+      'A leader checks that a majority of voters, counting itself, has fetched within 1.5 times the fetch timeout. If too few have fetched, the leader resigns.',
   },
   'churn-with-pre-vote': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'leader churn', 'KIP-996'],
     background:
-      'A follower refuses a pre-vote while it follows a leader that it has fetched from, or if the log of the sender is behind its own. If all followers time out together, they grant each other’s requests.',
+      'Before an election, a voter asks the others whether they would vote for it (a pre-vote). A follower says no if it still follows a leader that it has fetched from, or if its own log is more recent. But if all followers time out together, they say yes to each other.',
   },
   'one-slow-follower': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
     background:
-      'Without pre-vote, a single follower that times out raises the epoch and makes the leader step down. With pre-vote, the leader and followers that still fetch refuse it (KIP-996).',
+      'In old releases, a single follower that times out starts an election, which makes the leader step down. With pre-vote (KIP-996), the follower must first ask the other voters. The leader says no, and so do the followers that still fetch from it.',
   },
   'sweep-kip-1236': {
     problem: WHICH_VALUE,
     keywords: ['KIP-1236', 'sweep'],
-    background: 'An idle Fetch waits 500 ms at the leader. The fetch timeout must cover that and a round trip.',
+    background: 'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait and a round trip.',
   },
   'sweep-fetch-timeout': {
     problem: WHICH_VALUE,
     keywords: ['KIP-1236', 'sweep'],
     background:
-      'A follower cannot tell a pause from a crash. A longer fetch timeout tolerates more, and delays each failover.',
+      'A follower cannot tell whether the leader has paused or crashed. With a longer fetch timeout, the leader can pause for longer, but a crashed leader is also replaced later.',
   },
   'break-quorum': {
     problem: TO_BREAK,

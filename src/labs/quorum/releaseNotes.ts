@@ -6,13 +6,13 @@ import { controllerReleases } from '../../base/kafka/releases.ts'
 const changes: ReleaseNotes = {
   '3.7': [
     {
-      text: 'A leader resigns if no majority fetches within 1.5 fetch timeouts (KAFKA-15489). It sends BeginQuorumEpoch to a voter until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
+      text: 'A leader resigns if it does not hear from a majority for 1.5 times the fetch timeout (KAFKA-15489). It announces itself to a voter (BeginQuorumEpoch) until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
     },
   ],
   '3.8': [{ text: 'A follower wakes up when its request times out, and retries the Fetch.' }],
   '3.9.0': [
     {
-      text: 'The leader sends BeginQuorumEpoch to every voter twice per fetch timeout (KAFKA-16536). This does not reset their fetch timers.',
+      text: 'The leader announces itself (BeginQuorumEpoch) to every voter twice per fetch timeout (KAFKA-16536). This does not reset their fetch timers.',
     },
   ],
   '3.9.1': [
@@ -22,17 +22,17 @@ const changes: ReleaseNotes = {
   ],
   '4.0': [
     {
-      text: 'A follower whose fetch timer expires first becomes Prospective and asks for pre-votes (KIP-996). The epoch does not change while the other voters can fetch from the leader.',
+      text: 'When a follower’s fetch timer expires, it first asks the other voters whether they would vote for it (pre-vote, KIP-996). Its state is then called Prospective. As long as the other voters can fetch from the leader, there is no election.',
     },
   ],
   '4.1': [
     {
-      text: 'A candidate that loses waits for its election timer, without a backoff (KAFKA-18345). A Fetch completes immediately if the high watermark has advanced (KIP-1166). UpdateRaftVoter replaces one Fetch. The follower runs a busy loop until it can send that request.',
+      text: 'A candidate that loses waits for its election timer, without a backoff (KAFKA-18345). The leader answers a Fetch immediately if more records have been committed (KIP-1166). A follower sends UpdateRaftVoter in place of one Fetch. It runs a busy loop until it can send that request.',
     },
   ],
   '4.2': [
     {
-      text: 'The leader sends BeginQuorumEpoch only to voters that have not fetched for half the fetch timeout (KAFKA-16926).',
+      text: 'The leader announces itself (BeginQuorumEpoch) only to voters that have not fetched for half the fetch timeout (KAFKA-16926).',
     },
   ],
   '4.3': [{ text: 'The same scenarios give the same results in both.', appliesTo: noUpgrade }],

@@ -20,15 +20,15 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the fetch timeout to 2 s',
       apply: set(FETCH, 2000),
-      outcome: 'Kafka 3.9.1 still has an election, because the request timeout is just as long.',
+      outcome: 'Kafka 3.9.1 still has an election, because the request timeout is also 2 s, so the follower retries too late.',
       expected: ['v1.elections > 0', 'v1.controller.quorum.request.timeout.ms = 2 s'],
     },
   ],
   'short-fetch-timeout': [
     {
-      action: 'Use 2 voters',
+      action: 'Use two voters',
       apply: all(set('nodes', 2), untilKnown),
-      outcome: 'The follower still times out, but the leader rejects its pre-vote.',
+      outcome: 'The follower still times out. But an election now needs the leader’s agreement (pre-vote), and the leader refuses.',
       expected: ['v1.elections = 0', 'v1.timeouts > 0'],
     },
   ],
@@ -36,7 +36,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Raise the latency to 200 ms',
       apply: set('latency', 200),
-      outcome: 'The leader repeats it with the longer timeout too.',
+      outcome: 'The leader now repeats BeginQuorumEpoch with the longer timeout too.',
       expected: ['v2.repeats > 0'],
     },
   ],
@@ -44,7 +44,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use the default fetch timeout of 2000 ms',
       apply: set(FETCH, 2000),
-      outcome: 'Both are stable, with a margin of at least {v2.margin}.',
+      outcome: 'Both quorums are stable, with a margin of at least {v2.margin}.',
       expected: ['v2.timeouts = 0'],
     },
   ],
@@ -74,7 +74,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Turn off pre-vote where a Fetch is lost',
       apply: all(behavior('preVote', 'none', 4), untilKnown),
-      outcome: 'The follower raises the epoch again, which causes {v4.elections} elections.',
+      outcome: 'The follower no longer asks the leader first, and it causes {v4.elections} elections.',
       expected: ['v4.elections > 1'],
     },
   ],
@@ -106,7 +106,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Turn on pre-vote in Kafka 3.9.1',
       apply: behavior('preVote', 'asked', 2),
-      outcome: 'This change alone keeps the leader. The returning voter causes no election.',
+      outcome: 'With this change alone, the voter does not start an election, and the leader stays.',
       expected: ['v2.elections = 0', 'v2.leaderless = 0'],
     },
   ],
@@ -122,7 +122,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the fetch timeout to 1001 ms',
       apply: set(FETCH, 1001),
-      outcome: 'All variants are stable. At 250 ms latency, the minimum of KIP-1236 was just too short.',
+      outcome: 'All variants are stable. At a latency of 250 ms, the minimum of KIP-1236 is 1 ms too short.',
       expected: ['v1.timeouts = 0', 'v2.timeouts = 0', 'v3.timeouts = 0', 'v4.timeouts = 0'],
     },
   ],
@@ -146,15 +146,15 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Pause from 540 ms to 2500 ms',
       apply: all(...[1, 2].map((fault) => changeFault(fault, { at: 540, until: 2500 }))),
-      outcome: 'The fetch timers were just reset, so this longer pause causes no election.',
+      outcome: 'The followers have just restarted their fetch timers, so this longer pause does not cause an election.',
       expected: ['v1.elections = 0', 'v2.elections = 0'],
     },
   ],
   'clean-resign': [
     {
-      action: 'Add 2 voters',
+      action: 'Add two voters',
       apply: set('nodes', 5),
-      outcome: 'In Kafka 4.4, followers reject the first pre-vote. The quorum has no leader for {v3.leaderless}.',
+      outcome: 'In Kafka 4.4, the followers reject the successor’s first pre-vote. The quorum has no leader for {v3.leaderless}.',
       expected: ['v3.elections = 1', 'v3.leaderless = 175 ms'],
     },
   ],
@@ -170,7 +170,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Reconnect n3',
       apply: all((scenario) => setVariantFault(scenario, 0, 0, undefined), untilKnown),
-      outcome: 'With 1 more follower, the leader keeps its majority and does not resign.',
+      outcome: 'With one more follower, the leader keeps its majority and does not resign.',
       expected: ['v1.leaderless = 0'],
     },
   ],
@@ -195,7 +195,7 @@ export const thingsToTry: ThingsToTry = {
       action: 'Use random seed 8',
       apply: all(seed(8), untilKnown),
       outcome:
-        'In Kafka 3.9.1, the search takes {v2.observer}. Each Fetch to the unreachable node costs a request timeout.',
+        'In Kafka 3.9.1, the search takes {v2.observer}. Each time that the observer asks the node that is cut off, it waits for the request timeout.',
       expected: ['v2.observer > 6 s'],
     },
   ],
@@ -223,7 +223,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Pause the leader for 500 ms',
       apply: (scenario) => addFault(scenario, { at: 2000, until: 2500, kind: 'pause', node: 0, on: true }),
-      outcome: 'The fetch timeout must also cover the pause. The current one no longer prevents an election.',
+      outcome: 'The fetch timeout must also cover the pause. The current value is too short for that, so the quorum holds an election.',
       expected: ['v1.elections > 0'],
     },
   ],
@@ -239,7 +239,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the fetch timeout to 3 s',
       apply: set(FETCH, 3000),
-      outcome: 'It covers the pause, with a margin of {v1.margin}.',
+      outcome: 'The timeout now covers the pause, with a margin of {v1.margin}.',
       expected: ['v1.elections = 0', 'v1.margin > 0'],
     },
   ],
@@ -247,7 +247,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Freeze the leader for 10 s',
       apply: breakFirst('pause', 20_000),
-      outcome: 'The other 2 controllers elect a new leader.',
+      outcome: 'The other two controllers elect a new leader.',
       expected: ['v1.elections > 0'],
     },
   ],

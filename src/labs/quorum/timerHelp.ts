@@ -28,7 +28,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
       stops: 'when the leader loses its role.',
       expiry: 'The leader resigns, so it is no longer the active controller.',
       relation:
-        'It is longer than the fetch timeout, so the followers of an isolated leader usually start their election first. Without a majority, that leader commits nothing meanwhile.',
+        'With this timer, the leader checks that it still has a majority. It is longer than the fetch timeout, so the followers of an isolated leader usually start their election first. Meanwhile, the isolated leader cannot commit records.',
       log: 'Did not receive fetch request from the majority of the voters within 3000ms.',
       default: '1.5 × the fetch timeout',
       since: 'Kafka 3.7',
@@ -37,13 +37,13 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
     },
     request: requestHelp(behavior),
     'begin-epoch': {
-      starts: 'when a voter becomes the leader, and again each time that it expires.',
+      starts: 'when a voter becomes the leader, and again each time that this timer expires.',
       stops: 'when the leader loses its role.',
       expiry:
         behavior.beginQuorumEpoch === 'stale voters'
           ? 'The leader announces itself to each voter that has not fetched within this interval.'
           : 'The leader announces itself to each voter.',
-      relation: 'It lets a voter find the leader. It does not reset the fetch timeout of a voter that already follows.',
+      relation: 'The announcement lets a voter find the leader. If the voter already follows this leader, its fetch timeout does not start again.',
       default: 'half of the fetch timeout',
       since: 'Kafka 3.9',
       kip: 'KAFKA-16536',
@@ -52,28 +52,28 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
     },
     'election-backoff': {
       starts: 'when a candidate is rejected by a majority, or its election timeout expires.',
-      stops: 'when the candidate learns of a leader or of a newer epoch.',
-      expiry: behavior.preVote === 'asked' ? 'The voter asks for pre-votes again.' : 'The voter starts a new election.',
+      stops: 'when the candidate learns of a leader or of a newer election.',
+      expiry: behavior.preVote === 'asked' ? 'The voter asks the others again to agree to an election (pre-vote).' : 'The voter starts a new election.',
       relation:
-        'It is random, and its range doubles with each lost election. Since Kafka 4.1, a candidate only waits for its election timeout.',
+        'The wait is random, and its range doubles with each lost election. Since Kafka 4.1, a candidate only waits for its election timeout.',
       default: 'up to 1 s',
       ...origin,
       source: 'KafkaRaftClient.binaryExponentialElectionBackoffMs',
       sourceIn: null,
     },
     'successor-backoff': {
-      starts: 'when a follower gets EndQuorumEpoch from a leader that resigns.',
-      stops: 'when the follower learns of a newer epoch.',
+      starts: 'when the leader tells a follower that it resigns (EndQuorumEpoch).',
+      stops: 'when the follower learns of a newer election.',
       expiry: 'The follower starts an election.',
       relation:
-        'It replaces the fetch timeout. The first successor in the leader’s list does not wait. The others wait for up to controller.quorum.election.backoff.max.ms.',
-      default: '0 to 1 s, by the place in that list',
+        'This wait replaces the fetch timeout. The first successor in the leader’s list does not wait. The others wait for up to controller.quorum.election.backoff.max.ms.',
+      default: '0 to 1 s, depending on the place in the leader’s list',
       ...origin,
       source: 'KafkaRaftClient.endEpochElectionBackoff',
     },
     'fetch-wait': {
       starts: 'when a Fetch arrives, and the leader has nothing new for it.',
-      stops: `when the leader has new records${behavior.earlyAnswer === 'records or mark' ? ' or a new high watermark' : ''}, or loses its role.`,
+      stops: `when the leader has new records${behavior.earlyAnswer === 'records or mark' ? ' or has committed more records' : ''}, or loses its role.`,
       expiry: 'The leader sends an empty response, which resets the follower’s fetch timeout.',
       relation:
         'The follower’s fetch timeout and request timeout run meanwhile. Both must be longer than this wait plus a round trip.',
@@ -90,15 +90,15 @@ const fetchHelp = ({ preVote }: QuorumBehavior): TimerHelp => ({
   ...(preVote === 'asked'
     ? {
         expiry:
-          'A voter asks the others for pre-votes. It raises the epoch and becomes a candidate only if a majority agrees. An observer only looks for the leader.',
+          'A voter asks the others whether they would vote for it (pre-vote). It starts an election only if a majority says yes. An observer, which cannot vote, only looks for the leader.',
         log: 'Transitioning to Prospective state due to fetch timeout',
       }
     : {
         expiry:
-          'A voter raises the epoch and becomes a candidate, which makes even a healthy leader step down. An observer only looks for the leader.',
+          'A voter starts an election, which makes even a healthy leader step down. An observer, which cannot vote, only looks for the leader.',
         log: 'Become candidate due to fetch timeout',
       }),
-  relation: `It must cover the long poll of ${FETCH_WAIT_MAX} ms, a round trip and the longest pause. It detects a failed leader, and the election timeout then limits each round of votes. The leader’s check-quorum timeout is 1.5 times as long.`,
+  relation: `This timeout is how a follower detects a failed leader. It must cover the ${FETCH_WAIT_MAX} ms that the leader waits for new records, a round trip, and the longest pause. The leader’s check-quorum timeout is 1.5 times as long. Each round of votes has its own limit, the election timeout.`,
   ...origin,
   source: 'FollowerState.hasFetchTimeoutExpired; KafkaRaftClient.pollFollowerAsVoter',
   tooShort: example('short-fetch-timeout', 0, 'elections', 'The followers replace a healthy leader'),
@@ -108,16 +108,16 @@ const fetchHelp = ({ preVote }: QuorumBehavior): TimerHelp => ({
 function electionHelp({ preVote, candidateBackoff }: QuorumBehavior): TimerHelp {
   const asksFirst = preVote === 'asked'
   const hasBackoff = candidateBackoff !== 'none'
-  const retry = `A candidate tries again${hasBackoff ? ' after a backoff' : ''}${asksFirst ? ', with pre-votes first' : ''}.`
+  const retry = `A candidate tries again${hasBackoff ? ' after a backoff' : ''}${asksFirst ? ', starting with a pre-vote' : ''}.`
   const others = asksFirst
-    ? 'A voter that got too few pre-votes returns to its last leader, or waits again. One that only waited asks for pre-votes.'
+    ? 'If too few voters have agreed to an election (pre-vote), the voter returns to its last leader or waits again. A voter that was only waiting for a leader starts a pre-vote.'
     : 'Any other voter becomes a candidate.'
   return {
     starts: `when a voter asks for ${asksFirst ? 'pre-votes or votes' : 'votes'}, or knows no leader.`,
     stops: 'when the voter wins, or learns of a leader.',
     expiry: `${retry} ${others}`,
     relation:
-      'It does not detect a failed leader: the fetch timeout does. Each wait is random, between 1 and 2 times the setting, so that a split vote is unlikely to repeat.',
+      'It is the fetch timeout that detects a failed leader, and not this one. Each wait is random, between 1 and 2 times the setting, so that two candidates rarely split the votes twice in a row.',
     log: hasBackoff
       ? 'Election has timed out, backing off for 100ms'
       : 'Election was not granted, transitioning to prospective',
@@ -128,14 +128,14 @@ function electionHelp({ preVote, candidateBackoff }: QuorumBehavior): TimerHelp 
 }
 
 const requestHelp = ({ requestSlots }: QuorumBehavior): TimerHelp => ({
-  starts: 'when a node sends a request, such as Fetch or Vote. It has only 1 in flight to each other node.',
+  starts: 'when a node sends a request, such as Fetch or Vote. It sends only one request at a time to each other node.',
   stops: 'when the response arrives, or the connection fails.',
   expiry:
     requestSlots === 'by node'
       ? 'The node sends a new request, and ignores a late response.'
-      : 'The node can send a new request. The timeout does not wake its thread, so that can happen much later.',
+      : 'The node can send a new request. But its thread keeps sleeping, so the new request can come much later.',
   relation:
-    'By default, it equals the fetch timeout, so a lost Fetch is retried too late. A shorter one helps, if it still covers the long poll and a round trip.',
+    'By default, this timeout equals the fetch timeout, so a lost Fetch is retried too late. A shorter request timeout helps, as long as it covers the leader’s wait for new records and a round trip.',
   log: '[RaftManager id=2] Disconnecting from node 1 due to request timeout.',
   ...origin,
   source: 'RequestManager.hasRequestTimedOut; NetworkClient.handleTimedOutRequests',

@@ -15,11 +15,11 @@ export const fetchWords: TradeOffWords = {
   harmWhenHealthy: 'the quorum holds elections although its leader is healthy',
   noHarmWhenHealthy: 'the quorum keeps a healthy leader',
   whyAboveDelay:
-    'An idle leader holds each Fetch for up to 500 ms before it responds. Such waits come before and after a freeze, and a follower’s timer keeps running during them. That is why the range starts well above the length of the freeze.',
+    'When the leader has no new records, it waits up to 500 ms before it answers a Fetch. Such a wait can come just before a freeze and just after it, and the follower’s timer keeps running. That is why the timeout must be well above the length of the freeze.',
   sideEffect: {
-    endsAt: (value) => `Repeats of BeginQuorumEpoch end at ${value}`,
+    endsAt: (value) => `From ${value}, the leader stops repeating BeginQuorumEpoch`,
     explain: (value) =>
-      `Below ${value}, the leader keeps repeating BeginQuorumEpoch to healthy followers. That wastes requests, but it does not cause an election.`,
+      `Below ${value}, the leader keeps repeating its announcement (BeginQuorumEpoch) to healthy followers. That wastes requests, but it does not cause an election.`,
   },
   failure: 'the leader is killed',
   askLimit: (failure) => [`If ${failure}, the quorum must have a new leader within `, '.'],

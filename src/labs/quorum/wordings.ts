@@ -9,9 +9,11 @@ export const quorumWordings = {
     pairWithZero: (a, b) => say`the quorum holds ${a.amount} ${a.variant}, but ${b.amount} ${b.variant}`,
   },
   'fetch timeouts': {
-    clause: ({ amount }) => say`the quorum has ${amount}`,
-    clauseIfZero: ({ mark }) => say`${mark('no fetch timer')} expires`,
-    pair: (a, b) => say`the quorum has ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
+    clause: ({ times }) => say`a follower’s fetch timeout expires ${times}`,
+    clauseIfZero: ({ mark }) => say`the fetch timeout ${mark('never expires')}`,
+    pair: (a, b) => say`a follower’s fetch timeout expires ${a.times} ${a.variant}, and ${b.times} ${b.variant}`,
+    pairWithZero: (a, b) =>
+      say`a follower’s fetch timeout expires ${a.times} ${a.variant}, but ${b.mark('never')} ${b.variant}`,
   },
 
   'always a leader': {
@@ -43,18 +45,18 @@ export const quorumWordings = {
   }),
 
   'stable margin': {
-    clause: ({ amount }) => say`the quorum is stable and has ${amount} margin`,
+    clause: ({ amount }) => say`the quorum is stable, and its fetch timeout has a margin of ${amount}`,
     figure: ({ amount }) => say`${amount} margin`,
-    pair: (a, b) => say`the quorum is stable and has ${a.amount} margin ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the quorum is stable, and its fetch timeout has a margin of ${a.amount} ${a.variant}, and of ${b.amount} ${b.variant}`,
     pairWith: {
       'no margin': (a, b) =>
-        say`the quorum is stable and has ${a.amount} margin ${a.variant}, but ${b.mark('has no margin')} ${b.variant}`,
+        say`the quorum is stable, and its fetch timeout has a margin of ${a.amount} ${a.variant}, but ${b.mark('has no margin')} ${b.variant}`,
     },
   },
   margin: {
-    clause: ({ amount }) => say`the quorum has ${amount} margin`,
+    clause: ({ amount }) => say`the fetch timeout has a margin of ${amount}`,
     figure: ({ amount }) => say`${amount} margin`,
-    pair: (a, b) => say`the quorum has ${a.amount} margin ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the fetch timeout has a margin of ${a.amount} ${a.variant}, and of ${b.amount} ${b.variant}`,
   },
   'no margin': { clause: ({ mark }) => say`the quorum ${mark('has no margin')}`, figure: () => say`no margin` },
 

@@ -50,7 +50,7 @@ test('the elections of an isolated leader are explained by its epoch', () => {
   expect(toPlainText(old.explanations.elections.sentence)).toMatch(
     /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it learns of the higher epoch/,
   )
-  expect(recent.notes.map(toPlainText)).toEqual(['a failed pre-vote does not raise the epoch (KIP-996)'])
+  expect(recent.notes.map(toPlainText)).toEqual(['an election starts only if a majority agrees to it in a pre-vote (KIP-996)'])
 })
 
 test('records fail because the controllers have no majority', () => {

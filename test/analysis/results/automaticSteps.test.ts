@@ -129,7 +129,7 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
     /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*starts again.*becomes the leader/,
   )
   const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
-  expect(text[0]).toMatch(/^One gap of 12 s starts at 18 s.*only one is running/)
+  expect(text[0]).toMatch(/^At 18 s, the quorum loses its leader for 12 s.*only one is running/)
 })
 
 test('the slide of an election shows the new leader, in the close-up that the example opens with', () => {

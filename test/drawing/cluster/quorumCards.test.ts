@@ -82,7 +82,7 @@ test('no timer ends a wait for a majority', () => {
   const { activities } = clusterIn(quorumOf({ faults: [1, 2].map((node) => ({ kind: 'stop', node, at: 1000 })) }))
   expect(activities[0].stateAt(8000).wait).toEqual({
     since: 1000,
-    reason: 'An election needs 2 of the 3 voters to reach each other.',
+    reason: 'For an election, 2 of the 3 voters must be able to reach each other.',
   })
 })
 

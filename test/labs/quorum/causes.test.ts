@@ -29,7 +29,7 @@ it('names the Fetches that check-quorum missed, when one was last heard, and how
     '0 n5’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n5.',
     '0 n4’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n4.',
     '0 n3’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n3.',
-    '0 n1 needs a Fetch from 2 other voters, but gets one only from n2. The check-quorum timer starts here. It lasts 1.5 × controller.quorum.fetch.timeout.ms=1000.',
+    '0 n1 needs a Fetch from 2 other voters, but gets one only from n2. The check-quorum timer, which limits the leader’s wait for these requests, starts here. It lasts 1.5 × controller.quorum.fetch.timeout.ms=1000.',
   ])
   expect(reasons.slice(4).every((reason) => reason.startsWith('0 Fault: '))).toBe(true)
   expect(reasons.join()).not.toContain('Vote')
@@ -85,8 +85,8 @@ it('names the candidate when a vote is stored in the same state', () => {
 it('gives the reason and the end of a busy loop', () => {
   const spin = variantRun(runPreset('spin'), 'B')
   expect(causeTexts(spin, first(spin, SPIN))).toEqual([
-    'n2’s Raft thread runs a busy loop until 1040 ms. UpdateRaftVoter is due but cannot be sent. Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.',
-    '520 n2’s Fetch 2 is in flight and blocks the next request. Only 1 request to each node can be in flight.',
+    'n2’s Raft thread runs a busy loop until 1040 ms. It is time to send UpdateRaftVoter, but the node cannot send it yet. Fetch 2 to n1 is in flight. The thread checks again and again, without sleeping.',
+    '520 n2’s Fetch 2 is in flight and blocks the next request. A node sends only one request at a time to each other node.',
     '0 n2 becomes a follower and starts its UpdateRaftVoter timer. It must send its voter information to the leader after controller.quorum.fetch.timeout.ms=600.',
     '0 The run starts.',
   ])

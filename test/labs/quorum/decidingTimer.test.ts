@@ -86,7 +86,7 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     'spin',
     'B',
     first(SPIN),
-    `setting; ${FETCH} = 600; Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.`,
+    `setting; ${FETCH} = 600; Fetch 2 to n1 is in flight. The thread checks again and again, without sleeping.`,
   ],
 ])('%s (%s %s)', (_, link, letter, rowOf, description) => {
   expect(decided(link, letter, rowOf)).toBe(description)

@@ -63,9 +63,9 @@ test('the story of the elections runs from the kill over the split vote to the n
   const run = withLanes(runOf(withFaults([fault('stop', 0, 0)])))
   expect(storyOf(run, 0, 'elections').steps.map(({ text }) => text)).toEqual([
     'n1 is killed.',
-    'n2’s fetch timeout of 2 s expires, so it asks for pre-votes.',
+    'n2’s fetch timeout of 2 s expires, so it asks the others to agree to an election.',
     'n2 and n3 each vote for themselves, so the vote is split.',
-    'n2’s election timeout of 1376 ms expires, so it asks for pre-votes.',
+    'n2’s election timeout of 1376 ms expires, so it asks the others to agree to an election.',
     'n2 wins the second election, and becomes the leader.',
   ])
 })

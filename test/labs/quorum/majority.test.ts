@@ -11,9 +11,9 @@ const LACK = 'A leader needs 2 of the 3 voters, but only one is running.'
 
 // biome-ignore format: one line a case
 test.each([
-  ['nobody replaces the only voter', 1, '4.4', [stop(0, 1000)], 'There is only one voter, so nobody can take over. Nothing is committed until that voter leads again.'],
-  ['elections fail without pre-vote', 3, '3.9', twoStop, `${LACK} Without pre-vote, each attempt is another election that fails.`],
-  ['no election starts with pre-vote', 3, '4.4', twoStop, `${LACK} Every pre-vote fails, so no election even starts.`],
+  ['nobody replaces the only voter', 1, '4.4', [stop(0, 1000)], 'There is only one voter, so nobody can take over. The quorum cannot commit records until that voter is the leader again.'],
+  ['elections fail without pre-vote', 3, '3.9', twoStop, `${LACK} Without pre-vote, the quorum keeps holding elections that nobody can win.`],
+  ['no election starts with pre-vote', 3, '4.4', twoStop, `${LACK} A voter first needs a majority to agree to an election (pre-vote), so the election never starts.`],
 ])('%s', (_, nodes, kafka, faults, text) => {
   const { scenario } = fromValue({ lab: 'quorum', until: 8000, world: { nodes, faults }, variants: [{ kafka }] })
   expect(writtenExplanationOf(runOf(scenario), 0, 'elections')?.text).toBe(text)

@@ -36,7 +36,7 @@ describe('timeout advice', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
     ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to the leader, 500 ms long poll and 249 ms back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
-    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. The fetch timeout of 1000 ms expires first'],
+    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. A follower with a fetch timeout of 1000 ms gives up before the response arrives'],
     ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
     const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'idleFetch')
@@ -47,11 +47,11 @@ describe('timeout advice', () => {
   test('followers that are as far away are named together', () => {
     const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'idleFetch')
     expect(apart.map(({ about }) => about)).toEqual([
-      'An idle Fetch from n2 completes in time',
-      'An idle Fetch from n3 completes in time',
+      'A Fetch from n2 completes in time, even without new records',
+      'A Fetch from n3 completes in time, even without new records',
     ])
     expect(advice(start, 0, 'idleFetch').map(({ about }) => about)).toEqual([
-      'An idle Fetch from n2 and n3 completes in time',
+      'A Fetch from n2 and n3 completes in time, even without new records',
     ])
   })
 
@@ -81,7 +81,7 @@ describe('timeout advice', () => {
     const [found] = advice(far, 1, 'lostMessage')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.description).toBe(
-      'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not.',
+      'The request timeout of 600 ms is too short, because a Fetch without new records takes 900 ms. The follower retries every such Fetch, even if it is not lost.',
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>

@@ -74,7 +74,7 @@ describe('an invalid value is reported at its path', () => {
     ['an end of what happens in a moment', (s) => (s.world.faults[0] = { at: 0, until: 5, kind: 'resign', node: 0, on: true }), 'world.faults.0.until', /has no duration/],
     ['a way of a pause', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, way: 'to broker', on: true }), 'world.faults.0.way', /"cut link" or "slow link"/],
     ['a pause that ends in no order', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, resumes: 'at random', on: true }), 'world.faults.0.resumes', /not known/],
-    ['a release without its quorum', (s) => (s.variants[0].kafka = '3.5'), 'variants.0.kafka', /not supported. There are no recordings/],
+    ['a release without its quorum', (s) => (s.variants[0].kafka = '3.5'), 'variants.0.kafka', /not supported. We have not recorded these releases/],
     ['a release from before KRaft', (s) => (s.variants[0].kafka = '2.7'), 'variants.0.kafka', /too old/],
     ['a setting of a producer', (s) => (s.variants[0].config = { producer: {} }), 'variants.0.config.producer', /field is not known/],
     ['a producer’s key among the controller’s', (s) => (s.variants[0].config = { controller: { 'linger.ms': 5 } }), 'variants.0.config.controller.linger.ms', /setting is not supported/],

@@ -105,7 +105,7 @@ describe('a change of state', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(text).toBe(
-      'n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
+      'n2 has not had a successful Fetch for 2000 ms, so it becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
     )
   })
 
@@ -117,7 +117,7 @@ describe('a change of state', () => {
       story.at = 500
       return story.role(3, 'Follower', 'Candidate', 2, NONE, { armedBy: timer })
     })
-    expect(text).toBe('n3 becomes a candidate in epoch 2 because EndQuorumEpoch shortened its fetch timer.')
+    expect(text).toBe('n3 becomes a candidate in epoch 2 because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.')
   })
 
   it('by check-quorum says that no majority has fetched', () => {
@@ -128,7 +128,7 @@ describe('a change of state', () => {
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
     })
     expect(text).toBe(
-      'n1 resigns because no majority has fetched for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
+      'n1 resigns because it has not heard from a majority for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
     )
   })
 
@@ -141,7 +141,7 @@ describe('a change of state', () => {
       'Follower',
       1,
       1,
-      'n2 loses the pre-vote and becomes a follower of n1 in epoch 1. A failed pre-vote starts no new epoch.',
+      'n2 loses the pre-vote and becomes a follower of n1 in epoch 1. A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.',
     ],
     [
       'BeginQuorumEpoch',
@@ -157,7 +157,7 @@ describe('a change of state', () => {
       'Unattached',
       3,
       NONE,
-      'n2 steps down because n1’s Vote has the higher epoch 3. It becomes Unattached.',
+      'n2 steps down because n1’s Vote is from a newer election (epoch 3). It becomes Unattached.',
     ],
   ] as const)('by a %s: %s → %s', (message, from, to, epoch, leader, text) => {
     const description = said((story) => {
@@ -181,7 +181,7 @@ describe('a change of state', () => {
 describe('a message', () => {
   it('says that BeginQuorumEpoch does not affect a follower', () => {
     expect(said((story) => story.arrived(2, 'BeginQuorumEpoch', 1))).toBe(
-      'n2 receives BeginQuorumEpoch 1 from n1. It changes no state and does not reset the fetch timer.',
+      'n2 receives BeginQuorumEpoch 1 from n1. The receiver stays in its state, and does not restart its fetch timer.',
     )
   })
 
@@ -206,7 +206,7 @@ describe('a message', () => {
     expect(answer([1, 0, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has no records.')
     expect(answer([1, 2, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has 2 records.')
     expect(answer([1, 0, 5, 1, 3])).toBe(
-      'n1 responds to n2’s Fetch (arrives at 10 ms). The logs diverge. Epoch 1 ends at offset 3.',
+      'n1 responds to n2’s Fetch (arrives at 10 ms). The follower’s log differs from the leader’s, in which epoch 1 ends at offset 3.',
     )
     expect(answer([NONE, 1], 'Vote answer')).toBe('n1 grants n2’s Vote (arrives at 10 ms).')
   })
@@ -228,7 +228,7 @@ describe('leader events', () => {
       return story.row(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
-      'n1’s BeginQuorumEpoch is due for n2 and n3. It skips n3 because an earlier request is in flight. The timer expires again at 1000 ms.',
+      'It is time for n1 to announce itself to n2 with BeginQuorumEpoch and n3. It skips n3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
     )
   })
 
@@ -273,7 +273,7 @@ describe('a timer', () => {
 
   it('that the loop waits for is named by its rule', () => {
     expect(said((story) => story.row(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
-      'n2’s Raft thread waits for a message until 2000 ms. A follower polls again when its fetch timer expires.',
+      'n2’s Raft thread waits for a message until 2000 ms. A follower’s thread wakes up when its fetch timer expires.',
     )
   })
 })

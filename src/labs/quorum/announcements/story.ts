@@ -53,5 +53,5 @@ function tellRepeat(trace: Trace, world: QuorumWorld, row: number): OutlineStep 
   const text = describeRepeat(trace, world, row)
   const follows = (voter: number): boolean => stateBefore(quorumHistory(trace), voter, row)?.role === 'Follower'
   if (!recipientsOf(trace, row).every(follows)) return { row, text }
-  return { row, text: `${text} That changes nothing, because a follower already knows its leader.` }
+  return { row, text: `${text} A follower already knows its leader, so this does not change anything.` }
 }

@@ -80,8 +80,8 @@ function waitAt(quorum: PresentQuorum, at: number): Omit<PresentWait, 'since'> {
   if (!majorityAt(source.trace, world, at).exists) {
     const reason =
       majority === 1
-        ? 'The only voter does not run.'
-        : `An election needs ${majority} of the ${world.voters.length} voters to reach each other.`
+        ? 'The only voter is not running.'
+        : `For an election, ${majority} of the ${world.voters.length} voters must be able to reach each other.`
     return { reason, timer: undefined }
   }
   const voters = ableVoters(quorum, at)

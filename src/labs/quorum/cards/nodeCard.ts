@@ -48,7 +48,7 @@ export function nodeCard(
   const roleTimerRow: TimerRow = {
     kind: 'timer',
     running: outage ? undefined : quorum.nextTimer([node], at),
-    instead: outage === 'paused' ? ['Checks no timer while frozen', 'Checks no timer'] : undefined,
+    instead: outage === 'paused' ? ['Ignores timers while frozen', 'Ignores timers'] : undefined,
   }
   let secondTimerRow = buildSecondTimerRow(quorum, belief, at, roleTimerRow.running, chosenTimerIds)
   if (outage) secondTimerRow = { ...secondTimerRow, running: undefined }

@@ -78,7 +78,7 @@ function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): Caus
   const fetching = came.length > 0 ? `one only from ${nodeNames(trace, came)}` : 'none'
   const description = [`${name} needs a Fetch from ${formatCount(needed, 'other voter')}, but gets ${fetching}.`]
   const details = [
-    'The check-quorum timer starts here. It lasts 1.5 × ',
+    'The check-quorum timer, which limits the leader’s wait for these requests, starts here. It lasts 1.5 × ',
     settingCode(world.config, 'fetchTimeout'),
     '.',
   ]
@@ -100,7 +100,7 @@ function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: M
   if (lost < 0) {
     const state = stateBefore(quorumHistory(trace), node, row)
     if (!state) return []
-    const description = [`${voter} sends no Fetch to ${leader} in the ${state.role} state.`]
+    const description = [`${voter} does not fetch from ${leader}, because it is in the state ${state.role}.`]
     return [linkAt(trace, state.row, { description, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
   }
   const description = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
@@ -143,7 +143,7 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
   const timer = spin.why === 'update voter' ? [due] : []
   if (inFlight < 0) return timer
   const description = [`${name}’s ${numberedMessage(trace, inFlight)} is in flight and blocks the next request.`]
-  const details = ['Only 1 request to each node can be in flight.']
+  const details = ['A node sends only one request at a time to each other node.']
   return [
     linkAt(trace, inFlight, { description, details, owner: 'client', source: 'RequestManager.isReady' }),
     ...timer,

@@ -133,7 +133,7 @@ function maximumWait(trace: Trace, row: number): DecidingFactor {
   return {
     owner: 'client',
     rule: ruleOf(trace, row),
-    lead: `The fixed maximum Fetch wait${wait} decides`,
+    lead: `The leader’s fixed maximum wait${wait} for new records decides this`,
   }
 }
 

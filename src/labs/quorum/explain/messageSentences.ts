@@ -74,11 +74,11 @@ function requestDetails(trace: Trace, row: number, message: Word): string {
       return `It fetches from offset ${fields[0]} in epoch ${epoch}.`
     case 'Vote':
     case 'PreVote':
-      return `The epoch is ${epoch}. Its log ends at offset ${fields[0]} in epoch ${fields[1]}.`
+      return `The request is for epoch ${epoch}. The sender’s log ends at offset ${fields[0]}, with a record from epoch ${fields[1]}.`
     case 'EndQuorumEpoch':
       return `Epoch ${epoch} ends.${fields.length > 0 ? ` The preferred successor is ${fields.map((node) => raftNodeName(trace, node)).join(', then ')}.` : ''}`
     case 'UpdateRaftVoter':
-      return 'It replaces a Fetch.'
+      return 'The follower sends it in place of a Fetch.'
     default:
       return `The epoch is ${epoch}.`
   }
@@ -97,7 +97,7 @@ function fetchDetails(trace: Trace, row: number): string {
   const [, records = 0, , epoch = NONE, end] = restFieldsOf(trace, row)
   return records > 0 || epoch === NONE
     ? `The response has ${formatCount(Math.max(records, 0), 'record')}.`
-    : `The logs diverge. Epoch ${epoch} ends at offset ${end}.`
+    : `The follower’s log differs from the leader’s, in which epoch ${epoch} ends at offset ${end}.`
 }
 
 /** Describes an ARRIVED or HANDLED event. */
@@ -116,8 +116,8 @@ function effectNote(trace: Trace, row: number): string {
   const error = errorOf(trace, sent)
   if (error !== undefined) return `The error is ${error}.`
   if (message === 'BeginQuorumEpoch' && !changesRole(trace, row))
-    return 'It changes no state and does not reset the fetch timer.'
-  if (message === 'BeginQuorumEpoch answer') return 'It does not count for check-quorum.'
+    return 'The receiver stays in its state, and does not restart its fetch timer.'
+  if (message === 'BeginQuorumEpoch answer') return 'This response does not restart the leader’s check-quorum timer. Only Fetch requests do that.'
   if (!isVoteResponse(message) || sent < 0) return ''
   return isGranted(trace, sent)
     ? 'The vote is granted.'
@@ -155,7 +155,7 @@ export const describeIgnored = (trace: Trace, row: number): QuorumEventText => [
 
 export const describeDisconnected = (trace: Trace, row: number): QuorumEventText => [
   `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
-  'The next request to that node waits for controller.quorum.retry.backoff.ms.',
+  'The sender waits for controller.quorum.retry.backoff.ms before its next request to that node.',
 ]
 
 export function describeRequestTimeout(trace: Trace, row: number): QuorumEventText {
@@ -181,7 +181,7 @@ export function describeWaitingFetch(trace: Trace, row: number): QuorumEventText
 }
 
 export function describeCompletedFetch(trace: Trace, row: number): QuorumEventText {
-  const completes = `${subjectAt(trace, row).name} completes ${waitingFetch(trace, row)}`
+  const completes = `${subjectAt(trace, row).name} answers ${waitingFetch(trace, row)}`
   const began = armedByOf(trace, row)
   if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 'until') <= timeOfRow(trace, row))
     return [
@@ -204,8 +204,8 @@ export function describeTick(trace: Trace, row: number): QuorumEventText {
   const recipients = new Set(recipientsOf(trace, row))
   const busy = targets.filter((node) => !recipients.has(node))
   return [
-    `${leader}’s BeginQuorumEpoch is due for ${nodeNames(trace, targets)}.`,
-    busy.length > 0 ? `It skips ${nodeNames(trace, busy)} because an earlier request is in flight.` : '',
+    `It is time for ${leader} to announce itself to ${nodeNames(trace, targets)} with BeginQuorumEpoch.`,
+    busy.length > 0 ? `It skips ${nodeNames(trace, busy)} because an earlier request is still unanswered.` : '',
     next,
   ]
 }

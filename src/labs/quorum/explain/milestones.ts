@@ -57,10 +57,10 @@ export function symptomOf(trace: Trace, event: EventIndex): string | undefined {
   const { name } = subjectAt(trace, event)
   const from = wordAt(trace, event, 'from')
   const to = wordAt(trace, event, 'to')
-  if (from === 'Prospective' && to === 'Candidate') return `${name} wins the pre-vote, and becomes a candidate.`
-  if (from === 'Prospective' && to === 'Follower') return `${name} ends its pre-vote, and is a follower again.`
+  if (from === 'Prospective' && to === 'Candidate') return `A majority agrees to an election (pre-vote), so ${name} becomes a candidate.`
+  if (from === 'Prospective' && to === 'Follower') return `${name} stops asking for an election, and is a follower again.`
   const stepsDown = from === 'Leader' && (to === 'Follower' || to === 'Unattached')
-  if (stepsDown) return `${name} learns of a higher epoch, and is no longer the leader.`
+  if (stepsDown) return `${name} learns of a newer election, and is no longer the leader.`
   return undefined
 }
 
@@ -115,10 +115,10 @@ function describeTransition(trace: Trace, event: EventIndex): LabMilestone | und
 
 /** Returns what a node does when a timeout takes it from one state to another. The clause follows "expires, so". */
 function describeTimeoutEffect(from: string, to: string): string {
-  if (to === 'Prospective') return 'it asks for pre-votes'
+  if (to === 'Prospective') return 'it asks the others to agree to an election'
   if (to === 'Candidate') return 'it starts an election'
   if (to === 'Resigned') return 'it resigns'
-  if (from === 'Prospective') return 'it gives up its pre-vote'
+  if (from === 'Prospective') return 'it stops asking for an election'
   return 'it looks for a leader in the next epoch'
 }
 

@@ -131,7 +131,7 @@ function tellResumedFetch(trace: Trace, world: QuorumWorld, gapEndsAt: number): 
   if (!idleLeader) return undefined
   const { node, endRow } = idleLeader
   if (endRow === NO_EVENT || hasKind(trace, endRow, ROLE)) return undefined
-  return { row: endRow, text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit.` }
+  return { row: endRow, text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit records.` }
 }
 
 /** Returns the steps of a run without elections: the first fetch timeout, its pre-vote, and the leader's resignation. */
@@ -152,7 +152,7 @@ function tellTimeouts(trace: Trace): OutlineStep[] {
  */
 function tellFailedPreVote(trace: Trace, { row, node, role, leader }: StateInterval): OutlineStep {
   if (role !== 'Follower' || findExpiredStateTimer(trace, row) !== undefined) return { row }
-  const text = `${raftNodeName(trace, node)} does not win the pre-vote, and follows ${raftNodeName(trace, leader)} again.`
+  const text = `Too few voters agree to an election (pre-vote), so ${raftNodeName(trace, node)} follows ${raftNodeName(trace, leader)} again.`
   return { row, text }
 }
 
@@ -260,7 +260,7 @@ function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
   if (!stepsDown || isReplacedFirst) return undefined
   return {
     row: endRow,
-    text: `${raftNodeName(trace, node)} learns of the higher epoch, and steps down.`,
+    text: `${raftNodeName(trace, node)} learns of the newer election, and steps down.`,
     isMinor: contest.length === 1,
   }
 }

@@ -77,8 +77,8 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
   switch (findExpiredStateTimer(trace, row)) {
     case 'fetch timer':
       return findShorteningEndEpoch(trace, row) >= 0
-        ? [`${name} ${becomes} because EndQuorumEpoch shortened its fetch timer.`]
-        : [`${name} has no successful Fetch for ${length} and ${becomes}.`, '', `The limit is ${FETCH}.`]
+        ? [`${name} ${becomes} because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.`]
+        : [`${name} has not had a successful Fetch for ${length}, so it ${becomes}.`, '', `The limit is ${FETCH}.`]
     case 'election timer':
       return [
         `${name} ${becomes} after an election timeout of ${length}.`,
@@ -93,7 +93,7 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
       ]
     case 'check-quorum':
       return [
-        `${name} resigns because no majority has fetched for ${length} (check-quorum).`,
+        `${name} resigns because it has not heard from a majority for ${length} (check-quorum).`,
         '',
         `It ${becomes}. The limit is 1.5 × ${FETCH}.`,
       ]
@@ -120,13 +120,13 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Quoru
     return [
       `${name} loses the pre-vote and ${becomes}.`,
       '',
-      ['A failed pre-vote starts no new epoch.', ...preVoteRejections(trace, row)].join(' '),
+      ['A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.', ...preVoteRejections(trace, row)].join(' '),
     ]
   if (to === 'Follower') return [`${name} ${becomes}.`, `${source} names the leader.`]
   if (received === 'Vote' && storesVote(trace, row, from))
     return [`${name} votes for ${sender} in epoch ${epoch}.`, `Its state is ${to}.`]
   if (from === 'Leader')
-    return [`${name} steps down because ${source} has the higher epoch ${epoch}.`, `It becomes ${to}.`]
+    return [`${name} steps down because ${source} is from a newer election (epoch ${epoch}).`, `It becomes ${to}.`]
   return [`${name} learns of epoch ${epoch} from ${source} and becomes ${to}.`]
 }
 
@@ -161,7 +161,7 @@ const log: EventDescriber = (trace, row) => [
 
 function highWatermark(trace: Trace, row: number): QuorumEventText {
   const mark = fieldOf(trace, row, 'mark')
-  return [`${subjectName(trace, row)}’s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
+  return [`${subjectName(trace, row)}’s high watermark, the offset up to which records are committed, is ${mark === NONE ? 'unknown in this state' : mark}.`]
 }
 
 const votes: EventDescriber = (trace, row) => [
@@ -203,7 +203,7 @@ function quorumTimer(trace: Trace, row: number): QuorumEventText {
 function describeBusyLoop(trace: Trace, row: number): QuorumEventText {
   const found = busyLoopOf(trace, row)
   const loops = `${subjectName(trace, row)}’s Raft thread runs a busy loop`
-  const polls = 'The thread polls repeatedly with a timeout of 0 ms.'
+  const polls = 'The thread checks again and again, without sleeping.'
   if (!found) return [`${loops}.`, polls]
   const { why, inFlight, until } = found
   const request =
@@ -218,7 +218,7 @@ function describeBusyLoop(trace: Trace, row: number): QuorumEventText {
 }
 
 const busyLoopTexts: { readonly [why in BusyLoop['why']]: string } = {
-  'update voter': 'UpdateRaftVoter is due but cannot be sent.',
+  'update voter': 'It is time to send UpdateRaftVoter, but the node cannot send it yet.',
   'fetch timer': 'Its fetch timer has expired, but it cannot fetch from another node.',
   'election timer': 'Its election timer has expired, but an observer cannot start an election.',
 }
@@ -227,7 +227,7 @@ const nodeEventTexts: { readonly [what in Word]?: QuorumEventText } = {
   pause: ['is frozen', 'Incoming messages wait in its queue.'],
   resume: ['resumes'],
   resign: ['handles the resign() call'],
-  append: ['receives 1 record to append'],
+  append: ['receives one record to append'],
   shutdown: ['starts to shut down'],
   left: ['has shut down'],
   stop: ['is killed', 'Its log and its vote remain on disk.'],
@@ -243,7 +243,7 @@ const faultTexts: { readonly [what in Word]?: QuorumEventText } = {
   pause: ['freezes', 'The whole process is suspended.'],
   stop: ['is killed', 'Its log and its vote remain on disk.'],
   resign: ['is asked to resign'],
-  append: ['is asked to append 1 record'],
+  append: ['is asked to append one record'],
   'shut down': ['is asked to shut down'],
 }
 

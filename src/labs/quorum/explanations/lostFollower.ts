@@ -41,11 +41,11 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
 
   const isolation = describeIsolatedElections(nameOf(node))
   const leadsToEnd = leadership.endRow === NO_EVENT
-  if (leadsToEnd) return { text: `${isolation} The leader has not heard of them when the run ends.` }
+  if (leadsToEnd) return { text: `${isolation} When the run ends, the leader has not yet heard of these elections.` }
   if (!stepsDown(facts, leadership)) return undefined
   const hasReturned = reachesLeaderAt(leadership.to)
   if (!hasReturned) return { text: `${isolation} ${HIGHER_EPOCH}` }
-  return { text: `${isolation} When ${nameOf(node)} returns, its higher epoch makes the healthy leader step down.` }
+  return { text: `${isolation} When ${nameOf(node)} returns, the healthy leader sees the higher number and steps down.` }
 }
 
 /** Fits if a fetch timeout triggers the first election, or expires in a run without elections. */
@@ -111,12 +111,12 @@ function describeEffect(facts: Facts, timeout: StateInterval): string | undefine
   const election = elections.at(0)
   if (!election) {
     const alwaysHasLeader = gaps.length === 0
-    return alwaysHasLeader ? 'Its pre-vote does not succeed, so the epoch and the leader stay the same.' : undefined
+    return alwaysHasLeader ? 'It asks the other voters to agree to an election (pre-vote), but too few agree, so the leader stays.' : undefined
   }
-  if (hasPreVote) return 'Enough voters grant its pre-vote, so an election follows.'
+  if (hasPreVote) return 'It asks the other voters to agree to an election (pre-vote), and enough of them agree.'
   const name = nameOf(timeout.node)
   if (election.old && stepsDown(facts, election.old))
-    return `Without pre-vote, ${name} raises the epoch, and the leader steps down.`
+    return `Without pre-vote, ${name} starts an election at once, and the leader steps down.`
   return `Without pre-vote, ${name} starts an election at once.`
 }
 

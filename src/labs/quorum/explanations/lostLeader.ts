@@ -34,7 +34,7 @@ export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections
   const isSuccessorReplaced = elections.some((election) => election.row > successor.row && election.old === successor)
   if (!isSuccessorReplaced) return undefined
   return {
-    text: `The voters replace ${nameOf(leader)}, but the new leader does not last either, so the elections repeat. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
+    text: `The voters replace ${nameOf(leader)}, but they soon replace the new leader too. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
     timers: ['fetch'],
   }
 }
@@ -50,7 +50,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   // The successor reacts if the leader's EndQuorumEpoch has shortened the fetch timer that made it ask for votes.
   const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).row) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
-    const text = `${name} resigns, but its successor does not win at once. So the voters elect ${successorName} only in a later attempt.`
+    const text = `${name} resigns, but its successor does not win at once. The voters elect ${successorName} in a later attempt.`
     return { text }
   }
 
@@ -58,7 +58,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (timeout?.node === successor.node) return undefined
   const handover = `${name} tells the others that it resigns, so they do not have to wait for a timeout.`
   if (hasPreVote)
-    return { text: `${handover} ${successorName} needs one round trip for the pre-vote, and one for the vote.` }
+    return { text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.` }
   return { text: `${handover} ${successorName} needs only one round trip for the vote.` }
 }
 
@@ -73,7 +73,7 @@ export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   )
   if (!resignsAtRestart) return undefined
   return {
-    text: `${nameOf(leader)} is back before its followers time out, but a leader does not keep its role over a restart. It resigns, so the voters need an election.`,
+    text: `${nameOf(leader)} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the voters need an election.`,
   }
 }
 
@@ -84,7 +84,7 @@ export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) =
   const freeze = history.of(loss.leader).outages.find(({ at }) => at === loss.gap.from)
   if (!freeze || freeze.to - freeze.at >= config.fetchTimeout) return undefined
   return {
-    text: `The freeze is shorter than the fetch timeout of ${formatDuration(config.fetchTimeout)}, but the followers were already waiting when it began. So they time out before ${nameOf(loss.leader)}’s response arrives.`,
+    text: `The freeze is shorter than the fetch timeout of ${formatDuration(config.fetchTimeout)}, but the followers were already waiting when the freeze began. So they time out before ${nameOf(loss.leader)}’s response arrives.`,
     timers: ['fetch'],
   }
 }
@@ -96,7 +96,7 @@ export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
   const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
   if (!isBackBeforeTimeout) return undefined
   return {
-    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but cannot commit until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
+    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -124,12 +124,12 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
 
   const name = nameOf(loss.leader)
   if (loss.idle) {
-    const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
+    const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit records only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
     return { text }
   }
   if (loss.timeout) return { text: `A follower times out, but ${name} is back before any voter has won an election.` }
   return {
-    text: `${name} is back before the fetch timeout of ${formatDuration(config.fetchTimeout)} expires on a follower. So it is still the leader, and only has to continue.`,
+    text: `${name} is back before the fetch timeout of ${formatDuration(config.fetchTimeout)} expires on a follower. So it stays the leader.`,
     timers: ['fetch'],
   }
 }
@@ -198,6 +198,6 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   const isSplit = losingCandidatesOf(trace, failures[0].epoch).length > 1
   if (!isSplit) return { text: `The first election fails, and ${winner} wins the second.` }
   const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
-  if (waitsForTimeout) return { text: 'The vote is split, which adds an election timeout.', timers: ['election'] }
-  return { text: `The vote is split, so ${winner} wins only the second election.` }
+  if (waitsForTimeout) return { text: 'At first, several candidates split the votes, so they must wait for the election timeout and try again.', timers: ['election'] }
+  return { text: `At first, several candidates split the votes, so ${winner} wins only the second election.` }
 }

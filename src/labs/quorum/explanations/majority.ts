@@ -23,7 +23,7 @@ export const onlyVoter: Entry = ({ world, gaps }) => {
   if (world.voters.length > 1) return undefined
   if (gaps.length === 0) return { text: ONLY_VOTER }
   return {
-    text: 'There is only one voter, so nobody can take over. Nothing is committed until that voter leads again.',
+    text: 'There is only one voter, so nobody can take over. The quorum cannot commit records until that voter is the leader again.',
   }
 }
 
@@ -41,10 +41,10 @@ export const majorityIsGone: Entry = (facts) => {
   const electionsInGap = elections.filter(({ at }) => at >= lastGap.from)
   if (measure === 'elections') {
     if (!hasPreVote && electionsInGap.some(({ won }) => !won))
-      return { text: `${shortage} Without pre-vote, each attempt is another election that fails.` }
+      return { text: `${shortage} Without pre-vote, the quorum keeps holding elections that nobody can win.` }
     const timesOutWithoutElection = timeouts.length > 0 && elections.length === 0
     if (hasPreVote && timesOutWithoutElection)
-      return { text: `${shortage} Every pre-vote fails, so no election even starts.` }
+      return { text: `${shortage} A voter first needs a majority to agree to an election (pre-vote), so the election never starts.` }
   }
 
   const lastWinner = electionsInGap.findLast(({ won }) => won)?.won
@@ -54,9 +54,9 @@ export const majorityIsGone: Entry = (facts) => {
   const resignation = history.states.find(
     ({ at, row }) => at >= lastGap.from && findExpiredStateTimer(trace, row) === 'check-quorum',
   )
-  if (!resignation) return { text: `${shortage} So nothing can be committed, and no timeout can change that.` }
+  if (!resignation) return { text: `${shortage} So the quorum cannot commit records, whatever the timeouts are.` }
   return {
-    text: `${shortage} So ${nameOf(resignation.node)} resigns at its check-quorum timeout, and nobody can replace it.`,
+    text: `${shortage} So ${nameOf(resignation.node)} resigns when its check-quorum timer expires, and nobody can replace it.`,
     timers: ['check-quorum'],
   }
 }
@@ -67,17 +67,17 @@ export const majorityReturns: Entry = ({ world, loss, measure, hasPreVote, nameO
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
   const backAt = withoutMajority[withoutMajority.length - 1].to
-  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters, and that many can work together again only at ${formatDuration(backAt)}.`
+  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters, and that many cannot work together again until ${formatDuration(backAt)}.`
 
   const countsElections = measure === 'elections'
   const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
   if (countsElections && !hasPreVote && failsBeforeReturn)
-    return { text: `${shortage} Without pre-vote, each attempt before that is another election that fails.` }
-  if (!winner) return { text: `${shortage} Nothing can be committed before that.` }
+    return { text: `${shortage} Without pre-vote, the quorum holds elections before then, but nobody can win them.` }
+  if (!winner) return { text: `${shortage} Until then, the quorum cannot commit records.` }
 
   const timesOutWithoutFailure = timeout !== undefined && failedElections.length === 0
   if (countsElections && hasPreVote && timesOutWithoutFailure)
-    return { text: `${shortage} Pre-vote holds back the election until it can succeed.` }
+    return { text: `${shortage} The election starts only when a majority agrees to it (pre-vote).` }
   return { text: `${shortage} Only then can they elect ${nameOf(winner.node)}.` }
 }
 
@@ -95,6 +95,6 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   const losesOnlyMinority = majorityOf(world) <= fewestReached && fewestReached < voterCount
   if (!losesOnlyMinority) return undefined
   return {
-    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters, counting itself. That is a majority, so it stays the leader and can commit.`,
+    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters, counting itself. That is a majority, so it stays the leader and can commit records.`,
   }
 }

@@ -3,36 +3,36 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 
-export const ONLY_VOTER = 'A single voter is a majority by itself, so it needs no followers and no timeout applies.'
+export const ONLY_VOTER = 'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
 
 export const OBSERVER_SEARCH =
-  'An observer asks random voters for the leader, and waits for a whole request timeout on each that does not answer.'
+  'An observer asks random voters who the leader is. Each time that a voter does not answer, the observer waits for the whole request timeout.'
 
 export const UPDATE_VOTER_LOOP =
-  'UpdateRaftVoter is due, but cannot be sent while a Fetch is in flight, so the Raft thread keeps polling without a wait.'
+  'The follower cannot send its UpdateRaftVoter request while a Fetch is unanswered. Instead of sleeping, its Raft thread checks again and again.'
 
 /** Returns how many voters are a majority. */
 export const majorityOf = ({ voters }: QuorumWorld): number => Math.floor(voters.length / 2) + 1
 
 export function describeMissingMajority(world: QuorumWorld, running: number): string {
   const [needed, all] = [majorityOf(world), world.voters.length]
-  if (running === 0) return `A leader needs ${needed} of the ${all} voters, but none is running.`
+  if (running === 0) return `A leader needs ${needed} of the ${all} voters, but none of them is running.`
   if (running === 1) return `A leader needs ${needed} of the ${all} voters, but only one is running.`
   if (running < needed) return `A leader needs ${needed} of the ${all} voters, but only ${running} are running.`
   return `A leader needs ${needed} of the ${all} voters, but no voter can reach that many.`
 }
 
 export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: number): string =>
-  `Without new records, the leader holds a Fetch for ${formatDuration(maxFetchWait)}, and the network adds ${formatDuration(roundTripMs)}.`
+  `When the leader has no new records, it waits ${formatDuration(maxFetchWait)} before it answers a Fetch. The network adds ${formatDuration(roundTripMs)}.`
 
 export const describeTooSlowForFetchTimeout = ({ fetchTimeout }: QuorumConfig): string =>
-  `The fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
+  `A follower with a fetch timeout of ${formatDuration(fetchTimeout)} gives up before the response arrives.`
 
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
   `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`
 
 export const describeSlowFetch = ({ maxFetchWait, fetchTimeout }: QuorumConfig, roundTripMs: number): string =>
-  `An idle Fetch takes ${formatDuration(maxFetchWait + roundTripMs)}, which is too slow for a fetch timeout of ${formatDuration(fetchTimeout)}.`
+  `When there are no new records, a Fetch takes ${formatDuration(maxFetchWait + roundTripMs)}, which is too slow for a fetch timeout of ${formatDuration(fetchTimeout)}.`
 
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`
@@ -47,9 +47,9 @@ export const describeLateRetry = (name: string, { requestTimeout, fetchTimeout }
   `${name} would repeat its Fetch after the request timeout of ${formatDuration(requestTimeout)}, but its fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
 
 export const describeIsolatedElections = (name: string): string =>
-  `Without pre-vote, ${name} starts elections while it is cut off, and each one raises its epoch.`
+  `Without pre-vote, ${name} starts elections while it is cut off, and each election raises its election number (the epoch).`
 
-export const HIGHER_EPOCH = 'The leader steps down as soon as it learns of the higher epoch.'
+export const HIGHER_EPOCH = 'The leader steps down as soon as it sees the higher number.'
 
 export const describeUnknownLeader = (name: string): string =>
   `${name} does not learn of a leader before its election timeout expires.`

@@ -19,7 +19,7 @@ export const observerSearches: Entry = ({ trace, world, measure }) => {
     (row) => row < found.row && nodeOf(trace, row) === found.node,
   )
   if (hasWaited) return { text: `${start} ${OBSERVER_SEARCH}`, timers: ['request'] }
-  return { text: `${start} An observer learns of it from the response to one of its Fetch requests.` }
+  return { text: `${start} An observer learns of the new leader from the response to one of its Fetch requests.` }
 }
 
 export const threadLoops: Entry = ({ trace, history, measure }) => {
@@ -27,7 +27,7 @@ export const threadLoops: Entry = ({ trace, history, measure }) => {
   const why = busyLoopOf(trace, history.busyLoopRow)?.why
   if (why === 'update voter') return { text: UPDATE_VOTER_LOOP }
   return {
-    text: 'A timer of an observer has expired, but the observer cannot act on it. So its Raft thread keeps polling without a wait.',
+    text: 'A timer of an observer has expired, but the observer cannot act on it. Instead of sleeping, its Raft thread checks again and again.',
   }
 }
 
@@ -43,13 +43,13 @@ export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, world }) =
   const intervalMs = checkIntervalOf(world)
   const half = formatDuration(intervalMs)
   if (repeats.value === 0) {
-    const text = `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}), so the leader does not repeat the request.`
+    const text = `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}), so the leader does not announce itself again.`
     return { text, timers }
   }
   const rule = `The leader announces itself again if a voter has not fetched for half the fetch timeout (${half}).`
   const [leader, ...followers] = world.voters
   const cycleMs = world.config.maxFetchWait + Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
   if (cycleMs >= intervalMs)
-    return { text: `${rule} An idle voter fetches only every ${formatDuration(cycleMs)}.`, timers }
-  return { text: `${rule} Even a healthy voter can be that late with a Fetch.`, timers }
+    return { text: `${rule} When there are no new records, a voter fetches only every ${formatDuration(cycleMs)}.`, timers }
+  return { text: `${rule} Even a healthy voter’s Fetch can be that late.`, timers }
 }

@@ -34,13 +34,13 @@ export const votesAreTooSlow: Entry = (facts) => {
 
   // Mention the fetch timeout only if it is too short as well.
   if (slowFetch?.limit !== 'fetchTimeout') {
-    const text = `${describeSlowVotes(config, roundTripMs)} So no voter gets its votes in time.`
+    const text = `${describeSlowVotes(config, roundTripMs)} So the votes always arrive too late.`
     return { text, timers: ['election'] }
   }
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
   const timers = ['fetch', 'election']
   if (hasPreVote && elections.length === 0)
-    return { text: `${cause} The followers give up on the leader, but cannot even win a pre-vote.`, timers }
+    return { text: `${cause} The followers give up on the leader, but cannot get a majority to agree to an election (pre-vote).`, timers }
   return { text: `${cause} The followers give up on the leader, and each election fails.`, timers }
 }
 
@@ -67,7 +67,7 @@ export const requestTimeoutIsTooShort: Entry = ({ slowFetch, config, elections, 
 
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
   if (hasPreVote && elections.length === 0)
-    return { text: `${cause} The followers time out, but cannot even win a pre-vote.`, timers }
+    return { text: `${cause} The followers time out, but cannot get a majority to agree to an election (pre-vote).`, timers }
   return { text: `${cause} The followers time out, and each of their elections fails.`, timers }
 }
 
@@ -79,7 +79,7 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   const name = nameOf(slowFetch.timeout.node)
   const idleFetchMs = config.maxFetchWait + slowFetch.roundTripMs
   return {
-    text: `${name} times out, because an idle Fetch takes ${formatDuration(idleFetchMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Its pre-vote does not succeed, so the leader stays.`,
+    text: `${name} times out, because a Fetch without new records takes ${formatDuration(idleFetchMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Too few voters agree to an election (pre-vote), so the leader stays.`,
     timers: ['fetch'],
   }
 }
@@ -95,7 +95,7 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
   const doesOtherTimeOut = timeouts.some(({ node, at }) => node !== election.node && isDuringPreVote(at))
   if (!doesOtherTimeOut) return undefined
   return {
-    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they grant each other’s pre-votes.`,
+    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they agree to each other’s requests for an election (pre-vote).`,
     timers: ['fetch'],
   }
 }

@@ -76,7 +76,7 @@ export const responsesAreInTime: Entry = (facts) => {
     return { text: `The run ends before a follower could reach its fetch timeout of ${limit}.`, timers: ['fetch'] }
   const longest = formatDuration(facts.config.fetchTimeout - closest.left)
   return {
-    text: `The leader’s responses arrive at most ${longest} apart, within the fetch timeout of ${limit}. So no follower asks for an election.`,
+    text: `The leader’s responses arrive at most ${longest} apart, within the fetch timeout of ${limit}. So the followers do not ask for an election.`,
     timers: ['fetch'],
   }
 }

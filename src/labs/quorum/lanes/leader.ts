@@ -17,7 +17,7 @@ const UNAVAILABLE_LABELS = {
   paused: 'frozen',
   'cut off': 'cut off',
   'followers paused': 'followers frozen',
-  idle: 'no majority fetches',
+  idle: 'too few voters fetch',
 }
 
 /** A limit stopped the run before its planned end, `to`. */

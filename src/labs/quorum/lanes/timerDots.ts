@@ -9,7 +9,7 @@ import type { TimerPeriod } from '../../../base/core/timers.ts'
 const expiryStyles: { readonly [timer: string]: readonly [Tone, LabelSource] | undefined } = {
   election: ['failed', 'election timeout'],
   'election-backoff': ['plain', 'backoff ends'],
-  'check-quorum': ['failed', detailed('check-quorum timeout', 'no majority has fetched')],
+  'check-quorum': ['failed', detailed('check-quorum timeout', 'too few voters have fetched')],
 }
 
 export class TimerDots {

@@ -34,11 +34,12 @@ export function ElectionTerms() {
       <h3>Terms</h3>
       <ul className="election-terms">
         <li>
-          An <dfn>election</dfn> is an epoch with at least 1 candidate. An epoch without a leader is <dfn>skipped</dfn>.
+          Each <dfn>election</dfn> has a number, the epoch. An epoch counts as an election if it has at least one
+          candidate. It is <dfn>skipped</dfn> if nobody wins.
         </li>
         <li>
-          A <dfn>working leader</dfn> can commit. It is running, and it reaches a majority of the voters in both
-          directions. Frozen voters do not count. After an outage, it works only when a majority fetches from it again.
+          A <dfn>working leader</dfn> can commit records. It is running, and it can exchange messages with a majority of the voters.
+          Frozen voters do not count. After an outage, the leader counts as working only when a majority fetches from it again.
         </li>
         <li>
           An election is <dfn>unnecessary</dfn> if the leader was running and connected to a majority when the timer

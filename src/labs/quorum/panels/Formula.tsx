@@ -41,7 +41,7 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
   return (
     <>
       <h4>
-        {title} <span className="quiet">(idle log, leader {raftNodeName(trace, leader)}, values in ms)</span>
+        {title} <span className="quiet">(no new records, leader {raftNodeName(trace, leader)}, values in ms)</span>
       </h4>
       <ul className="timer-conditions" aria-label={title}>
         {conditionsOf(world, leader, followers[0] ?? leader).map((condition) => (

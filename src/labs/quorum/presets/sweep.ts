@@ -22,7 +22,7 @@ export const sweepPresets: readonly Preset[] = [
     id: 'sweep-fetch-timeout',
     link: 'sweep-fetch',
     title: 'A fetch timeout for pauses and crashes',
-    question: 'Which fetch timeout survives a pause, but replaces a crashed leader in time?',
+    question: 'Which fetch timeout lets the leader survive a pause, and still gets a crashed leader replaced in time?',
     inputs: ['nodes', 'latency', FETCH],
     seed: 1,
     until: 6000,

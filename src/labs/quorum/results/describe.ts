@@ -12,7 +12,7 @@ export function describe(scenario: Scenario): readonly string[] {
   const voters = formatCount(world.nodes.length - observers, 'voter')
   const { start, followerOffset } = quorumOf(scenario) ?? {}
   const leader = start === 'elected' ? 'newly elected' : 'stable'
-  const apart = start === 'steady' && followerOffset ? ` The followers are up to ${followerOffset} ms apart.` : ''
+  const apart = start === 'steady' && followerOffset ? ` The followers fetch up to ${followerOffset} ms apart.` : ''
   return [
     `The quorum has ${voters}${others}. The one-way latency is ${describeLatency(scenario)}.`,
     `It starts with a ${leader} leader.${apart}`,

@@ -54,7 +54,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     margin: [
       {
         suspects: [settingKeys.fetchTimeout],
-        text: ['the margin is the time left before a follower reaches ', value('fetchTimeout')],
+        text: ['the margin is the shortest time that a follower had left before it would have reached ', value('fetchTimeout')],
       },
     ],
     busyLoop:
@@ -89,7 +89,7 @@ function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   const gap = gaps.length > 1 && gaps.find(({ to }) => to > longest.from)
   const lack = describeMissingMajority(world, running)
   const text = gap
-    ? `One gap of ${formatResultDuration(lengthOf(gap), true)} starts at ${formatResultDuration(gap.from, true)}. ${lack}`
+    ? `At ${formatResultDuration(gap.from, true)}, the quorum loses its leader for ${formatResultDuration(lengthOf(gap), true)}. ${lack}`
     : lack
   return [{ suspects: [], about: ['faults'], text: [text] }]
 }
@@ -191,12 +191,12 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const hasElection = electionsOf(trace, world).length > 0
   const hasFailedPreVote = failedPreVotes(trace).length > 0
   const withElection = hasFailedPreVote
-    ? 'a failed pre-vote does not raise the epoch'
-    : 'a pre-vote round comes before each election'
+    ? 'an election starts only if a majority agrees to it in a pre-vote'
+    : 'before each election, a majority must agree to it in a pre-vote'
   if (preVote === 'asked' && (hasFailedPreVote || hasElection))
     found.push({ suspects: ['preVote'], text: [hasElection ? withElection : 'pre-vote prevents an election'] })
   if (voterFetches === 'best node' && !hasElection)
-    found.push({ suspects: ['voterFetches'], text: ['a voter asks a bootstrap node for the leader'] })
+    found.push({ suspects: ['voterFetches'], text: ['a voter asks a bootstrap node who the leader is'] })
   if (requestSlots === 'by node' && fetchTimeouts(trace).length === 0)
     found.push({ suspects: ['requestSlots'], text: ['a follower retries its Fetch after the request timeout'] })
   const { update, next } = delayedFetchOf(trace, world)
@@ -223,7 +223,7 @@ function followerRemarks(scenario: Scenario): RichText[] {
   return faults.length > 0 && isOfProcess && node !== leader && sourcePresetOf(scenario) === undefined
     ? [
         [
-          `n${node + 1} is not the leader. To hit the leader, choose n${leader + 1}, which is "node": ${leader} in a file.`,
+          `n${node + 1} is not the leader. To apply the fault to the leader, choose n${leader + 1}, which is "node": ${leader} in a file.`,
         ],
       ]
     : []

@@ -41,7 +41,7 @@ function explainMissingEffect(fault: Fault, faults: readonly Fault[]): RemarkTex
   if (fault.kind === 'resign' || fault.kind === 'append')
     return noEffect(`${name} is not the leader at ${time}`, 'Choose the leader.')
   if (fault.kind === 'lose message' || isLinkFault(fault))
-    return noEffect('no such message is sent while it lasts', 'Make it longer, or choose other nodes.')
+    return noEffect('no such message is sent during the fault', 'Make the fault longer, or choose other nodes.')
 
   // What remains are the faults of a node, such as a freeze. Two of one kind that overlap act as one, whose events all
   // belong to the first. With freezes from 1 s to 3 s and from 2 s to 5 s, the second has no events, but adds 2 s.

@@ -69,7 +69,7 @@ const namesOf = (input: AdviceInput, nodes: readonly number[]): string =>
   formatList(nodes.map((node) => nameOf(input, node)))
 
 const describeIdleFetch = (trip: number): string =>
-  `An idle Fetch takes ${MAX_FETCH_WAIT + trip} ms: ${MAX_FETCH_WAIT} ms long poll and ${trip} ms round trip.`
+  `Without new records, a Fetch takes ${MAX_FETCH_WAIT + trip} ms: the leader waits ${MAX_FETCH_WAIT} ms, and the round trip takes ${trip} ms.`
 
 /** The fetch timer margin on an idle log: F - W - round trip. */
 const idleMargin = (input: AdviceInput, node: number): number =>
@@ -132,12 +132,12 @@ function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAd
   const margin = isRequestFirst
     ? `The request timeout of ${config.requestTimeout} ms expires before the fetch timeout, and leaves a margin of ${Math.max(0, config.requestTimeout - sum)} ms`
     : `The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms`
-  const parts = `An idle Fetch takes ${sum} ms: ${up} ms to the leader, ${MAX_FETCH_WAIT} ms long poll and ${down} ms back.`
+  const parts = `Without new records, a Fetch takes ${sum} ms: ${up} ms to reach the leader, ${MAX_FETCH_WAIT} ms of waiting there, and ${down} ms for the way back.`
   return {
     key: FETCH,
     rule: 'idleFetch',
     holds,
-    about: `An idle Fetch from ${namesOf(input, nodes)} completes in time`,
+    about: `A Fetch from ${namesOf(input, nodes)} completes in time, even without new records`,
     description: holds
       ? `${parts} ${margin} for a leader pause.`
       : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
@@ -164,7 +164,7 @@ function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
       about: 'A Fetch completes before the request times out',
       description: holds
         ? `${parts} is longer.`
-        : `${parts} expires first. The follower retries every idle Fetch and ignores the late response.`,
+        : `${parts} expires first. The follower retries every such Fetch and ignores the late response.`,
     },
   ]
 }
@@ -173,16 +173,16 @@ function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
 function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
   const { config, behavior } = input
   const node = farthestFollower(input)
-  const common = { key: REQUEST, rule: 'lostMessage', about: 'A follower tolerates 1 lost Fetch or response' } as const
+  const common = { key: REQUEST, rule: 'lostMessage', about: 'A follower tolerates one lost Fetch or response' } as const
   if (behavior.requestSlots === 'by id') {
     const description =
-      'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
+      'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'
     return { ...common, holds: false, description }
   }
   const idle = MAX_FETCH_WAIT + roundTrip(input, node, input.leader)
   const timeout = `The request timeout of ${config.requestTimeout} ms`
   if (config.requestTimeout <= idle) {
-    const description = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not.`
+    const description = `${timeout} is too short, because a Fetch without new records takes ${idle} ms. The follower retries every such Fetch, even if it is not lost.`
     return { ...common, holds: false, moot: true, description }
   }
   const detour = retryDetour(input, node)
@@ -193,8 +193,8 @@ function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
     ...common,
     holds,
     description: holds
-      ? `${parts} is shorter, so ${nameOf(input, node)} retries in time.`
-      : `${parts} is not shorter, so ${nameOf(input, node)} retries too late.`,
+      ? `${parts} expires within that time, so ${nameOf(input, node)} retries in time.`
+      : `${parts} does not expire within that time, so ${nameOf(input, node)} retries too late.`,
   }
 }
 
@@ -240,10 +240,10 @@ function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
       key: FETCH,
       rule: 'beginEpoch',
       holds,
-      about: 'A healthy voter receives no BeginQuorumEpoch',
+      about: 'The leader does not repeat BeginQuorumEpoch to a healthy voter',
       description: holds
-        ? `${parts} The next Fetch arrives before BeginQuorumEpoch is due.`
-        : `${parts} A healthy voter may receive BeginQuorumEpoch, which only costs a message.`,
+        ? `${parts} The next Fetch arrives before the leader would announce itself again.`
+        : `${parts} The leader may announce itself again to a healthy voter, which only costs a message.`,
     },
   ]
 }
@@ -276,13 +276,13 @@ function checkLeaderSurvivesPreVote(input: AdviceInput): TimeoutAdvice[] {
   const gap = config.fetchTimeout + trip
   const check = Math.trunc(1.5 * config.fetchTimeout)
   const holds = gap < check
-  const parts = `After a failed pre-vote, Fetch requests are ${gap} ms apart: ${config.fetchTimeout} ms fetch timeout and ${trip} ms round trip. The check-quorum timeout of ${check} ms`
+  const parts = `After a failed pre-vote, the follower’s Fetch requests are ${gap} ms apart: the fetch timeout of ${config.fetchTimeout} ms plus a round trip of ${trip} ms. The leader’s check-quorum timeout of ${check} ms`
   return [
     {
       key: FETCH,
       rule: 'checkQuorum',
       holds,
-      about: 'The leader tolerates 1 failed pre-vote',
+      about: 'The leader tolerates one failed pre-vote',
       description: holds ? `${parts} is longer.` : `${parts} expires first, so the leader resigns.`,
     },
   ]
@@ -310,6 +310,6 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
     )
   if (fetchTimeout >= PROPOSED_BOUND) return rest
   const fits = !broken.some(({ rule }) => rule === 'idleFetch')
-  const text = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`
+  const text = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough even for a Fetch that waits for new records.' : ''}`
   return [{ key: FETCH, label: REJECTS, text }, ...rest.filter(({ key }) => key !== FETCH)]
 }

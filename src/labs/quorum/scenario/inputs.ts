@@ -15,7 +15,7 @@ const voters = fieldInput(
   {
     id: 'nodes',
     label: 'Voters',
-    help: 'The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults.',
+    help: 'The number of nodes in controller.quorum.voters. If you lower it, the last voters are removed, but their faults are kept.',
     path: 'world.nodes',
     get: ({ world }) => voterCount(world.nodes),
     set: setVoters,

@@ -44,7 +44,7 @@ function checkVoters(nodes: readonly Node[], place: Place): readonly Node[] {
       'Make the other nodes observers.',
     )
   else if (nodes.length > 0 && voters === 0)
-    refuse(place, 'The quorum has no voters, so it cannot elect a leader.', 'Make at least 1 node a voter.')
+    refuse(place, 'The quorum has no voters, so it cannot elect a leader.', 'Make at least one node a voter.')
   else return nodes
   return nodes.map((_, n) => ({ ...defaultQuorumNode(n + 1), ...(n >= limits.voters && { observer: true }) }))
 }
@@ -68,7 +68,7 @@ const linkEnd = index({
 })
 
 const { note: _, ...latency } = latencyField
-export const linkLatencyField = { ...latency, help: 'The one-way latency of this link, in place of the common one.' }
+export const linkLatencyField = { ...latency, help: 'The one-way latency of this link, in place of the latency that all other links have.' }
 
 const link = record(
   { from: required(linkEnd), to: required(linkEnd), latency: required(linkLatencyField) },
@@ -77,7 +77,7 @@ const link = record(
     head: ['from', 'to', 'latency'],
     separator: '-',
     check: (each, place) =>
-      each.from !== each.to ? each : refuse(place, 'The link connects a node to itself.', 'Use 2 different nodes.'),
+      each.from !== each.to ? each : refuse(place, 'The link connects a node to itself.', 'Use two different nodes.'),
   },
 )
 
@@ -128,14 +128,14 @@ const fields = {
   }),
   proposedBound: flag({
     label: 'Check the proposed minimum of 1000 ms',
-    help: 'KIP-1236 is a draft that is in no release. The settings table marks the values that it would reject, and those that it would accept although they are too short. The run does not change.',
+    help: 'KIP-1236 is a draft, and is not part of any release. With this option, the settings table marks the values that the KIP would reject, and those that it would accept although they are too short. The simulation does not change.',
     omit: false,
     isImplied: true,
   }),
   followerOffset: duration({
     name: 'The follower offset',
     label: 'Follower offset',
-    help: 'With a stable leader, the last follower fetches this much later than the first. At 0, they time out together and split the vote. Real followers are up to 12 ms apart.',
+    help: 'With a stable leader, the last follower fetches this much later than the first. At 0, they time out together and split the vote. Real followers fetch up to 12 ms apart.',
     range: [0, 50],
     max: 500,
     omit: 0,

@@ -6,15 +6,15 @@ import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../bas
 const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/rules.ts')>> = {
   'wait-fetch-timer': {
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.remainingFetchTimeMs',
-    description: 'A follower polls again when its fetch timer expires.',
+    description: 'A follower’s thread wakes up when its fetch timer expires.',
   },
   'wait-update-voter': {
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.remainingUpdateVoterPeriodMs',
-    description: 'A follower polls again when UpdateRaftVoter may be due.',
+    description: 'A follower’s thread wakes up when it may be time to send UpdateRaftVoter.',
   },
   'wait-election-timer': {
     source: 'KafkaRaftClient.pollCandidate, pollUnattachedAsVoter, pollResigned',
-    description: 'A voter without a leader polls again when its election timer expires.',
+    description: 'A voter without a leader wakes up when its election timer expires.',
   },
   'wait-candidate-backoff': {
     source: 'KafkaRaftClient.pollCandidate; CandidateState.remainingBackoffMs',
@@ -22,7 +22,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'wait-quorum-request': {
     source: 'RequestManager.remainingRequestTimeMs',
-    description: 'An in-flight request blocks the next one until the request timeout.',
+    description: 'While a request is unanswered, the node cannot send the next one until the request timeout expires.',
   },
   'wait-quorum-retry': {
     source: 'RequestManager.remainingBackoffMs',
@@ -30,11 +30,11 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'wait-tick': {
     source: 'KafkaRaftClient.maybeSendBeginQuorumEpochRequests',
-    description: 'A leader polls again when the next BeginQuorumEpoch is due.',
+    description: 'A leader’s thread wakes up when it is time to announce itself again (BeginQuorumEpoch).',
   },
   'wait-check-quorum': {
     source: 'LeaderState.timeUntilCheckQuorumExpires',
-    description: 'A leader polls again when its check-quorum timer expires.',
+    description: 'A leader’s thread wakes up when its check-quorum timer expires.',
   },
   'wait-append-linger': {
     source: 'BatchAccumulator.timeUntilDrain',
@@ -48,17 +48,17 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   'wait-quorum-spin': {
     source: 'KafkaRaftClient.poll',
     description:
-      'A timer has expired, but the thread cannot act on it yet. It polls repeatedly with a timeout of 0 ms.',
+      'A timer has expired, but the thread cannot act on it yet. Instead of sleeping, the thread checks again and again.',
   },
   // Why a message was sent.
   'fetch-sent': {
     source: 'KafkaRaftClient.maybeSendFetchOrFetchSnapshot',
-    description: 'A follower always keeps 1 Fetch to its leader in flight.',
+    description: 'A follower sends the next Fetch to its leader as soon as the last one is answered.',
   },
   'fetch-bootstrap': {
     source: 'KafkaRaftClient.maybeSendFetchToAnyBootstrap; RequestManager.findReadyBootstrapServer',
     description:
-      'If the leader is unknown or does not respond, a node with no request in flight fetches from a random bootstrap node.',
+      'If the leader is unknown or does not respond, a node fetches from a random bootstrap node, unless it still waits for another response.',
   },
   'vote-sent': {
     source: 'KafkaRaftClient.maybeSendVoteRequests',
@@ -79,13 +79,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   'update-voter-sent': {
     source: 'KafkaRaftClient.pollFollowerAsVoter, shouldSendUpdateVoteRequest',
     description:
-      'A follower sends UpdateRaftVoter once per leader, instead of a Fetch. It is due after 1 fetch timeout.',
+      'A follower sends UpdateRaftVoter once to each leader, in place of a Fetch. It does so after one fetch timeout.',
   },
   'quorum-answered': { source: 'KafkaRaftClient.handleRequest', description: 'The node responds immediately.' },
   'fetch-answered-at-once': {
     source: 'KafkaRaftClient.handleFetchRequest',
     description:
-      'A Fetch completes immediately if there are records, a newer high watermark, diverging logs or an error.',
+      'The leader answers a Fetch immediately if it has new records, if more records are committed, if the two logs differ, or if there is an error.',
   },
   // What happened to a message.
   'lost-by-cut': { source: 'the scenario', description: 'A cut link drops the message without an error.' },
@@ -139,15 +139,15 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'pre-votes-granted': {
     source: 'KafkaRaftClient.maybeTransitionForward; KIP-996',
-    description: 'A voter that wins the pre-vote becomes a candidate in a new epoch.',
+    description: 'When a majority agrees to an election (pre-vote), the voter becomes a candidate in a new epoch.',
   },
   'pre-votes-rejected': {
     source: 'KafkaRaftClient.maybeHandleElectionLoss; KIP-996',
-    description: 'A voter that loses the pre-vote returns to its previous state. The epoch does not change.',
+    description: 'If too few voters agree to an election (pre-vote), the voter returns to its previous state. The epoch does not change.',
   },
   'higher-epoch': {
     source: 'KafkaRaftClient.maybeTransition, handleVoteRequest',
-    description: 'A node leaves its current state when it receives a higher epoch.',
+    description: 'A node leaves its current state when a message has a higher epoch, which means that a newer election has started.',
   },
   'leader-told': {
     source: 'KafkaRaftClient.maybeTransition, maybeHandleCommonResponse',
@@ -159,7 +159,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'check-quorum-expired': {
     source: 'KafkaRaftClient.pollLeader; LeaderState.timeUntilCheckQuorumExpires',
-    description: 'A leader resigns if no majority fetches within 1.5 fetch timeouts.',
+    description: 'A leader resigns if it does not hear from a majority for 1.5 times the fetch timeout.',
   },
   'resign-asked': {
     source: 'KafkaRaftClient.resign, pollLeader',
@@ -176,7 +176,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'leader-change-appended': {
     source: 'LeaderState.appendStartOfEpochControlRecords',
-    description: 'A new leader first appends a record in its own epoch. The high watermark cannot advance without it.',
+    description: 'A new leader first appends a record of its own. It cannot commit any records until a majority has this one.',
   },
   'records-appended': {
     source: 'BatchAccumulator.timeUntilDrain; KafkaRaftClient.maybeAppendBatches',
@@ -188,18 +188,18 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'log-truncated': {
     source: 'KafkaRaftClient.handleFetchResponse; ReplicatedLog.truncateToEndOffset',
-    description: 'A follower truncates its log to the offset where it diverges from the leader’s log.',
+    description: 'A follower removes the records at the end of its log that differ from the leader’s log.',
   },
   'mark-of-majority': {
     source: 'LeaderState.maybeUpdateHighWatermark',
     description:
-      'The high watermark advances to the offset that a majority has fetched. That must include a record of the current epoch.',
+      'Records are committed, and the high watermark advances, when a majority has fetched them. They must include a record from the current leader.',
   },
   'mark-fetched': {
     source: 'KafkaRaftClient.updateFollowerHighWatermark',
-    description: 'A follower takes the high watermark from the Fetch response.',
+    description: 'The Fetch response tells a follower which records are committed (the high watermark).',
   },
-  'mark-unknown': { source: 'QuorumState', description: 'This state has no high watermark.' },
+  'mark-unknown': { source: 'QuorumState', description: 'In this state, a node does not know which records are committed.' },
   'votes-begun': { source: 'CandidateState; ProspectiveState', description: 'A node first counts its own vote.' },
   'vote-counted': {
     source: 'KafkaRaftClient.handleVoteResponse',
@@ -216,11 +216,11 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'park-log-grew': {
     source: 'KafkaRaftClient.flushLeaderLog; ThresholdPurgatory.maybeComplete',
-    description: 'New records end the wait. The Fetch counts as a new one.',
+    description: 'The leader answers a waiting Fetch as soon as it has new records. It treats the Fetch as if it had just arrived.',
   },
   'park-mark-moved': {
     source: 'KafkaRaftClient.onUpdateLeaderHighWatermark; KIP-1166',
-    description: 'A new high watermark ends the wait. The Fetch counts as a new one.',
+    description: 'The leader answers a waiting Fetch as soon as more records are committed. It treats the Fetch as if it had just arrived.',
   },
   'park-failed': {
     source: 'KafkaRaftClient.onBecomeFollower, transitionToResigned',
@@ -267,7 +267,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'check-quorum-begun': {
     source: 'LeaderState',
-    description: 'A new leader starts its check-quorum timer with 1.5 fetch timeouts.',
+    description: 'A new leader starts its check-quorum timer, which lasts 1.5 times the fetch timeout.',
   },
   'check-quorum-restarted': {
     source: 'LeaderState.updateCheckQuorumForFollowingVoter',

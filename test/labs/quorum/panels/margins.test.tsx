@@ -77,8 +77,8 @@ test('the conditions use the values of the run and link to their settings', asyn
   // 3.9.1 does not limit its ticks to stale voters. A lost response is not tolerated, whether the loss is reported or
   // silent.
   expect(others.map(({ textContent }) => textContent?.split('.')[0])).toEqual([
-    'A follower tolerates 1 connection reset when a response is due: no (margin −820 ms)',
-    'A follower tolerates 1 message that is lost without an error: no (margin −2300 ms)',
+    'A follower tolerates one connection reset just before a response would arrive: no (margin −820 ms)',
+    'A follower tolerates one message that is lost without an error: no (margin −2300 ms)',
   ])
   expect(
     within(rules).getAllByRole('button', {

@@ -91,7 +91,7 @@ test('the form has no client fields', async () => {
     .getAllByRole('option')
     .map((option) => option.textContent)
   expect(labels.slice(0, 9)).toEqual(['3.7', '3.8', '3.9.0', '3.9.1', '4.0', '4.1', '4.2', '4.3', '4.4'])
-  expect(labels.slice(9).join()).toMatch(/3.3 to 3.6: There are no recordings/)
+  expect(labels.slice(9).join()).toMatch(/3.3 to 3.6: We have not recorded these releases/)
 })
 
 test('a fault has two ends, a message and a number', async () => {
@@ -127,7 +127,7 @@ test('groups the timeout checks of equal variants', () => {
   const advice = screen.getByText('Timeout checks').closest('details')
   expect(advice).toHaveTextContent(/An idle Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
   expect(advice).toHaveTextContent(
-    /A follower tolerates 1 lost Fetch or response: failed\. A retry takes 520 ms. That leaves 1480 ms.*2000 ms is not shorter/,
+    /A follower tolerates one lost Fetch or response: failed\. A retry takes 520 ms. That leaves 1480 ms.*2000 ms is not shorter/,
   )
   expect(within(advice).getAllByRole('group')).toHaveLength(8)
 })
