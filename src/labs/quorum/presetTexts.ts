@@ -118,7 +118,7 @@ export const presetTexts: PresetTexts = {
       'KAFKA-15489',
     ],
     background:
-      'The followers start an election after the fetch timeout. In every release, random timers decide how long the election takes. The old leader resigns if it does not hear from a majority of the voters for 1.5 times the fetch timeout.',
+      'The followers start an election after the fetch timeout. In every release, random timers decide how long the election takes. The old leader resigns if it does not get Fetch requests from a majority of the voters for 1.5 times the fetch timeout.',
   },
   'bound-249-250': {
     problem: TIMEOUT_TOO_SHORT,

@@ -6,7 +6,7 @@ import { controllerReleases } from '../../base/kafka/releases.ts'
 const changes: ReleaseNotes = {
   '3.7': [
     {
-      text: 'A leader resigns if it does not hear from a majority for 1.5 times the fetch timeout (KAFKA-15489). It announces itself to a voter (BeginQuorumEpoch) until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
+      text: 'A leader resigns if it does not get Fetch requests from a majority for 1.5 times the fetch timeout (KAFKA-15489). It announces itself to a voter (BeginQuorumEpoch) until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
     },
   ],
   '3.8': [{ text: 'A follower wakes up when its request times out, and retries the Fetch.' }],

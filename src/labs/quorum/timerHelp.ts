@@ -52,7 +52,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
     },
     'election-backoff': {
       starts: 'when a candidate is rejected by a majority, or its election timeout expires.',
-      stops: 'when the candidate learns of a leader or of a newer election.',
+      stops: 'when the candidate learns of a leader or of a higher epoch (the number of an election).',
       expiry: behavior.preVote === 'asked' ? 'The voter asks the others again to agree to an election (pre-vote).' : 'The voter starts a new election.',
       relation:
         'The wait is random, and its range doubles with each lost election. Since Kafka 4.1, a candidate only waits for its election timeout.',
@@ -63,7 +63,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
     },
     'successor-backoff': {
       starts: 'when the leader tells a follower that it resigns (EndQuorumEpoch).',
-      stops: 'when the follower learns of a newer election.',
+      stops: 'when the follower learns of a higher epoch (the number of an election).',
       expiry: 'The follower starts an election.',
       relation:
         'This wait replaces the fetch timeout. The first successor in the leader’s list does not wait. The others wait for up to controller.quorum.election.backoff.max.ms.',
@@ -117,7 +117,7 @@ function electionHelp({ preVote, candidateBackoff }: QuorumBehavior): TimerHelp 
     stops: 'when the voter wins, or learns of a leader.',
     expiry: `${retry} ${others}`,
     relation:
-      'It is the fetch timeout that detects a failed leader, and not this one. Each wait is random, between 1 and 2 times the setting, so that two candidates rarely split the votes twice in a row.',
+      'This timeout does not detect a failed leader, which is the job of the fetch timeout. Each wait is random, between 1 and 2 times the setting, so that two candidates rarely split the votes twice in a row.',
     log: hasBackoff
       ? 'Election has timed out, backing off for 100ms'
       : 'Election was not granted, transitioning to prospective',

@@ -18,7 +18,7 @@ export const partitionMeasures = {
     isFlag: true,
     drawback: 'The partition does not accept writes until a failed broker is back',
   },
-  visible: count('Records that are lost after they were readable, but not acknowledged', 'Unacknowledged, lost'),
+  visible: count('Lost records that consumers could read, but that were not acknowledged', 'Unacknowledged, lost'),
   rejected: count('Rejected writes', 'Rejected', 3),
   failed: count('Writes that fail after the append', 'Failed'),
   paused: {

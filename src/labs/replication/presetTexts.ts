@@ -13,13 +13,13 @@ export const presetTexts: PresetTexts = {
     problem: QUESTIONS,
     keywords: ['data loss', 'lose messages', 'durability', 'two brokers', 'power loss'],
     background:
-      'Both followers crash, and a record is sent. Then the leader crashes and loses its unflushed log. With acks=all, min.insync.replicas decides how many copies an acknowledged record has.',
+      'Both followers crash, and a record is sent. Then the leader crashes, and loses the records that it had not flushed to disk. With acks=all, min.insync.replicas decides how many copies an acknowledged record has.',
   },
   'kafka-1555-requirements': {
     problem: LOST,
     keywords: ['KAFKA-1555 requirements'],
     background:
-      'KAFKA-1555 asks that 3 brokers lose nothing and accept writes while 1 is down, and lose nothing while 2 are down. Kafka 0.8.1 has no min.insync.replicas, and always allows an unclean election.',
+      'KAFKA-1555 asks for two things from three brokers. While one is down, they must keep every acknowledged record and accept writes. While two are down, they must still keep every acknowledged record. Kafka 0.8.1 does not have min.insync.replicas, and it can always elect a replica that is out of sync (an unclean election).',
   },
   'kafka-1555-case-1': {
     problem: LOST,
@@ -37,37 +37,37 @@ export const presetTexts: PresetTexts = {
     problem: LOST,
     keywords: ['KAFKA-1555'],
     background:
-      'acks=all waits only for the ISR, which can be the leader alone. KAFKA-1555 added min.insync.replicas in Kafka 0.8.2. With 2, the producer gets an error instead.',
+      'acks=all waits only for the replicas that are in sync (the ISR), and that can be the leader alone. KAFKA-1555 added min.insync.replicas in Kafka 0.8.2. With min.insync.replicas=2, the producer gets an error when only the leader is in sync.',
   },
   'follower-without-the-record': {
     problem: LOST,
     keywords: ['KAFKA-1555'],
     background:
-      'A follower can be in the ISR and lack the latest record. The controller elects a member of the ISR without comparing their logs.',
+      'A follower can count as in sync (be in the ISR) although it does not have the latest record yet. The controller elects a member of the ISR without comparing their logs.',
   },
   'kafka-1555-case-2': {
     problem: LOST,
     keywords: ['KAFKA-1555 case 2', 'KAFKA-1697', 'data loss'],
     background:
-      'With acks=2, the leader waits for 1 in-sync follower. The controller elects a member of the ISR without comparing their logs. Kafka 0.9 removed values above 1 (KAFKA-1697).',
+      'With acks=2, the leader waits for one in-sync follower. The controller elects a member of the ISR without comparing their logs. Since Kafka 0.9, acks cannot be greater than 1 (KAFKA-1697).',
   },
   'kafka-1555-case-3-1': {
     problem: ISR,
     keywords: ['KAFKA-1555 case 3.1', 'UnderReplicatedPartitions'],
     background:
-      'A follower joins the ISR only when it has reached the leader’s high watermark. replica.lag.max.messages decides only when it leaves.',
+      'A follower joins the in-sync replicas (ISR) only when it has all committed records. replica.lag.max.messages only decides when a follower leaves the ISR.',
   },
   'kafka-1555-case-3-2': {
     problem: ISR,
     keywords: ['KAFKA-1555 case 3.2', 'Shrinking ISR'],
     background:
-      'acks=all waits only for the replicas in the ISR. If the leader is the only one left, an acknowledged record has 1 copy.',
+      'acks=all waits only for the replicas in the ISR. If the leader is the only one left, an acknowledged record has only one copy.',
   },
   'one-message-behind': {
     problem: ISR,
     keywords: ['KAFKA-1546', 'Shrinking ISR'],
     background:
-      'Up to Kafka 0.8.2, a follower leaves the ISR when it lags by more than replica.lag.max.messages, which a burst can cause. Since 0.9, only the time since it last caught up counts (KAFKA-1546).',
+      'Up to Kafka 0.8.2, a follower leaves the ISR when it is more than replica.lag.max.messages records behind. A burst of records is enough for that. Since Kafka 0.9, only the time since the follower last caught up counts (KAFKA-1546).',
   },
   'kafka-1555-two-failures': {
     problem: LOST,
@@ -79,7 +79,7 @@ export const presetTexts: PresetTexts = {
     problem: TRUNCATED,
     keywords: ['KIP-101', 'Truncating log'],
     background:
-      'A follower’s high watermark can lag behind the leader’s. Before Kafka 0.11, a replica truncates its log to its own high watermark, which can remove acknowledged records.',
+      'A follower learns later than the leader that a record is committed. Before Kafka 0.11, it removes all records that it does not know to be committed when the leader changes. That can include acknowledged records.',
   },
   'min-isr-rejects': {
     problem: FAILING,
@@ -89,91 +89,91 @@ export const presetTexts: PresetTexts = {
       'Messages are rejected since there are fewer in-sync replicas than required',
     ],
     background:
-      'With acks=all, the leader rejects a write while the ISR has fewer members than min.insync.replicas. That trades availability for durability.',
+      'With acks=all, the leader rejects a write while the ISR has fewer members than min.insync.replicas. Records are then safer, but writes fail more often.',
   },
   'min-isr-is-not-enough': {
     problem: LOST,
     keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     background:
-      'min.insync.replicas rejects only writes with acks=all. It does not prevent the unclean election of an out-of-sync replica.',
+      'min.insync.replicas rejects only writes with acks=all. It does not keep the controller from electing a replica that is out of sync (an unclean election).',
   },
   'not-enough-after-append': {
     problem: FAILING,
     keywords: ['NotEnoughReplicasAfterAppendException', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'KAFKA-15583'],
     background:
-      'The leader checks min.insync.replicas before and after it appends a record. If the second check fails, the producer gets an error, but the record is in the log. Since Kafka 3.7, the write waits instead. An idempotent producer, the default since 3.0.1, 3.1.1 and 3.2.0, creates no duplicate.',
+      'The leader checks min.insync.replicas both before and after it appends a record. If the second check fails, the producer gets an error, but the record is in the log. Since Kafka 3.7, the write waits instead. A retry does not create a duplicate if the producer is idempotent, which is the default since Kafka 3.0.1, 3.1.1 and 3.2.0.',
   },
   'unclean-election': {
     problem: LOST,
     keywords: ['KIP-106', 'LEADER_NOT_AVAILABLE', 'No broker in ISR is alive'],
     background:
-      'If no replica of the ISR is up, an unclean election chooses one that is out of sync. Writes continue, but the records that it lacks are lost.',
+      'If all in-sync replicas are down, an unclean election makes an out-of-sync replica the leader. Writes continue, but the records that the new leader does not have are lost.',
   },
   'kip-101-two-crashes': {
     problem: TRUNCATED,
     keywords: ['Truncating log', 'leader epoch'],
     background:
-      'Before Kafka 0.11, a replica truncates its log to its own high watermark, which lags behind the leader’s. Since then, it asks the leader where its last epoch ended (KIP-101).',
+      'A follower learns later than the leader which records are committed (the high watermark). Before Kafka 0.11, it removes all other records when the leader changes. Since Kafka 0.11, it asks the leader where to cut its log (KIP-101).',
   },
   'preferred-leader-move': {
     problem: TRUNCATED,
     keywords: ['KIP-101', 'Truncating log', 'auto.leader.rebalance.enable'],
     background:
-      'Before Kafka 0.11 (KIP-101), followers truncate to their own high watermark at each leader change, even if nothing has failed.',
+      'Before Kafka 0.11 (KIP-101), the followers remove all records that they do not know to be committed whenever the leader changes, even if nothing has failed.',
   },
   'rejoins-below-commit': {
     problem: TRUNCATED,
     keywords: ['KIP-101', 'Truncating log', 'Expanding ISR'],
     background:
-      'A follower may join the ISR when it reaches the leader’s high watermark. A new leader’s high watermark can be lower than what the old leader had committed.',
+      'A follower may join the ISR when it has all records that the leader knows to be committed (the high watermark). But a new leader may not yet know about everything that the old leader has committed.',
   },
   'kip-279-fast-failover': {
     problem: TRUNCATED,
     keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],
     background:
-      'With KIP-101, a follower truncates to its high watermark if its last epoch is newer than the leader’s log. With KIP-279, it finds the last epoch that both logs have.',
+      'Each leader’s term has a number, the leader epoch. With KIP-101, a follower asks the leader where its last epoch ends. If that epoch is newer than the leader’s log, the follower removes all records that it does not know to be committed. With KIP-279, it looks for the last epoch that both logs have.',
   },
   'stale-watermark-join': {
     problem: ISR,
     keywords: ['Expanding ISR', 'data loss'],
     background:
-      'A new leader’s high watermark can be lower than what the old leader had committed. Since KAFKA-7128, a follower must also reach the start of the leader’s epoch to join the ISR.',
+      'A new leader may not yet know about everything that the old leader has committed, so its high watermark can be too low. Since KAFKA-7128, a follower joins the ISR only if it also has all records that the leader had at its election.',
   },
   'last-replica-standing': {
     problem: LOST,
     keywords: ['KIP-966', 'last replica standing', 'unclean shutdown', 'power loss'],
     background:
-      'Kafka does not flush each record to disk, and relies on replication instead. If the last member of the ISR loses its unflushed log and is elected again, the others truncate to match it (KIP-966).',
+      'Kafka does not flush each record to disk, and relies on replication instead. The last in-sync replica can therefore lose records in a crash. If it is then elected again, the other replicas remove those records too (KIP-966).',
   },
   'eligible-leader-replicas': {
     problem: FAILING,
     keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount'],
     background:
-      'Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas. A replica that leaves the ISR at that point has all committed records, so it is safe to elect (KIP-966).',
+      'Since Kafka 3.7, the leader does not commit records while the ISR is smaller than min.insync.replicas. So a replica that leaves the ISR at that point has all committed records, and is safe to elect. KIP-966 calls it an eligible leader replica (ELR).',
   },
   'rolling-crashes': {
     problem: FAILING,
     keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount', 'rolling restart'],
     background:
-      'A clean election needs a member of the ISR or an eligible leader replica. A replica that has crashed must fetch from a leader to rejoin the ISR.',
+      'In a clean election, the controller chooses only a replica that is known to have all committed records: an in-sync replica, or an eligible leader replica (ELR). A replica that has crashed must fetch from a leader before it is in sync again.',
   },
   'elr-tolerance': {
     problem: LOST,
     keywords: ['KIP-966', 'unclean shutdown', 'power loss'],
     background:
-      'With eligible leader replicas, a partition tolerates 1 fewer unclean shutdown with data loss than min.insync.replicas (KIP-966).',
+      'Eligible leader replicas (ELR) are replicas that have left the ISR but still have all committed records (KIP-966). With ELR and min.insync.replicas=2, the partition survives one crash in which a broker loses data on disk. With min.insync.replicas=3, it survives two.',
   },
   'unclean-two-failures': {
     problem: LOST,
     keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     background:
-      'acks=all and min.insync.replicas decide how many replicas have an acknowledged record. An unclean election can still choose one that lacks it.',
+      'acks=all and min.insync.replicas decide how many replicas have an acknowledged record. An unclean election can still choose a leader that does not have the record.',
   },
   'zombie-leader': {
     problem: LOST,
     keywords: ['zombie leader', 'network partition', 'split brain'],
     background:
-      'A leader that has been replaced may not know that yet. With acks=1, it still acknowledges writes, and truncates them when it becomes a follower.',
+      'A leader that has been replaced may not know that yet. With acks=1, it still acknowledges writes, and removes those records when it becomes a follower.',
   },
   'sweep-kafka-1555': {
     problem: WHICH_VALUE,

@@ -66,8 +66,8 @@ export const partitionPresets: readonly Preset[] = [
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
-    title: 'KAFKA-1555 case 1: acks=0 and 1 lose, and acks=3 blocks',
-    question: 'Which acks value tolerates a leader crash?',
+    title: 'KAFKA-1555 case 1: acks=0 or 1 loses a record, and acks=3 blocks writes',
+    question: 'With which acks value does the partition survive a crash of its leader?',
     link: 'k1555-1',
     revision: 2,
     schedule: 'p; c A; d A; p; f C; f C',
@@ -83,7 +83,7 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'leader-crash',
     title: 'acks=1 loses a record when the leader crashes',
-    question: 'Which acks value tolerates a leader crash?',
+    question: 'With which acks value does the partition survive a crash of its leader?',
     link: 'acks1',
     schedule: 'p; c A; d A; p; f C; f C',
     picture: { measure: 'lost', timers: [] },
@@ -114,7 +114,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'follower-without-the-record',
     title: 'The leader crashes, and a follower without the record leads',
     link: 'acks2',
-    question: 'This is case 2 of KAFKA-1555. Is a record safe once 2 of its 3 replicas have it?',
+    question: 'This is case 2 of KAFKA-1555. Is a record safe once two of the three replicas have it?',
     schedule: 'p; f C; f C; c A; d A; f C',
     picture: { measure: 'lost', timers: [] },
     inputs: ['acks', 'order'],
@@ -152,7 +152,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kafka-1555-case-3-2',
     title: 'KAFKA-1555 case 3.2: both followers leave the ISR',
     question:
-      'Both followers leave the ISR because they lag by 1 record. The leader crashes. Are records lost, or are writes blocked?',
+      'Both followers leave the ISR because they are one record behind. The leader crashes. Are records lost, or are writes blocked?',
     link: 'k1555-32',
     revision: 3,
     schedule: 'p; m B; m C; p; c A; d A',
@@ -184,7 +184,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'one-message-behind',
     title: 'A burst of records shrinks the ISR',
     question:
-      'With replica.lag.max.messages=1, a burst of 2 records removes both followers from the ISR. Does the partition tolerate a leader crash?',
+      'With replica.lag.max.messages=1, a burst of two records removes both followers from the ISR. Does the partition tolerate a leader crash?',
     link: 'lag-one',
     revision: 2,
     schedule: 'p; p; m B; m C; p; c A; d A',
@@ -218,7 +218,7 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'acks-three-two-crashes',
     title: 'A record on all 3 replicas is lost',
-    question: 'With acks=3 in Kafka 0.8, the producer waits for every replica. Can 2 crashes still lose the record?',
+    question: 'With acks=3 in Kafka 0.8, the producer waits for every replica. Can two crashes still lose the record?',
     link: 'acks3',
     schedule: 'p; f B; f B; f C; fl C; c A[h=0]; c B; d A; d B',
     inputs: ['acks', 'order'],
@@ -233,7 +233,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'min-isr-rejects',
     title: 'min.insync.replicas=2 rejects a write',
     question:
-      'Only 1 replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
+      'Only one replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
     link: 'min-isr',
     revision: 3,
     schedule: 'c B; d B; c C; d C; p; r B; c A; d A',
@@ -247,7 +247,7 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'min-isr-is-not-enough',
     title: 'Unclean election loses a record despite min.insync.replicas=2',
-    question: 'The record is on 2 replicas when it is acknowledged. Can a single crash still lose it?',
+    question: 'The record is on two replicas when it is acknowledged. Can a single crash still lose it?',
     link: 'min-only',
     schedule: 'p; f C; p; f C; s B; s C; c A; d A',
     inputs: [UNCLEAN, MIN_ISR, 'order'],
@@ -263,7 +263,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'not-enough-after-append',
     title: 'A write fails, and its retry creates a duplicate',
     question:
-      'The ISR shrinks after m0 is appended. What response does the producer get, and what does the retry m1 leave in the log?',
+      'The ISR shrinks after the leader has appended the record m0. What response does the producer get, and what is in the log after its retry, m1?',
     link: 'appended',
     schedule: 'p; s B; s C; f B; f B; p; f B; f B',
     inputs: [MIN_ISR, 'acks'],
@@ -295,7 +295,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kip-101-two-crashes',
     title: 'Truncation to the high watermark loses a record (KIP-101)',
     question:
-      'All 3 replicas have an acknowledged record. How can 2 crashes lose it with min.insync.replicas=2 and no unclean election?',
+      'All three replicas have an acknowledged record. How can two crashes lose it, although min.insync.replicas=2 and unclean election is off?',
     link: 'kip101',
     schedule: `${replicateOneRecord}; c A; c B; d A; d B`,
     inputs: ['order', MIN_ISR],
@@ -346,7 +346,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kip-279-fast-failover',
     title: 'Fast leader changes truncate an acknowledged record (KIP-279)',
     question:
-      'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
+      'With KIP-101, a follower asks the new leader where to truncate its log. What happens if the follower has records from a leader’s term (epoch) that the new leader does not know?',
     link: 'kip279',
     schedule: `${replicateOneRecord}; c A[h=0]; d A; p; r A; fl A; pl A; f B; c A; d A`,
     inputs: ['order', MIN_ISR],
@@ -362,7 +362,7 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'stale-watermark-join',
     title: 'A follower joins the ISR too early (KAFKA-7128)',
-    question: 'The new leader has a stale high watermark. Can a follower join the ISR without an acknowledged record?',
+    question: 'The new leader does not yet know which records are committed. Can a follower join the ISR without an acknowledged record?',
     link: 'k7128',
     order: 'BCA',
     schedule: 'p; f B; f B; c C; d C; pl B; r C; fl C; c B; d B',
@@ -416,7 +416,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'rolling-crashes',
     title: 'Rolling crashes leave the partition without a leader',
     question:
-      'Only 1 broker is down at a time. Each restarts before the next one crashes. Why can no leader be elected?',
+      'Only one broker is down at a time, because each restarts before the next one crashes. Why can the controller not elect a leader?',
     link: 'crashes',
     schedule: 'c A; d A; r A; c B; d B; r B; c C; d C',
     inputs: [UNCLEAN, MIN_ISR],
@@ -430,7 +430,7 @@ export const partitionPresets: readonly Preset[] = [
   // W9.
   replicationPreset({
     id: 'elr-tolerance',
-    title: '2 brokers lose their logs despite eligible leader replicas',
+    title: 'Eligible leader replicas are on, and two brokers lose their logs',
     question: 'A and B crash and lose their logs, one after the other. Which replica is the leader at the end?',
     link: 'elr-max',
     revision: 2,
@@ -462,7 +462,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'zombie-leader',
     title: 'An isolated leader accepts a record and loses it',
     question:
-      'A is isolated and accepts one more record. The simulator models this as a crash after the write. Is the record safe?',
+      'The leader A is isolated, but accepts one more record. The simulator treats this as a crash after the write. Is the record safe?',
     link: 'zombie',
     revision: 2,
     schedule: `${replicateOneRecord}; f B; f C; p; c A; d A; r A; f A; f A`,
@@ -478,7 +478,7 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'sweep-kafka-1555',
     title: 'acks against min.insync.replicas',
-    question: 'Which values lose no record and do not block writes while 1 broker is down?',
+    question: 'Which values keep every acknowledged record and still accept writes while one broker is down?',
     link: 'sweep-acks',
     schedule: 'p; s B; s C; c A; d A; f B; f B; p; f B; f B',
     inputs: [MIN_ISR, 'acks'],

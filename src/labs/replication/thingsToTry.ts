@@ -17,7 +17,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let both followers keep up',
       apply: steps('p; f B; f B; f C; f C; c A; d A'),
-      outcome: 'With a full ISR, acks=all loses nothing and does not block.',
+      outcome: 'With all three replicas in sync, acks=all keeps every record and does not block writes.',
       expected: ['v4.acked = 1', 'v4.lost = 0', 'v4.blocked = 0'],
     },
   ],
@@ -25,7 +25,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let B fetch twice before the crash',
       apply: steps('p; f B; f B; c A; d A'),
-      outcome: 'The new leader B has the record, so acks=1 loses nothing.',
+      outcome: 'The new leader B has the record, so it is kept even with acks=1.',
       expected: ['v2.acked = 1', 'v2.lost = 0'],
     },
   ],
@@ -57,7 +57,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let C fetch twice after its restart',
       apply: steps('c C; d C; p; p; f B; f B; r C; f C; f C; c A; d A'),
-      outcome: 'C joins the ISR only after it has reached the high watermark. Nothing is lost.',
+      outcome: 'C joins the ISR only when it has all committed records. Nothing is lost.',
       moments: { refused: 'STAYS_OUT', joined: 'IN_SYNC, after refused' },
       at: 'joined',
       expected: ['joined > refused', 'v1.lost = 0'],
@@ -75,7 +75,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let both followers fetch before the second record',
       apply: steps('p; f B; f B; f C; f C; p; m B; m C; p; c A; d A'),
-      outcome: 'They stay within the lag limit and in the ISR. No acknowledged record is lost.',
+      outcome: 'The followers stay within the lag limit, so they stay in the ISR. No acknowledged record is lost.',
       expected: ['v1.lost = 0', 'v2.lost = 0', 'v2.blocked = 0'],
     },
   ],
@@ -139,7 +139,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let C fetch once more before leadership moves',
       apply: steps('p; f B; f B; f C; f C; f C; pl B; c B; d B'),
-      outcome: 'C knows the high watermark and truncates nothing. The record is kept.',
+      outcome: 'C now knows that the record is committed, so it does not remove it. The record is kept.',
       expected: ['v2.acked = 1', 'v2.lost = 0', 'v3.lost = 0'],
     },
   ],
@@ -147,21 +147,21 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let B fetch once more before the crash',
       apply: steps('p; f B; f B; f C; f C; f B; c A[h=0]; d A; r A; fl A; pl A'),
-      outcome: 'B knows the high watermark, so A must catch up before it joins. Nothing is lost.',
+      outcome: 'B now knows that the record is committed, so A must fetch it before A can join the ISR. Nothing is lost.',
       expected: ['v1.lost = 0', 'v2.lost = 0', 'v3.lost = 0'],
     },
   ],
   'kip-279-fast-failover': [
     {
-      action: 'Truncate to the common prefix in Kafka 0.11',
+      action: 'Let Kafka 0.11 truncate only where the logs differ',
       apply: behavior('truncation', 'common prefix', 1),
-      outcome: 'This change of KIP-279 alone prevents the loss.',
+      outcome: 'This one change from KIP-279 is enough to prevent the loss.',
       expected: ['v1.acked = 1', 'v1.lost = 0'],
     },
   ],
   'stale-watermark-join': [
     {
-      action: 'Require the epoch start to join the ISR',
+      action: 'Use the ISR rule of KAFKA-7128 in Kafka 0.11',
       apply: behavior('join', 'high watermark and epoch start', 1),
       outcome: 'C stays out of the ISR, so Kafka 0.11 keeps the record.',
       moments: { refused: 'STAYS_OUT' },
@@ -213,7 +213,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let B fetch the second record',
       apply: steps('p; f B; f B; f C; f C; f B; f C; p; f B; c A; d A; r A; f A; f A'),
-      outcome: 'The new leader B has that record, so acks=1 loses nothing.',
+      outcome: 'The new leader B has that record, so it is kept even with acks=1.',
       expected: ['v1.acked = 2', 'v1.lost = 0', 'v2.lost = 0'],
     },
   ],
@@ -221,7 +221,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Crash a second broker',
       apply: steps('p; s B; s C; c A; d A; f B; f B; p; f B; f B; c B; d B'),
-      outcome: 'Only 1 replica is left, so min.insync.replicas=2 now blocks writes.',
+      outcome: 'Only one replica is left, so min.insync.replicas=2 now blocks writes.',
       expected: ['v1.blocked = 1', 'v1.lost = 0'],
     },
   ],
@@ -229,7 +229,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let B fetch twice before the crash',
       apply: steps('p; f B; f B; c A; d A'),
-      outcome: 'The new leader B has the record, so acks=1 loses nothing.',
+      outcome: 'The new leader B has the record, so it is kept even with acks=1.',
       expected: ['v1.acked = 1', 'v1.lost = 0'],
     },
   ],

@@ -45,18 +45,18 @@ export const partitionWordings = {
   },
   'neither rejected nor written': { clause: noWriteSucceeds, figure: ({ amount }) => say`${amount} rejected` },
   'writes fail': {
-    clause: ({ amount }) => say`the partition fails ${amount} after the append`,
+    clause: ({ amount }) => say`the producer gets an error for ${amount} that the leader has appended`,
     clauseIfZero: ({ amount }) => say`${amount} fail after the append`,
     figure: ({ amount }) => say`${amount} failed`,
-    pair: (a, b) => say`the partition fails ${a.amount} after the append ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the producer gets an error for ${a.amount} that the leader has appended ${a.variant}, and for ${b.amount} ${b.variant}`,
     pairWithZero: (a, b) =>
-      say`the partition fails ${a.amount} after the append ${a.variant}, but ${b.mark('not')} ${b.variant}`,
+      say`the producer gets an error for ${a.amount} that the leader has appended ${a.variant}, but ${b.mark('not')} ${b.variant}`,
   },
   'writes find no leader': {
-    clause: ({ amount }) => say`the partition has no leader to take ${amount}`,
+    clause: ({ amount }) => say`the partition has no leader for ${amount}`,
     clauseIfZero: ({ mark }) => say`the partition ${mark('has a leader for every write')}`,
     figure: ({ amount }) => say`${amount} without a leader`,
-    pair: (a, b) => say`the partition has no leader to take ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the partition has no leader for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`,
   },
 
   'writes stay blocked': {

@@ -128,7 +128,7 @@ describe('a change of state', () => {
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
     })
     expect(text).toBe(
-      'n1 resigns because it has not heard from a majority for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
+      'n1 resigns because it has not had Fetch requests from a majority for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
     )
   })
 

@@ -31,7 +31,7 @@ test('the wording of a title and its explanation', () => {
   expect(title).toBe('Unclean election off: Kafka 2.1 blocks writes in 7 steps (H1a, 1 slow follower)')
   expect(explainCounterexampleTitle(title)).toEqual({
     question:
-      'Does Kafka 2.1 (acks=all, min.insync.replicas=1, unclean election off) keep acknowledged records and accept writes with 1 broker down (R1)?',
+      'Does Kafka 2.1 (acks=all, min.insync.replicas=1, unclean election off) keep acknowledged records and accept writes with one broker down (R1)?',
     bounds:
       'No. The search found a shortest counterexample within the bounds H1a: up to 3 crashes, 1 broker down at a time, restarts, up to 1 slow follower, 2 records.',
   })

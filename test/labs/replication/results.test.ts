@@ -72,7 +72,7 @@ describe('a result counts lost acknowledged records', () => {
     ['zombie-leader', 2, 'The producer does not know the outcome of m1.'],
     ['min-isr-is-not-enough', 0, 'm1 is appended, but the producer gets an error. m1 is lost after consumers could read it.'],
     ['kafka-1555-case-1', 2, 'Writes are blocked from step 2 to the end. The producer does not know the outcome of m0. m1 is still in flight.'],
-    ['unclean-election', 1, 'A write finds no leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7.'],
+    ['unclean-election', 1, 'A write does not find a leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7.'],
     ['kafka-1555-case-1', 0, ''],
     ['kip-101-two-crashes', 0, ''],
   ])('%s, variant %i: what its producer sees', (id, variant, caller) =>

@@ -17,18 +17,18 @@ test.each<Row>([
     'The limit of 1 record is reached.',
   ],
   [
-    'a write finds no leader before the crash is detected',
+    'a write does not find a leader before the crash is detected',
     recent,
     'c A; p',
-    'The leader is down, and a crash is not detected yet.',
+    'The leader is down, and the controller has not detected a crash yet.',
   ],
   [
-    'a write finds no leader in an offline partition',
+    'a write does not find a leader in an offline partition',
     partitionInput('kafka-2.1'),
     'p; s B; s C; c A; d A; p',
     'The partition has no leader.',
   ],
-  ['acks=all needs min.insync.replicas', recent, 'p; s B; s C; p', 'The ISR is [A], but min.insync.replicas=2.'],
+  ['acks=all needs min.insync.replicas', recent, 'p; s B; s C; p', 'The ISR is [A], which is too small for min.insync.replicas=2.'],
   ['a leader does not fetch', recent, 'f A', 'A is the leader.'],
   ['a stopped broker does not fetch', recent, 'c B; f B', 'B is down.'],
   ['a fetch that would cut cannot be lost', recent, 'p; c A; d A; p; r A; fl A', 'A must truncate its log first'],
@@ -37,7 +37,7 @@ test.each<Row>([
     'no lag in messages since 0.9',
     recent,
     'p; m B',
-    'This variant has no replica.lag.max.messages. Use the step "remove slow follower".',
+    'This variant does not have replica.lag.max.messages. Use the step "remove slow follower".',
   ],
   [
     'not more than M behind',
@@ -117,7 +117,7 @@ test.each<Row>([
     'restarts may be forbidden',
     partitionInput('kafka-2.1', {}, { restarts: false }),
     'c B; d B; r B',
-    'The bounds allow no restarts.',
+    'The bounds do not allow a restart.',
   ],
 ])('%s', (_, spec, schedule, refused) => {
   const result = playSchedule(spec, schedule)

@@ -170,7 +170,7 @@ test('a write without a leader is not rejected', () => {
   const trace = played(recipe, 'c A; p')
   expect(ruleOf(trace, trace.rows - 1).id).toBe('no-leader-found')
   expect(sentence(trace, trace.rows - 1)).toBe(
-    'Step 2: The producer waits for a leader and sends nothing. The leader is down, and a crash is not detected yet.',
+    'Step 2: The producer waits for a leader, and does not send the record. The leader is down, and the controller has not detected a crash yet.',
   )
 })
 

@@ -93,7 +93,7 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
       ]
     case 'check-quorum':
       return [
-        `${name} resigns because it has not heard from a majority for ${length} (check-quorum).`,
+        `${name} resigns because it has not had Fetch requests from a majority for ${length} (check-quorum).`,
         '',
         `It ${becomes}. The limit is 1.5 × ${FETCH}.`,
       ]

@@ -322,7 +322,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'five-voters',
     link: 'five',
     revision: 3,
-    title: 'A leader without a majority of 5 voters resigns',
+    title: 'A leader of five voters loses its majority and resigns',
     question: 'In a quorum of five, either two or three voters are cut off. When does the leader resign?',
     picture: { measure: 'leaderless', timers: ['check-quorum'] },
     inputs: [FETCH],

@@ -54,7 +54,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     margin: [
       {
         suspects: [settingKeys.fetchTimeout],
-        text: ['the margin is the shortest time that a follower had left before it would have reached ', value('fetchTimeout')],
+        text: ['the margin is the least time that a follower has left before it reaches ', value('fetchTimeout')],
       },
     ],
     busyLoop:

@@ -53,7 +53,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   // Why a message was sent.
   'fetch-sent': {
     source: 'KafkaRaftClient.maybeSendFetchOrFetchSnapshot',
-    description: 'A follower sends the next Fetch to its leader as soon as the last one is answered.',
+    description: 'A follower always has one unanswered Fetch at its leader. When the response arrives, it sends the next one.',
   },
   'fetch-bootstrap': {
     source: 'KafkaRaftClient.maybeSendFetchToAnyBootstrap; RequestManager.findReadyBootstrapServer',
@@ -147,7 +147,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'higher-epoch': {
     source: 'KafkaRaftClient.maybeTransition, handleVoteRequest',
-    description: 'A node leaves its current state when a message has a higher epoch, which means that a newer election has started.',
+    description: 'A node leaves its current state when a message has a higher epoch. The epoch is a number that grows with each election.',
   },
   'leader-told': {
     source: 'KafkaRaftClient.maybeTransition, maybeHandleCommonResponse',
@@ -159,7 +159,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'check-quorum-expired': {
     source: 'KafkaRaftClient.pollLeader; LeaderState.timeUntilCheckQuorumExpires',
-    description: 'A leader resigns if it does not hear from a majority for 1.5 times the fetch timeout.',
+    description: 'A leader resigns if it does not get Fetch requests from a majority for 1.5 times the fetch timeout.',
   },
   'resign-asked': {
     source: 'KafkaRaftClient.resign, pollLeader',

@@ -6,31 +6,31 @@ import type { ReplicationBehavior } from '../../../simulation/replication/input/
 /** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in keyof ReplicationBehavior]: SwitchTexts } = {
   truncation: {
-    help: 'A follower truncates to its own high watermark, to the end of its last epoch on the leader, or to where the two logs diverge.',
+    help: 'After a leader change, a follower removes records from the end of its log. It cuts at its own high watermark (the last committed offset that it knows), at the point where its last leader epoch ends on the leader, or where the two logs start to differ.',
     source: 'ReplicaManager.makeFollowers; KIP-101, KIP-279',
   },
   join: {
-    help: 'A follower must reach the leader’s high watermark, or also the start of the leader epoch.',
+    help: 'To join the ISR, a follower must have all records that the leader knows to be committed (the high watermark). In newer releases, it also needs all records that the leader had when it was elected.',
     source: 'Partition.maybeExpandIsr; KAFKA-7128',
   },
   fetch: {
-    help: 'The leader updates the follower’s position before or after it reads the response data. If it reads first, the follower gets the new high watermark 1 fetch later.',
+    help: 'The leader notes the follower’s position either before or after it reads the data for the response. If it reads first, the follower learns one fetch later which records are committed.',
     source: 'KafkaApis.handleFetchRequest; ReplicaManager.fetchMessages',
   },
   electionOrder: {
-    help: 'The controller elects the first live in-sync replica, either in the order of joining the ISR or in assignment order.',
+    help: 'The controller elects the first in-sync replica that is running. "First" means either the one that has been in the ISR longest, or the first in the partition’s list of replicas.',
     source: 'PartitionLeaderSelector; Election',
   },
   lastInSync: {
-    help: 'The last member leaves the ISR, stays unless unclean election is enabled, or always stays.',
+    help: 'When the last member of the ISR fails, it either leaves the ISR, stays only if unclean election is off, or always stays.',
     source: 'KafkaController.removeReplicaFromIsr; PartitionChangeBuilder',
   },
   eligibleLeaders: {
-    help: 'A replica that leaves the ISR below min.insync.replicas can be elected when the ISR is empty. Since Kafka 4.0, this also needs eligible.leader.replicas.version=1.',
+    help: 'If a replica leaves the ISR and the ISR is then smaller than min.insync.replicas, that replica still has all committed records. It can be elected later, when the ISR is empty. Since Kafka 4.0, this also needs eligible.leader.replicas.version=1.',
     source: 'PartitionChangeBuilder.maybePopulateTargetElr; KIP-966',
   },
   watermarkNeedsMinIsr: {
-    help: 'The high watermark does not advance while the ISR is smaller than min.insync.replicas. That setting is capped at the number of replicas.',
+    help: 'The leader does not commit records while the ISR is smaller than min.insync.replicas. If that setting is higher than the number of replicas, the number of replicas counts.',
     source: 'Partition.maybeIncrementLeaderHW, effectiveMinIsr; KAFKA-15583',
   },
   slowDropNeedsLag: {
@@ -38,15 +38,15 @@ export const switchTexts: { readonly [name in keyof ReplicationBehavior]: Switch
     source: 'Replica.isCaughtUp',
   },
   minInsyncReplicas: {
-    help: 'Without this setting, acks=all succeeds even if the leader is the only in-sync replica.',
+    help: 'Whether the release has min.insync.replicas. Without it, acks=all succeeds even if the leader is the only in-sync replica.',
     source: 'Partition.appendMessagesToLeader; KAFKA-1555',
   },
   uncleanSetting: {
-    help: 'Without this setting, any live replica can be elected when no in-sync replica is live.',
+    help: 'Whether the release has unclean.leader.election.enable. Without it, the controller can elect any running replica when all in-sync replicas are down.',
     source: 'PartitionLeaderSelector; KAFKA-1028',
   },
   anyAcks: {
-    help: 'If this is off, a broker rejects values other than -1, 0 and 1 with INVALID_REQUIRED_ACKS (21).',
+    help: 'If this is off, a broker rejects acks values other than -1, 0 and 1 with INVALID_REQUIRED_ACKS (21).',
     source: 'ReplicaManager.isValidRequiredAcks; KAFKA-1697',
   },
   lagMaxMessages: {
@@ -54,11 +54,11 @@ export const switchTexts: { readonly [name in keyof ReplicationBehavior]: Switch
     source: 'Partition.getOutOfSyncReplicas; KAFKA-1546',
   },
   shrinkForgetsPositions: {
-    help: 'When the controller shrinks the ISR, the leader discards its followers’ offsets until they fetch again.',
+    help: 'When the controller removes a replica from the ISR, the leader forgets how far its followers have fetched, until they fetch again.',
     source: 'Partition.makeLeader',
   },
   cutsWithoutLeader: {
-    help: 'A restarted broker truncates its log to its high watermark even if the partition has no leader.',
+    help: 'A restarted broker removes the records that it does not know to be committed (those above its high watermark), even if the partition has no leader.',
     source: 'ReplicaManager.makeFollowers',
   },
 }

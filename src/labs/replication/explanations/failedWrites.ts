@@ -46,10 +46,10 @@ export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedRow
   if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed) }
   if (needed < config[MIN_ISR])
     return {
-      text: `min.insync.replicas=${config[MIN_ISR]} is more than the partition has, so a write needs all ${needed} replicas in sync. The ISR can have only ${remaining} now, so writes cannot succeed.`,
+      text: `min.insync.replicas=${config[MIN_ISR]} asks for more replicas than the partition has, so a write needs all ${needed} replicas in sync. Only ${remaining} can be in sync now, so writes cannot succeed.`,
     }
   return {
-    text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. The ISR can have only ${remaining} now, so writes cannot succeed.`,
+    text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. Only ${remaining} can be in sync now, so writes cannot succeed.`,
   }
 }
 
@@ -69,7 +69,7 @@ export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blo
 
 export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedRow: row }) => {
   if (row === undefined || fieldOf(trace, row, 'led') === 1) return undefined
-  if (config[UNCLEAN]) return { text: 'No running replica can become the leader, so the partition accepts no writes.' }
+  if (config[UNCLEAN]) return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
   return {
     text: 'No in-sync replica is running, and unclean election is off. So the partition stops accepting writes, instead of electing a replica that may lack records.',
   }
@@ -86,7 +86,7 @@ export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
   const isrSize = isrBefore(trace, record.unknown ?? trace.rows).length
   if (isrSize >= Math.min(config[MIN_ISR], REPLICAS)) return undefined
   return {
-    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader commits nothing while the ISR is that small, so m${record.id} is not acknowledged.`,
+    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
   }
 }
 
@@ -115,6 +115,6 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
 export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedRow: row }) => {
   if (row === undefined || lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) < 0) return undefined
   return {
-    text: 'A follower leaves the ISR because it lags by too many records. No running replica can be elected afterward, so writes are blocked.',
+    text: 'A follower leaves the ISR because it lags by too many records. After that, none of the running replicas can be elected, so writes are blocked.',
   }
 }

@@ -37,7 +37,7 @@ export const leaderAcceptsEveryWrite: PartitionEntry = ({ config, behavior, reco
 }
 
 export const WATERMARK_NEEDS_MIN_ISR =
-  'Since KAFKA-15583, the leader commits nothing while the ISR is below min.insync.replicas.'
+  'Since KAFKA-15583, the leader does not commit records while the ISR is smaller than min.insync.replicas.'
 
 export const writeWaitsInsteadOfFailing: PartitionEntry = ({ trace, config }) => {
   if (config.acks >= 0 || lastRowOfRule(trace, 'watermark-frozen') < 0) return undefined
@@ -49,7 +49,7 @@ export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
   if (row < 0) return undefined
   const leader = subjectAt(trace, row).name
   return {
-    text: `${leader} leaves the ISR with every committed record, and nothing is committed while the ISR is too small. So ${leader} is an eligible leader replica (ELR), and is elected.`,
+    text: `${leader} has every committed record when it leaves the ISR, and the ISR is then too small to commit more. So ${leader} is safe to elect (an eligible leader replica, ELR), and becomes the leader.`,
   }
 }
 
@@ -57,7 +57,7 @@ export const followerMustReachEpoch: PartitionEntry = ({ trace }) => {
   const row = lastRowOfRule(trace, 'stays-out-of-epoch')
   if (row < 0) return undefined
   return {
-    text: `Since KAFKA-7128, a follower must reach the start of the leader’s epoch before it joins the ISR. So ${subjectAt(trace, row).name} stays out while it may lack acknowledged records.`,
+    text: `Since KAFKA-7128, a follower joins the ISR only when it has all records that the leader had at its election. So ${subjectAt(trace, row).name} stays out while it may lack acknowledged records.`,
   }
 }
 
@@ -65,7 +65,7 @@ const followerMustReachWatermark: PartitionEntry = ({ trace }) => {
   const row = lastRowOfRule(trace, 'stays-out')
   if (row < 0) return undefined
   return {
-    text: `A follower must reach the leader’s high watermark before it joins the ISR, however small its lag is. So ${subjectAt(trace, row).name} stays out while it lacks committed records.`,
+    text: `A follower joins the ISR only when it has all committed records, however small its lag is. So ${subjectAt(trace, row).name} stays out while it lacks committed records.`,
   }
 }
 
@@ -82,7 +82,7 @@ export const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {
   if (behavior.truncation === 'high watermark') return undefined
   if (behavior.truncation === 'one epoch round')
     return {
-      text: 'Since KIP-101, a follower asks the new leader where to truncate its log. It no longer removes every record above its own high watermark.',
+      text: 'Since KIP-101, a follower asks the new leader where to truncate its log. It no longer removes every record that it does not know to be committed.',
     }
   return {
     text: 'Since KIP-279, a follower truncates its log only where it differs from the new leader’s log. So it keeps the records that the leader has too.',
@@ -135,7 +135,7 @@ export const newLeaderHasRecords: PartitionEntry = (facts) => {
   const leader = subjectAt(trace, lastRowOfKind(trace, kind.ELECTED)).name
   if (isLastElectionRisky(facts))
     return {
-      text: `The order of the steps prevents a loss, and not the settings. The new leader ${leader} happens to have every acknowledged record.`,
+      text: `The settings would allow a loss, and only the order of the steps prevents it. The new leader ${leader} happens to have every acknowledged record.`,
     }
   return {
     text: `The leader acknowledges a record only when every in-sync replica has it. So ${leader} has every acknowledged record when it becomes the leader.`,

@@ -32,7 +32,7 @@ export const lastKnownLeaderLosesRecord: PartitionEntry = ({ trace, loss }) => {
   if (effectiveRule(trace, loss.electionRow).id !== 'elected-last-known') return undefined
   const { id, leader } = loss
   return {
-    text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. No in-sync or eligible replica is left, so the controller elects its last known leader, ${leader}.`,
+    text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. Neither an in-sync replica nor another safe (eligible) replica is left, so the controller elects its last known leader, ${leader}.`,
   }
 }
 
@@ -56,7 +56,7 @@ export const watermarkTruncatesRecord: PartitionEntry = ({ loss }) => {
   if (loss?.removedBy !== 'cut-to-watermark') return undefined
   const { id, leader } = loss
   return {
-    text: `Before KIP-101, a follower truncates its log to its own high watermark, which lags behind the leader’s. ${leader} removes m${id} that way, and then becomes the leader.`,
+    text: `Before KIP-101, a follower removes all records that it does not know to be committed, and it learns of each commit late. ${leader} removes m${id} that way, and then becomes the leader.`,
   }
 }
 
@@ -116,7 +116,7 @@ export const followerJoinsTooEarly: PartitionEntry = ({ trace, config, loss }) =
     ackedRow < row && row < electionRow && ruleOf(trace, row).id === 'joins' && subjectAt(trace, row).name === leader
   if (loss.removedBy !== undefined || !rowsOfKind(trace, kind.IN_SYNC).some(joinsWithoutRecord)) return undefined
   return {
-    text: `Before KAFKA-7128, a follower only has to reach the leader’s high watermark, which can be out of date. So ${leader} joins the ISR without m${id}, and is then elected.`,
+    text: `Before KAFKA-7128, a follower only needs the records that the leader knows to be committed, and a new leader may not know them all. So ${leader} joins the ISR without m${id}, and is then elected.`,
   }
 }
 

@@ -69,12 +69,12 @@ function* aboutMissingLeader(facts: PartitionFacts): Generator<Statement> {
   if (!facts.config[UNCLEAN])
     yield {
       suspects: [UNCLEAN],
-      text: ['No leader is running, and the controller may not elect an out-of-sync replica.'],
+      text: ['No leader is running, and the controller is not allowed to elect an out-of-sync replica.'],
     }
   if (facts.behavior.eligibleLeaders)
     yield {
       suspects: [MIN_ISR, ELR],
-      text: ['No leader is running. A replica that leaves the ISR stays eligible only if the ISR is then too small.'],
+      text: ['No leader is running. A replica that leaves the ISR can still be elected only if the ISR is then smaller than min.insync.replicas.'],
     }
 }
 

@@ -9,7 +9,7 @@ export default function World() {
   return (
     <section className="part" aria-label="Replicas and steps">
       <p className="quiet kind-help">
-        The partition has 3 replicas. The first is the preferred leader. At the start, {INITIAL_STATE_TEXT}
+        The partition has three replicas. The first is the preferred leader. At the start, {INITIAL_STATE_TEXT}
       </p>
       <details className="more">
         <summary>Short forms of the steps</summary>

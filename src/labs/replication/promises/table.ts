@@ -66,14 +66,14 @@ const row = (
 })
 
 const notes = {
-  one: 'Case 1 of KAFKA-1555 is correct, but it combines 2 failures. acks=0 and acks=1 lose records. acks=3 blocks writes as soon as the ISR has only 2 members.',
-  two: 'Case 2 of KAFKA-1555 is correct if the follower without the record comes first in the ISR. Kafka 0.8.1 elects the oldest live member.',
+  one: 'Case 1 of KAFKA-1555 is correct, but it describes two different problems. acks=0 and acks=1 lose records. acks=3 blocks writes as soon as the ISR has only two members.',
+  two: 'Case 2 of KAFKA-1555 is correct if the follower without the record comes first in the ISR. Kafka 0.8.1 elects the running replica that has been in the ISR longest.',
   lagging:
-    'The loss in case 3.1 of KAFKA-1555 does not happen. A follower must reach the high watermark to join the ISR, and all acknowledged records are below it. The lag limit is not checked. A single crash loses nothing unless followers lag. Losses need double failures, slow followers or leadership moves.',
+    'The loss in case 3.1 of KAFKA-1555 does not happen. To join the ISR, a follower needs all committed records, which include all acknowledged ones. The lag limit is not checked at that point. A single crash does not lose a record unless followers lag. A loss needs two failures, slow followers, or a move of the leadership.',
   equal:
-    'Case 3.2 of KAFKA-1555 is correct. A limit of 0 does not keep the logs equal. The leader checks periodically and removes every follower that lags at that moment. Before Kafka 0.8.2, unclean election cannot be disabled, so records are always lost.',
+    'Case 3.2 of KAFKA-1555 is correct. replica.lag.max.messages=0 does not keep the logs equal. The leader checks the lag periodically, and removes every follower that lags at that moment. Before Kafka 0.8.2, unclean election cannot be disabled, so records are always lost.',
   ignored:
-    'KRaft in Kafka 3.0 to 3.8 ignores unclean.leader.election.enable=true. ZooKeeper mode, Kafka 3.9 and later, and these results honor it.',
+    'KRaft in Kafka 3.0 to 3.8 ignores unclean.leader.election.enable=true. The setting does apply with ZooKeeper, in Kafka 3.9 and later, and in these results.',
 } as const
 
 /** The cases of KAFKA-1555, followed by the fixes. */

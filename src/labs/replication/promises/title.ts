@@ -68,8 +68,8 @@ function readTitle(title: string): TitleFields | undefined {
 }
 
 const requirementTexts: { readonly [requirement in PromiseRequirement]: string } = {
-  R1: 'keep acknowledged records and accept writes with 1 broker down',
-  R2: 'keep acknowledged records with 2 brokers down',
+  R1: 'keep acknowledged records and accept writes with one broker down',
+  R2: 'keep acknowledged records with two brokers down',
 }
 
 /**

@@ -11,11 +11,11 @@ const wordings: readonly (readonly [phrase: string, text: string])[] = [
   ],
   [
     'waiting request',
-    'The simulator completes a waiting request when the ISR shrinks. Kafka 0.8.1.1 checks it again only at the partition’s next fetch or write.',
+    'The simulator answers a waiting write when the ISR shrinks. Kafka 0.8.1.1 checks that write again only at the partition’s next fetch or write.',
   ],
   [
     'one ISR change',
-    'Real brokers remove both followers in one ISR change, so the ELR is [B, C]. The simulator removes one at a time. The first removal leaves min.insync.replicas members, so its ELR is [C].',
+    'Real brokers remove both followers from the ISR at once, so both stay eligible as leaders: the ELR is [B, C]. The simulator removes one follower at a time. After the first removal, the ISR still has min.insync.replicas members, so only C stays eligible.',
   ],
 ]
 

@@ -19,7 +19,7 @@ export function notes(trace: Trace): LabNote[] {
       acknowledgesNothing(trace)
         ? 'Nothing is lost, but no write succeeds.'
         : unknown > 0 &&
-          `The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`,
+          `The producer does not get a response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`,
     ]),
     ...skipped,
   ].map((note) => ({ ...note, needsAll: true }))

@@ -97,7 +97,7 @@ function describeUnacked(
 /** All failures other than the loss of an acknowledged record. */
 export const describeFailures = (trace: Trace): Sentence[] => [
   ...describeWrites(trace, partitionOutcomes(trace).refused, 'is rejected', 'are rejected'),
-  ...describeWrites(trace, partitionOutcomes(trace).leaderless, 'finds no leader', 'find no leader'),
+  ...describeWrites(trace, partitionOutcomes(trace).leaderless, 'does not find a leader', 'do not find a leader'),
   ...describeUnacked(
     trace,
     ({ failed }) => failed !== undefined,

@@ -50,15 +50,15 @@ const sentences: { readonly [refusal in Refusal]: (broker: string, facts: readon
   possible: () => '',
   'no records left': (_, [records]) => `The limit of ${formatCount(records, 'record')} is reached.`,
   'no leader': (_, [isKnown]) =>
-    `The ${isKnown === 1 ? 'partition has no leader' : 'leader is down, and a crash is not detected yet'}.`,
+    `The ${isKnown === 1 ? 'partition has no leader' : 'leader is down, and the controller has not detected a crash yet'}.`,
   'not enough replicas': (_, [minIsr, ...isr]) =>
-    `The ISR is ${formatBrokers(isr)}, but min.insync.replicas=${minIsr}.`,
+    `The ISR is ${formatBrokers(isr)}, which is too small for min.insync.replicas=${minIsr}.`,
   'is the leader': (broker) => `${broker} is the leader.`,
   'not up': (broker) => `${broker} is down.`,
-  'would cut': (broker) => `${broker} must truncate its log first, which needs the response.`,
+  'would cut': (broker) => `${broker} must truncate its log first, and it cannot do that without the response.`,
   'not in sync': (broker, isr) => `${broker} is not in the ISR ${formatBrokers(isr)}.`,
   'not behind': (broker, [limit = NONE, most = 0]) => {
-    if (limit === NONE) return 'This variant has no replica.lag.max.messages. Use the step "remove slow follower".'
+    if (limit === NONE) return 'This variant does not have replica.lag.max.messages. Use the step "remove slow follower".'
     const never = limit > most ? ` A simulated log has at most ${most} records.` : ''
     return `The lag of ${broker} does not exceed replica.lag.max.messages=${limit}.${never}`
   },
@@ -81,6 +81,6 @@ const sentences: { readonly [refusal in Refusal]: (broker: string, facts: readon
   'still up': (broker) => `${broker} is up.`,
   'detected already': (broker) => `The controller has already marked ${broker} as failed.`,
   'not detected yet': (broker) => `The controller must mark ${broker} as failed before it can register again.`,
-  'no restarts': () => 'The bounds allow no restarts.',
+  'no restarts': () => 'The bounds do not allow a restart.',
   'no epochs left': (_, [epochs]) => `The simulator supports leader epochs up to ${epochs}.`,
 }

@@ -8,7 +8,7 @@ type PartitionRule = { readonly description: string; readonly source: string; re
 /** The rules by id. */
 export const partitionRules = {
   append: {
-    description: 'The leader appends a record at its log end offset, in its leader epoch.',
+    description: 'The leader appends each record to the end of its log, and marks it with the number of its term as leader (the leader epoch).',
     source: 'Partition.appendRecordsToLeader',
   },
   'sent-blindly': {
@@ -18,7 +18,7 @@ export const partitionRules = {
   },
   fetch: {
     description:
-      'A follower fetches from its log end offset. The leader learns that the follower has a record only from the next fetch.',
+      'A follower fetches from the end of its own log. The leader learns that the follower has a record only from the next fetch.',
     source: 'ReplicaFetcherThread.processPartitionData; Partition.updateFollowerFetchState',
   },
   'fetch-lost': {
@@ -26,15 +26,15 @@ export const partitionRules = {
     source: 'Partition.updateFollowerFetchState',
   },
   'follower-watermark': {
-    description: 'A follower takes its high watermark from the fetch response, so it lags behind the leader’s.',
+    description: 'A follower learns from the fetch response which records are committed (the high watermark). So it knows that later than the leader.',
     source: 'ReplicaFetcherThread.processPartitionData',
   },
   'watermark-rises': {
-    description: 'The high watermark is the lowest log end offset in the ISR, as known to the leader.',
+    description: 'A record is committed when the leader knows that every replica in the ISR has it. The high watermark is the offset up to which that is true.',
     source: 'Partition.maybeIncrementLeaderHW',
   },
   'watermark-frozen': {
-    description: 'The high watermark does not advance while the ISR is smaller than min.insync.replicas.',
+    description: 'The leader does not commit records while the ISR is smaller than min.insync.replicas, so the high watermark does not advance.',
     source: 'Partition.maybeIncrementLeaderHW, KAFKA-15583',
     setting: 'min.insync.replicas',
   },
@@ -51,18 +51,18 @@ export const partitionRules = {
   },
   'acked-by-all': {
     description:
-      'With acks=all, the leader acknowledges a record when the high watermark passes it. The ISR must have at least min.insync.replicas members.',
+      'With acks=all, the leader acknowledges a record when the record is committed. The ISR must have at least min.insync.replicas members.',
     source: 'Partition.checkEnoughReplicasReachOffset',
     setting: 'min.insync.replicas',
   },
   joins: {
     description:
-      'A follower joins the ISR when its fetch offset reaches the high watermark. The lag limits are not checked.',
+      'A follower joins the ISR when it has all committed records (when it reaches the high watermark). The leader does not check the lag limits at this point.',
     source: 'Partition.maybeExpandIsr',
   },
   'joins-after-epoch-start': {
     description:
-      'A follower joins the ISR when its fetch offset reaches both the high watermark and the start of the leader epoch.',
+      'A follower joins the ISR when it has all committed records, and all records that the leader had at its election.',
     source: 'Partition.maybeExpandIsr, KAFKA-7128',
   },
   'too-far-behind': {
@@ -76,7 +76,7 @@ export const partitionRules = {
     setting: 'replica.lag.time.max.ms',
   },
   crash: {
-    description: 'The process stops immediately. The high watermark on disk is from the last checkpoint.',
+    description: 'The process stops immediately. Its committed offset (the high watermark) is only written to disk from time to time, so it can be out of date.',
     source: 'ReplicaManager.checkpointHighWatermarks',
   },
   'log-lost': {
@@ -102,12 +102,12 @@ export const partitionRules = {
   },
   'eligible-leaders': {
     description:
-      'A replica stays eligible as leader if the ISR is below min.insync.replicas after it leaves. It has all committed records.',
+      'If the ISR is smaller than min.insync.replicas after a replica has left it, that replica can still be elected. It has all committed records.',
     source: 'PartitionChangeBuilder.maybePopulateTargetElr, KIP-966',
     setting: 'min.insync.replicas',
   },
   'unclean-restart': {
-    description: 'A broker that restarts after a crash may have lost records. It is removed from the ISR and the ELR.',
+    description: 'A broker that restarts after a crash may have lost records. So it no longer counts as in sync, or as eligible to be the leader.',
     source: 'ReplicationControlManager.handleBrokerShutdown (3.9: handleBrokerUncleanShutdown), KIP-966',
   },
   restart: {
@@ -115,52 +115,52 @@ export const partitionRules = {
     source: 'BrokerLifecycleManager; ReplicaManager',
   },
   'elected-by-seniority': {
-    description: 'The controller elects the live replica that has been in the ISR longest. It does not compare logs.',
+    description: 'The controller elects the running replica that has been in the ISR longest. It does not compare logs.',
     source: 'PartitionLeaderSelector.selectLeader',
   },
   'elected-by-assignment': {
-    description: 'The controller elects the first live in-sync replica in assignment order. It does not compare logs.',
+    description: 'The controller elects the first running in-sync replica in the partition’s list of replicas. It does not compare logs.',
     source: 'Election; PartitionChangeBuilder.electAnyLeader',
   },
   'elected-eligible': {
     description:
-      'When the ISR is empty, the controller elects the first live eligible leader replica in assignment order.',
+      'When the ISR is empty, the controller elects the first running replica that is known to have all committed records (an eligible leader replica).',
     source: 'PartitionChangeBuilder.electAnyLeader, KIP-966',
     setting: 'eligible.leader.replicas.version',
   },
   'elected-last-known': {
     description:
-      'When the ISR and the ELR are empty, the controller elects the last known leader, even if it has lost records.',
+      'When no replica is in sync or eligible, the controller elects the last known leader, even if it has lost records.',
     source: 'PartitionChangeBuilder.canElectLastKnownLeader, KIP-966',
     setting: 'eligible.leader.replicas.version',
   },
   'elected-uncleanly': {
     description:
-      'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost.',
+      'When all in-sync replicas are down, the controller elects the first running replica in the partition’s list. Records that this replica does not have are lost.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
     setting: 'unclean.leader.election.enable',
   },
   'nobody-elected': {
-    description: 'No in-sync replica is live, and unclean leader election is disabled.',
+    description: 'No in-sync replica is running, and unclean leader election is disabled.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
     setting: 'unclean.leader.election.enable',
   },
   preferred: {
-    description: 'The first replica of the assignment becomes the leader if it is live and in sync.',
+    description: 'The first replica in the partition’s list becomes the leader if it is running and in sync.',
     source: 'PreferredReplicaPartitionLeaderSelector',
     setting: 'auto.leader.rebalance.enable',
   },
   'cut-to-watermark': {
-    description: 'A replica truncates its log to its own high watermark when it starts to follow a leader.',
+    description: 'When a replica starts to follow a leader, it removes all records that it does not know to be committed (those above its own high watermark).',
     source: 'ReplicaManager.makeFollowers',
   },
   'cut-to-leader-end': {
-    description: 'A follower that fetches beyond the leader’s log end offset truncates its log to that offset.',
+    description: 'If a follower’s log is longer than the leader’s, the follower truncates it to the same length.',
     source: 'ReplicaFetcherThread.handleOffsetOutOfRange',
   },
   'cut-to-epoch-end': {
     description:
-      'A follower truncates its log to where its last epoch ends on the leader. If the leader does not know that epoch, the follower uses its own high watermark.',
+      'A follower asks the leader where the follower’s last leader epoch ends, and truncates its log there. If the leader does not know that epoch, the follower removes all records that it does not know to be committed.',
     source: 'LeaderEpochFileCache.endOffsetFor, KIP-101',
   },
   'cut-to-common-prefix': {
@@ -173,7 +173,7 @@ export const partitionRules = {
   },
   'after-append': {
     description:
-      'The high watermark passes the record while the ISR is smaller than min.insync.replicas. The producer gets an error, but the record stays in the log.',
+      'The record is committed while the ISR is smaller than min.insync.replicas. The producer gets an error, but the record stays in the log.',
     source: 'Partition.checkEnoughReplicasReachOffset, KAFKA-1555',
     setting: 'min.insync.replicas',
   },
@@ -188,7 +188,7 @@ export const partitionRules = {
     source: 'DelayedProduce.tryComplete',
   },
   'visible-lost': {
-    description: 'The leader lacks a record that was below an earlier high watermark. A consumer may have read it.',
+    description: 'The leader does not have a record that was committed earlier. A consumer may already have read that record.',
     source: 'ReplicaManager.readMessageSet',
   },
   'writes-blocked': {
@@ -212,28 +212,28 @@ export const partitionRules = {
     setting: 'acks',
   },
   'sent-lost': {
-    description: 'With acks=0, the producer gets no response. It cannot know whether a leader received the record.',
+    description: 'With acks=0, the producer does not get a response. It cannot know whether a leader received the record.',
     source: 'KafkaApis.handleProduceRequest',
     setting: 'acks',
   },
   'acked-by-one-lost': {
-    description: 'With acks=1, only the leader must have the record. It is lost if a replica without it is elected.',
+    description: 'With acks=1, only the leader must have the record. The record is lost if the controller elects a replica that does not have it.',
     source: 'ReplicaManager.appendRecords',
     setting: 'acks',
   },
   'acked-by-number-lost': {
     description:
-      'The required number of replicas had the record. However, any in-sync replica can be elected, even one without it.',
+      'The required number of replicas had the record. However, any in-sync replica can be elected, even one that does not have the record.',
     source: 'Partition.checkEnoughReplicasReachOffset; PartitionLeaderSelector.selectLeader',
     setting: 'acks',
   },
   'elected-whoever-lives': {
     description:
-      'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost. No setting prevents this before Kafka 0.8.2.',
+      'When all in-sync replicas are down, the controller elects the first running replica in the partition’s list. Records that this replica does not have are lost. No setting prevents this before Kafka 0.8.2.',
     source: 'OfflinePartitionLeaderSelector.selectLeader',
   },
   'nobody-lives': {
-    description: 'No replica is live, so no leader can be elected.',
+    description: 'All replicas are down, so the controller cannot elect a leader.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
   },
   'too-few-in-sync': {
@@ -260,12 +260,12 @@ export const partitionRules = {
   },
   'stays-out': {
     description:
-      'A follower that fetches below the high watermark may lack acknowledged records. It cannot join the ISR, however small its lag is.',
+      'A follower that does not have all committed records may lack acknowledged records. It cannot join the ISR, however small its lag is.',
     source: 'Partition.maybeExpandIsr',
   },
   'stays-out-of-epoch': {
     description:
-      'A follower that fetches below the start of the leader epoch cannot join the ISR, even if it has reached the high watermark.',
+      'A follower cannot join the ISR until it has all records that the leader had at its election. Reaching the leader’s high watermark is not enough.',
     source: 'Partition.maybeExpandIsr, KAFKA-7128',
   },
 } as const satisfies Record<string, PartitionRule>

@@ -42,7 +42,7 @@ function describeTakenStep({
 function describeSkippedStep({ rule, facts: [nth, what, host, why, ...values] }: PartitionEvent): PartitionEventText {
   const broker = host === NONE ? 0 : host
   const reason = describeRefusal(why, letterOf(broker), values)
-  if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader and sends nothing. ${reason}`]
+  if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader, and does not send the record. ${reason}`]
   return [`Step ${nth}, "${stepInWords(stepOf(what, broker))}", is skipped. ${reason}`]
 }
 
@@ -118,13 +118,13 @@ const describers = new Map<number, EventDescriber>([
   [kind.REPLICA_FETCH, describeFetch],
   [
     kind.FOLLOWER_MARK,
-    ({ broker, facts: [from, to] }) => [`The response moves the high watermark of ${broker} from ${from} to ${to}.`],
+    ({ broker, facts: [from, to] }) => [`${broker} learns from the response that more records are committed. Its high watermark moves from ${from} to ${to}.`],
   ],
   [
     kind.LEADER_MARK,
     ({ broker, facts: [from, to, minIsr] }) => [
       from === to
-        ? `The high watermark stays at ${to} because the ISR is below min.insync.replicas=${minIsr}.`
+        ? `The high watermark stays at ${to} because the ISR is smaller than min.insync.replicas=${minIsr}.`
         : `The high watermark of ${broker} advances from ${from} to ${to}.`,
     ],
   ],
@@ -157,8 +157,8 @@ const describers = new Map<number, EventDescriber>([
     ],
   ],
   [kind.LAST_STAYS, ({ broker }) => [`${broker} stays in the ISR as its last member.`]],
-  [kind.ELIGIBLE, ({ facts }) => [`The set of eligible leader replicas (ELR) is now ${formatBrokers(facts)}.`]],
-  [kind.POSITIONS_FORGOTTEN, ({ broker }) => [`${broker} discards the offsets of its followers.`]],
+  [kind.ELIGIBLE, ({ facts }) => [`The set of replicas that can be elected from outside the ISR (the ELR) is now ${formatBrokers(facts)}.`]],
+  [kind.POSITIONS_FORGOTTEN, ({ broker }) => [`${broker} forgets how far its followers have fetched.`]],
   [kind.DETECTED, ({ facts: [broker] }) => [`The controller marks ${letterOf(broker)} as failed.`]],
   [
     kind.ELECTED,
@@ -170,7 +170,7 @@ const describers = new Map<number, EventDescriber>([
   [
     kind.OFFLINE,
     ({ facts: [unclean] }) => [
-      `The partition is offline because no ${unclean === 1 ? 'replica is live' : 'in-sync replica is live and unclean.leader.election.enable=false'}.`,
+      `The partition is offline because no ${unclean === 1 ? 'replica is running' : 'in-sync replica is running and unclean.leader.election.enable=false'}.`,
     ],
   ],
   [kind.WRITES_BLOCKED, ({ facts }) => describeBlockedWrites(facts)],

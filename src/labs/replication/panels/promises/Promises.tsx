@@ -32,15 +32,15 @@ function Legend() {
   return (
     <>
       <p>
-        The counterexample search checks every schedule within the bounds, for 3 replicas in every assignment order. It
-        tests 2 requirements.
+        The search tries every schedule, which is a sequence of writes, fetches and crashes. It stays within bounds, such as a
+        maximum number of crashes, and it tries the three replicas in every order. It tests two requirements.
       </p>
       <ul>
         <li>
-          <b>R1</b>: With at most 1 broker down at a time, no acknowledged record is lost and writes continue.
+          <b>R1</b>: If at most one broker is down at a time, every acknowledged record is kept and writes continue.
         </li>
         <li>
-          <b>R2</b>: With at most 2 brokers down, no acknowledged record is lost.
+          <b>R2</b>: If at most two brokers are down, every acknowledged record is kept.
         </li>
       </ul>
       <ul>
@@ -48,7 +48,7 @@ function Legend() {
           <span className="good">✓</span> The requirement holds within the bounds. It may not hold beyond them.
         </li>
         <li>
-          <span className="bad">✕5</span> A record is lost in 5 steps. Select the result to open the counterexample.
+          <span className="bad">✕5</span> A record is lost in 5 steps. Select the result to open those steps (the counterexample).
         </li>
         <li>
           <span className="bad">‖5</span> Writes are blocked in 5 steps.
@@ -188,8 +188,8 @@ function Progress() {
       </div>
       <p className={bytes > MEMORY_WARNING_BYTES ? 'unsure' : undefined}>
         {searches === 1 ? 'The search uses' : `${searches} parallel searches use`} up to {megabytes(bytes)} of memory. A
-        search that exceeds the state limit is undecided. Results are saved in this browser.
-        {bytes > MEMORY_WARNING_BYTES && ' Many devices allow less. The tab may crash and lose its contents.'}
+        search that needs more states than the limit ends without an answer. Results are saved in this browser.
+        {bytes > MEMORY_WARNING_BYTES && ' Many devices do not allow that much, so the tab may crash and lose its contents.'}
       </p>
       {notice && (
         <p className="bad" role="alert">

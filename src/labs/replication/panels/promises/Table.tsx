@@ -202,7 +202,7 @@ function describeResult({ row }: PromiseCell, verdict: PromiseResult | undefined
     const senior = seniorFirst ? ' if A is first in the initial ISR' : ''
     return `holds${senior} (${formatNumber(states)} states checked)`
   }
-  if (!story) return `is undecided after ${formatNumber(states)} states`
+  if (!story) return `is still undecided after a search of ${formatNumber(states)} states`
   const steps = formatCount(story.steps.length, 'step')
   return `is violated in ${steps} (${scheduleInWords(story.steps.join(';'))}). ${describeViolation(row, story)}`
 }
