@@ -11,7 +11,7 @@ test.each([
   ['two-dead-of-three', /^This lab simulates how a Kafka client connects/, false],
   ['mute-broker', /^This lab simulates a producer’s records, or one consumer or admin call/, true],
   ['thousand-at-200', /^This lab simulates a KRaft quorum/, false],
-  ['eligible-leader-replicas', /^This lab runs one replicated partition through a schedule of steps/, false],
+  ['eligible-leader-replicas', /^This lab takes one replicated partition through a list of steps/, false],
 ])('the help for %s describes its lab and lists only its keys', (preset, subject, ofRecords) => {
   openLab(presetScenario(preset))
   render(<Help onClose={() => undefined} />)

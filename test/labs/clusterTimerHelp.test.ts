@@ -32,8 +32,8 @@ test.each([
   ['failover', 'zookeeper-or-kraft', 1, 'broker-session', 'broker.heartbeat.interval.ms', 'ZooKeeper'],
   ['failover', 'healthy-consumer-removed', 0, 'session', '"default":"45 s"', 'or a commit'],
   ['failover', 'healthy-consumer-removed', 0, 'consumer-request', '"default":"30 s"', 'producer'],
-  ['quorum', 'return-of-a-node', 1, 'fetch', 'Become candidate', 'pre-votes'],
-  ['quorum', 'return-of-a-node', 2, 'fetch', 'pre-votes', 'Become candidate'],
+  ['quorum', 'return-of-a-node', 1, 'fetch', 'Become candidate', 'pre-vote'],
+  ['quorum', 'return-of-a-node', 2, 'fetch', 'pre-vote', 'Become candidate'],
   ['quorum', 'return-of-a-node', 2, 'check-quorum', '"default":"1.5 ×', '"default":"2 s"'],
   ['quorum', 'one-lost-answer', 0, 'request', 'does not wake', 'ignores'],
 ])('in %s, %s, variant %i, the help of %s says “%s”, and not “%s”', async (lab, preset, variant, id, right, wrong) => {

@@ -87,7 +87,8 @@ const kinds = {
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
     fields: { peer, way },
     details: link,
-    modeled: 'While the link is cut, each message that is sent in the cut direction is lost. Messages that are already on their way still arrive.',
+    modeled:
+      'While the link is cut, each message that is sent in the cut direction is lost. Messages that are already on their way still arrive.',
   },
   'slow link': {
     label: 'has a slow link',
@@ -150,7 +151,8 @@ const kinds = {
     noun: 'resignation',
     help: 'The leader resigns and tells the other voters (EndQuorumEpoch). This has no effect if the node is not the leader.',
     isMomentary: true,
-    modeled: 'The leader answers all waiting Fetch requests with an error, and sends the list of its preferred successors to the other voters.',
+    modeled:
+      'The leader answers all waiting Fetch requests with an error, and sends the list of its preferred successors to the other voters.',
   },
   append: {
     label: 'appends a record',

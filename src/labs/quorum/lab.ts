@@ -31,7 +31,8 @@ export const lab: Lab = {
     { label: '2.8 to 3.2', reason: 'We have not recorded these releases. KRaft is not ready for production in them.' },
     {
       label: '3.3 to 3.6',
-      reason: 'We have not recorded these releases. In them, a leader does not check whether it still has a majority, so an isolated leader never resigns.',
+      reason:
+        'We have not recorded these releases. In them, a leader does not check whether it still has a majority, so an isolated leader never resigns.',
     },
   ],
   switches,

@@ -177,7 +177,8 @@ export const presetTexts: PresetTexts = {
   'sweep-kip-1236': {
     problem: WHICH_VALUE,
     keywords: ['KIP-1236', 'sweep'],
-    background: 'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait and a round trip.',
+    background:
+      'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait and a round trip.',
   },
   'sweep-fetch-timeout': {
     problem: WHICH_VALUE,

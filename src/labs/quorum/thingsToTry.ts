@@ -20,7 +20,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the fetch timeout to 2 s',
       apply: set(FETCH, 2000),
-      outcome: 'Kafka 3.9.1 still has an election, because the request timeout is also 2 s, so the follower retries too late.',
+      outcome:
+        'Kafka 3.9.1 still has an election, because the request timeout is also 2 s, so the follower retries too late.',
       expected: ['v1.elections > 0', 'v1.controller.quorum.request.timeout.ms = 2 s'],
     },
   ],
@@ -28,7 +29,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use two voters',
       apply: all(set('nodes', 2), untilKnown),
-      outcome: 'The follower still times out. But an election now needs the leader’s agreement (pre-vote), and the leader refuses.',
+      outcome:
+        'The follower still times out. But an election now needs the leader’s agreement (pre-vote), and the leader refuses.',
       expected: ['v1.elections = 0', 'v1.timeouts > 0'],
     },
   ],
@@ -154,7 +156,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Add two voters',
       apply: set('nodes', 5),
-      outcome: 'In Kafka 4.4, the followers reject the successor’s first pre-vote. The quorum has no leader for {v3.leaderless}.',
+      outcome:
+        'In Kafka 4.4, the followers reject the successor’s first pre-vote. The quorum has no leader for {v3.leaderless}.',
       expected: ['v3.elections = 1', 'v3.leaderless = 175 ms'],
     },
   ],
@@ -223,7 +226,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Pause the leader for 500 ms',
       apply: (scenario) => addFault(scenario, { at: 2000, until: 2500, kind: 'pause', node: 0, on: true }),
-      outcome: 'The fetch timeout must also cover the pause. The current value is too short for that, so the quorum holds an election.',
+      outcome:
+        'The fetch timeout must also cover the pause. The current value is too short for that, so the quorum holds an election.',
       expected: ['v1.elections > 0'],
     },
   ],

@@ -43,7 +43,8 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
         behavior.beginQuorumEpoch === 'stale voters'
           ? 'The leader announces itself to each voter that has not fetched within this interval.'
           : 'The leader announces itself to each voter.',
-      relation: 'The announcement lets a voter find the leader. If the voter already follows this leader, its fetch timeout does not start again.',
+      relation:
+        'The announcement lets a voter find the leader. If the voter already follows this leader, its fetch timeout does not start again.',
       default: 'half of the fetch timeout',
       since: 'Kafka 3.9',
       kip: 'KAFKA-16536',
@@ -53,7 +54,10 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
     'election-backoff': {
       starts: 'when a candidate is rejected by a majority, or its election timeout expires.',
       stops: 'when the candidate learns of a leader or of a higher epoch (the number of an election).',
-      expiry: behavior.preVote === 'asked' ? 'The voter asks the others again to agree to an election (pre-vote).' : 'The voter starts a new election.',
+      expiry:
+        behavior.preVote === 'asked'
+          ? 'The voter asks the others again to agree to an election (pre-vote).'
+          : 'The voter starts a new election.',
       relation:
         'The wait is random, and its range doubles with each lost election. Since Kafka 4.1, a candidate only waits for its election timeout.',
       default: 'up to 1 s',

@@ -47,7 +47,8 @@ export const quorumWordings = {
   'stable margin': {
     clause: ({ amount }) => say`the quorum is stable, and its fetch timeout has a margin of ${amount}`,
     figure: ({ amount }) => say`${amount} margin`,
-    pair: (a, b) => say`the quorum is stable, and its fetch timeout has a margin of ${a.amount} ${a.variant}, and of ${b.amount} ${b.variant}`,
+    pair: (a, b) =>
+      say`the quorum is stable, and its fetch timeout has a margin of ${a.amount} ${a.variant}, and of ${b.amount} ${b.variant}`,
     pairWith: {
       'no margin': (a, b) =>
         say`the quorum is stable, and its fetch timeout has a margin of ${a.amount} ${a.variant}, but ${b.mark('has no margin')} ${b.variant}`,

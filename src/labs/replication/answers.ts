@@ -6,7 +6,10 @@ export const answers: PresetAnswers = {
   'two-fail': [
     { when: ['v1.lost > 0'], text: 'With these steps, an acknowledged record is lost.' },
     { when: ['v1.acked = 0'], text: 'With these steps, no record is acknowledged, so there is none to lose.' },
-    { when: [], text: 'With these steps, no acknowledged record is lost. Another order of failures can still lose a record.' },
+    {
+      when: [],
+      text: 'With these steps, no acknowledged record is lost. Another order of failures can still lose a record.',
+    },
   ],
   'kafka-1555-requirements': [
     {

@@ -34,7 +34,8 @@ export const lab: Lab = {
   notOffered: [
     {
       label: '0.8.0',
-      reason: 'This release was not recorded. It flushes its log to disk every 3 s, and the simulator does not know its settings.',
+      reason:
+        'This release was not recorded. It flushes its log to disk every 3 s, and the simulator does not know its settings.',
     },
     {
       label: '2.0',

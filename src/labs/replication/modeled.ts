@@ -32,7 +32,8 @@ export const modeledPartition: readonly ModeledFact[] = [
     title: 'Promises',
     models:
       'The search tries every sequence of steps within the stated bounds, shortest first, and with the replicas in every order. If a requirement is violated, you can open a shortest sequence that violates it. Otherwise, the requirement holds within the bounds.',
-    leavesOut: 'Sequences of steps beyond the bounds. With more records or more crashes, a requirement that holds here can be violated.',
+    leavesOut:
+      'Sequences of steps beyond the bounds. With more records or more crashes, a requirement that holds here can be violated.',
     held: 'searches of two models',
   },
 ]

@@ -362,7 +362,8 @@ export const partitionPresets: readonly Preset[] = [
   replicationPreset({
     id: 'stale-watermark-join',
     title: 'A follower joins the ISR too early (KAFKA-7128)',
-    question: 'The new leader does not yet know which records are committed. Can a follower join the ISR without an acknowledged record?',
+    question:
+      'The new leader does not yet know which records are committed. Can a follower join the ISR without an acknowledged record?',
     link: 'k7128',
     order: 'BCA',
     schedule: 'p; f B; f B; c C; d C; pl B; r C; fl C; c B; d B',

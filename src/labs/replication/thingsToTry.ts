@@ -147,7 +147,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let B fetch once more before the crash',
       apply: steps('p; f B; f B; f C; f C; f B; c A[h=0]; d A; r A; fl A; pl A'),
-      outcome: 'B now knows that the record is committed, so A must fetch it before A can join the ISR. Nothing is lost.',
+      outcome:
+        'B now knows that the record is committed, so A must fetch it before A can join the ISR. Nothing is lost.',
       expected: ['v1.lost = 0', 'v2.lost = 0', 'v3.lost = 0'],
     },
   ],

@@ -48,7 +48,8 @@ export const partitionWordings = {
     clause: ({ amount }) => say`the producer gets an error for ${amount} that the leader has appended`,
     clauseIfZero: ({ amount }) => say`${amount} fail after the append`,
     figure: ({ amount }) => say`${amount} failed`,
-    pair: (a, b) => say`the producer gets an error for ${a.amount} that the leader has appended ${a.variant}, and for ${b.amount} ${b.variant}`,
+    pair: (a, b) =>
+      say`the producer gets an error for ${a.amount} that the leader has appended ${a.variant}, and for ${b.amount} ${b.variant}`,
     pairWithZero: (a, b) =>
       say`the producer gets an error for ${a.amount} that the leader has appended ${a.variant}, but ${b.mark('not')} ${b.variant}`,
   },

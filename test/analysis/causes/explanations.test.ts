@@ -26,7 +26,7 @@ test.each([
     'request-timeout-below-long-poll',
     0,
     REQUEST,
-    /holds a Fetch for 500 ms.*adds 20 ms.*controller.quorum.request.timeout.ms=400/,
+    /waits 500 ms before it answers a Fetch.*adds 20 ms.*controller.quorum.request.timeout.ms=400/,
   ],
   [
     'election-timeout-below-round-trip',
@@ -44,13 +44,13 @@ test.each([
     'min-isr-above-replicas',
     1,
     'min.insync.replicas',
-    /truncates its log to its own high watermark.*min.insync.replicas=4 asks for more than the 3 replicas/,
+    /removes all records that it does not know to be committed.*min.insync.replicas=4 asks for more than the 3 replicas/,
   ],
   [
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /holds a Fetch for 500 ms.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.(?!.*freeze)/,
+    /waits 500 ms before it answers a Fetch.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.(?!.*freeze)/,
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {

@@ -88,7 +88,7 @@ describe('the first statement', () => {
   })
 
   test.each([
-    [100, /holds a Fetch for 500 ms, and the network adds 200 ms/],
+    [100, /waits 500 ms before it answers a Fetch\. The network adds 200 ms/],
     [250, /^A round trip between a follower and the leader takes 500 ms/],
   ])('with a latency of %i ms matches %s', (latency, text) =>
     expect(toPlainText(statementsOf(editedPreset('kip-1236-readings', { latency }), 'timeouts')[0].text)).toMatch(text),

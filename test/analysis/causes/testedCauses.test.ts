@@ -48,9 +48,11 @@ test('records that close() fails have one cause, and only a measured range', () 
 test('the elections of an isolated leader are explained by its epoch', () => {
   const [old, recent] = analysisOf('isolated-leader').answers
   expect(toPlainText(old.explanations.elections.sentence)).toMatch(
-    /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it learns of the higher epoch/,
+    /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it sees the higher number/,
   )
-  expect(recent.notes.map(toPlainText)).toEqual(['an election starts only if a majority agrees to it in a pre-vote (KIP-996)'])
+  expect(recent.notes.map(toPlainText)).toEqual([
+    'an election starts only if a majority agrees to it in a pre-vote (KIP-996)',
+  ])
 })
 
 test('records fail because the controllers have no majority', () => {

@@ -301,7 +301,11 @@ describe('the questions', () => {
       'No. The producer reports some records as failed while the brokers restart.',
     ],
     ['two-fail', {}, 'With these steps, an acknowledged record is lost.'],
-    ['two-fail', { 'min.insync.replicas': 2 }, 'With these steps, no record is acknowledged, so there is none to lose.'],
+    [
+      'two-fail',
+      { 'min.insync.replicas': 2 },
+      'With these steps, no record is acknowledged, so there is none to lose.',
+    ],
     ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than max.poll.interval.ms, which is 300 s.'],
     ['slow-poll', { 'max.poll.records': 100 }, 'The consumer calls poll() in time.'],
   ])('%s with %j: %s', (id, values, answer) => expect(run(editedPreset(id, values)).answer).toBe(answer))

@@ -71,7 +71,7 @@ test('a socket timeout that is shorter than a response is the first change', () 
 const acksTwo = latestScenario('follower-without-the-record')
 
 test.each([
-  ['p; f C; f C; f B; c A; d A; f C', 'order of the steps prevents a loss, and not the settings'],
+  ['p; f C; f C; f B; c A; d A; f C', 'settings would allow a loss, and only the order of the steps prevents it'],
   ['p; f C; f C', 'No new leader is elected'],
 ])('acks=2 does not get the credit in %s', (schedule, text) => {
   expect(causeIn({ ...acksTwo, ...withSchedule(schedule), measure: 'lost' })).toContain(text)

@@ -22,7 +22,7 @@ test('a quorum without a majority has no leader and no margin, in every format',
     expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
   }
   for (const format of ['text', 'csv'])
-    expect((await runFile('majority-lost', '--format', format)).stdout).not.toMatch(/1498|ms margin/)
+    expect((await runFile('majority-lost', '--format', format)).stdout).not.toMatch(/1498|ms margin|margin of \d/)
 })
 
 test('a group that is too slow falls behind', async () => {

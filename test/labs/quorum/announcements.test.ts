@@ -125,7 +125,7 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
     [
       1500,
       expect.stringMatching(
-        /^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends.* That changes nothing/,
+        /^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends.* this does not change anything/,
       ),
     ],
   ])

@@ -23,13 +23,13 @@ const withFaults = (faults, kafka = '4.4', until = 12_000) => ({
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['observer', {}, 2, 'observer', 'waits for a whole request timeout'],
+  ['observer', {}, 2, 'observer', 'waits for the whole request timeout'],
   ['spinning-follower', {}, 1, 'busyLoop', 'keeps polling'],
   ['spinning-follower', {}, 2, 'busyLoop', 'sleeps'],
   ['half-the-fetch-timeout', {}, 0, 'repeats', 'announces itself again if a voter'],
   ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not repeat'],
   ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
-  ['leader-pause', {}, 1, 'elections', 'already waiting when it began'],
+  ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
   ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms and stays the leader'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
   ['one-lost-answer', {}, 0, 'elections', 'does not repeat a lost Fetch'],
@@ -38,23 +38,23 @@ test.each([
   ['begin-quorum-epoch', {}, 0, 'elections', 'already knows the leader'],
   ['begin-quorum-epoch-lost-first', {}, 1, 'elections', 'does not learn of a leader'],
   ['begin-quorum-epoch-lost-first', {}, 2, 'elections', 'with a Fetch of its own'],
-  ['churn-with-pre-vote', {}, 2, 'elections', 'grant each other’s pre-votes'],
-  ['leader-cut-off', { latency: 150, [ELECTION]: 100 }, 0, 'leaderless', 'no voter gets its votes in time'],
+  ['churn-with-pre-vote', {}, 2, 'elections', 'agree to each other’s requests for an election'],
+  ['leader-cut-off', { latency: 150, [ELECTION]: 100 }, 0, 'leaderless', 'the votes always arrive too late'],
 ])('%s with %o, in variant %i and for %s, says: %s', (id, values, variant, measure, text) =>
   expect(writtenExplanationOf(runOf(editedPreset(id, values)), variant, measure)?.text).toContain(text),
 )
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['a leader does not keep its role over a restart', withFaults([fault('stop', 0, 700, 1000)])],
-  ['cannot commit until a majority fetches', withFaults([fault('cut link', 0, 0, 1900)])],
+  ['a leader cannot keep its role after a restart', withFaults([fault('stop', 0, 700, 1000)])],
+  ['cannot commit records until a majority fetches', withFaults([fault('cut link', 0, 0, 1900)])],
   ['its successor does not win at once', withFaults([fault('cut link', 0, 3000), fault('shut down', 0, 3000)])],
   ['The run ends before that.', withFaults([fault('stop', 0, 1000)], '4.4', 1500)],
   ['only one is running', withFaults([fault('pause', 1, 0), fault('pause', 2, 0)], '4.4', 1500)],
-  ['Nothing can be committed before that.', withFaults([fault('pause', 1, 0, 900), fault('pause', 2, 0, 900)])],
+  ['Until then, the quorum cannot commit records.', withFaults([fault('pause', 1, 0, 900), fault('pause', 2, 0, 900)])],
   ['no retry of its Fetch succeeds', withFaults([fault('cut link', 1, 1500, 1800)]), 'elections'],
   ['n2 still waits for a Fetch response', withFaults([{ ...fault('lose message', 0, 1000), peer: 1, message: 'Fetch answer' }], '4.4', 2300)],
-  ['has not heard of them', withFaults([fault('cut link', 1, 700)], '3.9.1'), 'elections'],
+  ['has not yet heard of these elections', withFaults([fault('cut link', 1, 700)], '3.9.1'), 'elections'],
 ])('a scenario reaches: %s', (text, scenario, measure = 'leaderless') =>
   expect(writtenExplanationOf(runOf(scenario), 0, measure)?.text).toContain(text),
 )

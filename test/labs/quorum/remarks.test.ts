@@ -35,7 +35,7 @@ describe('timeout advice', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
-    ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to the leader, 500 ms long poll and 249 ms back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
+    ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to reach the leader, 500 ms of waiting there, and 249 ms for the way back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
     ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. A follower with a fetch timeout of 1000 ms gives up before the response arrives'],
     ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
@@ -57,11 +57,11 @@ describe('timeout advice', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, string, number, boolean, RegExp]>([
-    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /leaves 1480 ms .* 2000 ms is not shorter/],
-    ['G17: 1480 is, too', '3.9.0', 1480, false, /1480 ms is not shorter/],
+    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /leaves 1480 ms .* 2000 ms does not expire within that time/],
+    ['G17: 1480 is, too', '3.9.0', 1480, false, /1480 ms does not expire within that time/],
     ['G17: 1479 is not', '3.9.0', 1479, true, /n2 retries in time/],
-    ['nothing helps in 3.7', '3.7', 1000, false, /does not wake the follower/],
-    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms is not shorter/],
+    ['nothing helps in 3.7', '3.7', 1000, false, /thread keeps sleeping when a request times out/],
+    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms does not expire within that time/],
     ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms is shorter/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
@@ -85,7 +85,7 @@ describe('timeout advice', () => {
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>
-        description.includes('lost or not'),
+        description.includes('even if it is not lost'),
       ),
     ).toEqual([])
   })
@@ -130,7 +130,7 @@ describe('timeout advice', () => {
     expect(advice(start, 3, 'beginEpoch')[0]).toMatchObject({ holds: true })
     const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'beginEpoch')[0]
     expect(tight?.holds).toBe(false)
-    expect(tight?.description).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
+    expect(tight?.description).toContain('Half the fetch timeout is 520 ms. The leader may announce itself again')
   })
 
   test('an election takes 1 round trip, or 2 with pre-vote, plus the announcement', () => {

@@ -69,7 +69,7 @@ describe('an invalid value is reported at its path', () => {
     ['a segment of TCP to lose', (s) => (s.world.faults[0].message = 'SYN'), 'world.faults.0.message', /"SYN" is not known/],
     ['a link to itself that fails', (s) => (s.world.faults[0].peer = 0), 'world.faults.0.peer', /no link to itself/],
     ['the other node beyond the limit', (s) => (s.world.faults[0].peer = 20), 'world.faults.0.peer', /at most 19/],
-    ['a reset for a lost response', (s) => (s.world.faults[0] = lossOf({ message: 'Vote answer', toldAfter: 20 })), 'world.faults.0.toldAfter', /Only the loss of a request/],
+    ['a reset for a lost response', (s) => (s.world.faults[0] = lossOf({ message: 'Vote answer', toldAfter: 20 })), 'world.faults.0.toldAfter', /for a lost request, but not for a lost response/],
     ['an address of a node', (s) => (s.world.faults[0].address = 1), 'world.faults.0.address', /no field "address"/],
     ['an end of what happens in a moment', (s) => (s.world.faults[0] = { at: 0, until: 5, kind: 'resign', node: 0, on: true }), 'world.faults.0.until', /has no duration/],
     ['a way of a pause', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, way: 'to broker', on: true }), 'world.faults.0.way', /"cut link" or "slow link"/],

@@ -117,7 +117,9 @@ describe('a change of state', () => {
       story.at = 500
       return story.role(3, 'Follower', 'Candidate', 2, NONE, { armedBy: timer })
     })
-    expect(text).toBe('n3 becomes a candidate in epoch 2 because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.')
+    expect(text).toBe(
+      'n3 becomes a candidate in epoch 2 because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.',
+    )
   })
 
   it('by check-quorum says that no majority has fetched', () => {
@@ -305,7 +307,7 @@ describe('why a timer expired', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain).toEqual([
-      expect.stringMatching(/^n2 has no successful Fetch/),
+      expect.stringMatching(/^n2 has not had a successful Fetch/),
       'BeginQuorumEpoch does not reset the fetch timer.',
       'n1’s Fetch response 1 to n2 is lost.',
       'Fault: the next Fetch response from n1 to n2 is lost.',

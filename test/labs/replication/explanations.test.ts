@@ -56,7 +56,7 @@ test.each([
   ['kip-279-fast-failover', 1, 'lost', 'Since KIP-279'],
   ['stale-watermark-join', 0, 'lost', 'Before KAFKA-7128'],
   ['stale-watermark-join', 1, 'lost', 'Since KAFKA-7128'],
-  ['kafka-1555-case-3-1', 0, 'acked', 'must reach the leader’s high watermark'],
+  ['kafka-1555-case-3-1', 0, 'acked', 'only when it has all committed records'],
   ['not-enough-after-append', 1, 'failed', 'a retry can store it twice'],
   ['not-enough-after-append', 2, 'failed', 'waits, instead of failing'],
   ['rolling-crashes', 1, 'blocked', 'must fetch from a leader'],

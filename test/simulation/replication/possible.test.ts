@@ -28,7 +28,12 @@ test.each<Row>([
     'p; s B; s C; c A; d A; p',
     'The partition has no leader.',
   ],
-  ['acks=all needs min.insync.replicas', recent, 'p; s B; s C; p', 'The ISR is [A], which is too small for min.insync.replicas=2.'],
+  [
+    'acks=all needs min.insync.replicas',
+    recent,
+    'p; s B; s C; p',
+    'The ISR is [A], which is too small for min.insync.replicas=2.',
+  ],
   ['a leader does not fetch', recent, 'f A', 'A is the leader.'],
   ['a stopped broker does not fetch', recent, 'c B; f B', 'B is down.'],
   ['a fetch that would cut cannot be lost', recent, 'p; c A; d A; p; r A; fl A', 'A must truncate its log first'],

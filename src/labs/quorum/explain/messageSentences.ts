@@ -117,7 +117,8 @@ function effectNote(trace: Trace, row: number): string {
   if (error !== undefined) return `The error is ${error}.`
   if (message === 'BeginQuorumEpoch' && !changesRole(trace, row))
     return 'The receiver stays in its state, and does not restart its fetch timer.'
-  if (message === 'BeginQuorumEpoch answer') return 'This response does not restart the leader’s check-quorum timer. Only Fetch requests do that.'
+  if (message === 'BeginQuorumEpoch answer')
+    return 'This response does not restart the leader’s check-quorum timer. Only Fetch requests do that.'
   if (!isVoteResponse(message) || sent < 0) return ''
   return isGranted(trace, sent)
     ? 'The vote is granted.'

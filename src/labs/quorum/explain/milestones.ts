@@ -57,8 +57,10 @@ export function symptomOf(trace: Trace, event: EventIndex): string | undefined {
   const { name } = subjectAt(trace, event)
   const from = wordAt(trace, event, 'from')
   const to = wordAt(trace, event, 'to')
-  if (from === 'Prospective' && to === 'Candidate') return `A majority agrees to an election (pre-vote), so ${name} becomes a candidate.`
-  if (from === 'Prospective' && to === 'Follower') return `${name} stops asking for an election, and is a follower again.`
+  if (from === 'Prospective' && to === 'Candidate')
+    return `A majority agrees to an election (pre-vote), so ${name} becomes a candidate.`
+  if (from === 'Prospective' && to === 'Follower')
+    return `${name} stops asking for an election, and is a follower again.`
   const stepsDown = from === 'Leader' && (to === 'Follower' || to === 'Unattached')
   if (stepsDown) return `${name} learns of a newer election, and is no longer the leader.`
   return undefined

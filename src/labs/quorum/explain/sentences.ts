@@ -120,7 +120,10 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Quoru
     return [
       `${name} loses the pre-vote and ${becomes}.`,
       '',
-      ['A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.', ...preVoteRejections(trace, row)].join(' '),
+      [
+        'A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.',
+        ...preVoteRejections(trace, row),
+      ].join(' '),
     ]
   if (to === 'Follower') return [`${name} ${becomes}.`, `${source} names the leader.`]
   if (received === 'Vote' && storesVote(trace, row, from))
@@ -161,7 +164,9 @@ const log: EventDescriber = (trace, row) => [
 
 function highWatermark(trace: Trace, row: number): QuorumEventText {
   const mark = fieldOf(trace, row, 'mark')
-  return [`${subjectName(trace, row)}’s high watermark, the offset up to which records are committed, is ${mark === NONE ? 'unknown in this state' : mark}.`]
+  return [
+    `${subjectName(trace, row)}’s high watermark, the offset up to which records are committed, is ${mark === NONE ? 'unknown in this state' : mark}.`,
+  ]
 }
 
 const votes: EventDescriber = (trace, row) => [

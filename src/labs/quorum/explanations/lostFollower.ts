@@ -45,7 +45,9 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
   if (!stepsDown(facts, leadership)) return undefined
   const hasReturned = reachesLeaderAt(leadership.to)
   if (!hasReturned) return { text: `${isolation} ${HIGHER_EPOCH}` }
-  return { text: `${isolation} When ${nameOf(node)} returns, the healthy leader sees the higher number and steps down.` }
+  return {
+    text: `${isolation} When ${nameOf(node)} returns, the healthy leader sees the higher number and steps down.`,
+  }
 }
 
 /** Fits if a fetch timeout triggers the first election, or expires in a run without elections. */
@@ -111,7 +113,9 @@ function describeEffect(facts: Facts, timeout: StateInterval): string | undefine
   const election = elections.at(0)
   if (!election) {
     const alwaysHasLeader = gaps.length === 0
-    return alwaysHasLeader ? 'It asks the other voters to agree to an election (pre-vote), but too few agree, so the leader stays.' : undefined
+    return alwaysHasLeader
+      ? 'It asks the other voters to agree to an election (pre-vote), but too few agree, so the leader stays.'
+      : undefined
   }
   if (hasPreVote) return 'It asks the other voters to agree to an election (pre-vote), and enough of them agree.'
   const name = nameOf(timeout.node)

@@ -58,7 +58,9 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (timeout?.node === successor.node) return undefined
   const handover = `${name} tells the others that it resigns, so they do not have to wait for a timeout.`
   if (hasPreVote)
-    return { text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.` }
+    return {
+      text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.`,
+    }
   return { text: `${handover} ${successorName} needs only one round trip for the vote.` }
 }
 
@@ -198,6 +200,10 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   const isSplit = losingCandidatesOf(trace, failures[0].epoch).length > 1
   if (!isSplit) return { text: `The first election fails, and ${winner} wins the second.` }
   const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
-  if (waitsForTimeout) return { text: 'At first, several candidates split the votes, so they must wait for the election timeout and try again.', timers: ['election'] }
+  if (waitsForTimeout)
+    return {
+      text: 'At first, several candidates split the votes, so they must wait for the election timeout and try again.',
+      timers: ['election'],
+    }
   return { text: `At first, several candidates split the votes, so ${winner} wins only the second election.` }
 }

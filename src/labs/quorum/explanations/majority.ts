@@ -44,7 +44,9 @@ export const majorityIsGone: Entry = (facts) => {
       return { text: `${shortage} Without pre-vote, the quorum keeps holding elections that nobody can win.` }
     const timesOutWithoutElection = timeouts.length > 0 && elections.length === 0
     if (hasPreVote && timesOutWithoutElection)
-      return { text: `${shortage} A voter first needs a majority to agree to an election (pre-vote), so the election never starts.` }
+      return {
+        text: `${shortage} A voter first needs a majority to agree to an election (pre-vote), so the election never starts.`,
+      }
   }
 
   const lastWinner = electionsInGap.findLast(({ won }) => won)?.won

@@ -3,7 +3,8 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 
-export const ONLY_VOTER = 'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
+export const ONLY_VOTER =
+  'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
 
 export const OBSERVER_SEARCH =
   'An observer asks random voters who the leader is. Each time that a voter does not answer, the observer waits for the whole request timeout.'

@@ -50,6 +50,9 @@ export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, world }) =
   const [leader, ...followers] = world.voters
   const cycleMs = world.config.maxFetchWait + Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
   if (cycleMs >= intervalMs)
-    return { text: `${rule} When there are no new records, a voter fetches only every ${formatDuration(cycleMs)}.`, timers }
+    return {
+      text: `${rule} When there are no new records, a voter fetches only every ${formatDuration(cycleMs)}.`,
+      timers,
+    }
   return { text: `${rule} Even a healthy voter’s Fetch can be that late.`, timers }
 }

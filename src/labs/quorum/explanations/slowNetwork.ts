@@ -40,7 +40,10 @@ export const votesAreTooSlow: Entry = (facts) => {
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
   const timers = ['fetch', 'election']
   if (hasPreVote && elections.length === 0)
-    return { text: `${cause} The followers give up on the leader, but cannot get a majority to agree to an election (pre-vote).`, timers }
+    return {
+      text: `${cause} The followers give up on the leader, but cannot get a majority to agree to an election (pre-vote).`,
+      timers,
+    }
   return { text: `${cause} The followers give up on the leader, and each election fails.`, timers }
 }
 
@@ -67,7 +70,10 @@ export const requestTimeoutIsTooShort: Entry = ({ slowFetch, config, elections, 
 
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
   if (hasPreVote && elections.length === 0)
-    return { text: `${cause} The followers time out, but cannot get a majority to agree to an election (pre-vote).`, timers }
+    return {
+      text: `${cause} The followers time out, but cannot get a majority to agree to an election (pre-vote).`,
+      timers,
+    }
   return { text: `${cause} The followers time out, and each of their elections fails.`, timers }
 }
 

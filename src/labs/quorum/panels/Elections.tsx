@@ -38,8 +38,9 @@ export function ElectionTerms() {
           candidate. It is <dfn>skipped</dfn> if nobody wins.
         </li>
         <li>
-          A <dfn>working leader</dfn> can commit records. It is running, and it can exchange messages with a majority of the voters.
-          Frozen voters do not count. After an outage, the leader counts as working only when a majority fetches from it again.
+          A <dfn>working leader</dfn> can commit records. It is running, and it can exchange messages with a majority of
+          the voters. Frozen voters do not count. After an outage, the leader counts as working only when a majority
+          fetches from it again.
         </li>
         <li>
           An election is <dfn>unnecessary</dfn> if the leader was running and connected to a majority when the timer

@@ -10,7 +10,8 @@ export const followerPresets: readonly Preset[] = [
     id: 'observer',
     link: 'observer',
     title: 'An observer searches for the new leader',
-    question: 'The leader is cut off, and the new leader does not notify observers. How does an observer find the new leader?',
+    question:
+      'The leader is cut off, and the new leader does not notify observers. How does an observer find the new leader?',
     measure: 'observer',
     inputs: [FETCH, REQUEST, 'seed'],
     compare: [1, 2],
@@ -54,7 +55,8 @@ export const followerPresets: readonly Preset[] = [
     id: 'kip-1236-lost-messages',
     link: 'lost-each',
     title: 'A Fetch or a repeated BeginQuorumEpoch is lost',
-    question: 'KIP-1236 discusses what happens if one of these two messages is lost. Which loss makes a follower time out?',
+    question:
+      'KIP-1236 discusses what happens if one of these two messages is lost. Which loss makes a follower time out?',
     measure: 'timeouts',
     picture: { measure: 'timeouts', timers: ['fetch'] },
     expectsIdleFaults: true,

@@ -90,7 +90,8 @@ export const quorumPresets: readonly Preset[] = [
     id: 'minimum-fetch-timeout',
     link: 'min-fetch',
     title: 'Distant voters have the minimum fetch timeout of KIP-1236',
-    question: 'With a fetch timeout of 1000 ms, how high can the latency be before the followers replace a healthy leader?',
+    question:
+      'With a fetch timeout of 1000 ms, how high can the latency be before the followers replace a healthy leader?',
     picture: { measure: 'elections', timers: ['fetch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
@@ -340,7 +341,8 @@ export const quorumPresets: readonly Preset[] = [
     id: 'churn-with-pre-vote',
     link: 'churn',
     title: 'The leader keeps changing despite pre-vote',
-    question: 'Nothing fails, but all followers time out at the same time. Does the leader stay if they must ask each other before an election (pre-vote)?',
+    question:
+      'Nothing fails, but all followers time out at the same time. Does the leader stay if they must ask each other before an election (pre-vote)?',
     inputs: ['nodes', 'latency', FETCH],
     compare: [0, 2],
     seed: 1,

@@ -64,17 +64,28 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   const conditions = [
     condition('idleFetch', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
     ...(behavior.beginQuorumEpoch === 'stale voters'
-      ? [condition('beginEpoch', 'The leader does not repeat BeginQuorumEpoch to a healthy voter', [w(), ...ways()], '<', [half])]
+      ? [
+          condition(
+            'beginEpoch',
+            'The leader does not repeat BeginQuorumEpoch to a healthy voter',
+            [w(), ...ways()],
+            '<',
+            [half],
+          ),
+        ]
       : []),
-    condition('connectionReset', 'A follower tolerates one connection reset just before a response would arrive', [f], '>', [
-      w(2),
-      ...ways(2),
-      b,
-    ]),
+    condition(
+      'connectionReset',
+      'A follower tolerates one connection reset just before a response would arrive',
+      [f],
+      '>',
+      [w(2), ...ways(2), b],
+    ),
     silentLoss(world, leader, follower, [q], [f, w(-1), ...ways(-1)]),
   ]
   if (behavior.requestSlots === 'by id' || q.value > sumOf([w(), ...ways()])) return conditions
-  const note = 'The request timeout is too short for a Fetch that waits for new records, so the follower ignores the response to each such Fetch.'
+  const note =
+    'The request timeout is too short for a Fetch that waits for new records, so the follower ignores the response to each such Fetch.'
   return conditions.map((each) => (each.id === 'beginEpoch' ? each : { ...each, holds: false, note }))
 }
 
@@ -86,7 +97,8 @@ function silentLoss(world: QuorumWorld, leader: number, follower: number, left: 
   const property = 'A follower tolerates one message that is lost without an error'
   const { requestSlots, voterFetches } = world.behavior
   if (requestSlots === 'by id') {
-    const note = 'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'
+    const note =
+      'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'
     return { ...condition('lostMessage', property, left, '<', right), holds: false, note }
   }
   if (voterFetches === 'leader') return condition('lostMessage', property, left, '<', right)

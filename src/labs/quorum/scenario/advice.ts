@@ -173,7 +173,11 @@ function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
 function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
   const { config, behavior } = input
   const node = farthestFollower(input)
-  const common = { key: REQUEST, rule: 'lostMessage', about: 'A follower tolerates one lost Fetch or response' } as const
+  const common = {
+    key: REQUEST,
+    rule: 'lostMessage',
+    about: 'A follower tolerates one lost Fetch or response',
+  } as const
   if (behavior.requestSlots === 'by id') {
     const description =
       'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'

@@ -68,7 +68,10 @@ const linkEnd = index({
 })
 
 const { note: _, ...latency } = latencyField
-export const linkLatencyField = { ...latency, help: 'The one-way latency of this link, in place of the latency that all other links have.' }
+export const linkLatencyField = {
+  ...latency,
+  help: 'The one-way latency of this link, in place of the latency that all other links have.',
+}
 
 const link = record(
   { from: required(linkEnd), to: required(linkEnd), latency: required(linkLatencyField) },

@@ -53,7 +53,8 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   // Why a message was sent.
   'fetch-sent': {
     source: 'KafkaRaftClient.maybeSendFetchOrFetchSnapshot',
-    description: 'A follower always has one unanswered Fetch at its leader. When the response arrives, it sends the next one.',
+    description:
+      'A follower always has one unanswered Fetch at its leader. When the response arrives, it sends the next one.',
   },
   'fetch-bootstrap': {
     source: 'KafkaRaftClient.maybeSendFetchToAnyBootstrap; RequestManager.findReadyBootstrapServer',
@@ -143,11 +144,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'pre-votes-rejected': {
     source: 'KafkaRaftClient.maybeHandleElectionLoss; KIP-996',
-    description: 'If too few voters agree to an election (pre-vote), the voter returns to its previous state. The epoch does not change.',
+    description:
+      'If too few voters agree to an election (pre-vote), the voter returns to its previous state. The epoch does not change.',
   },
   'higher-epoch': {
     source: 'KafkaRaftClient.maybeTransition, handleVoteRequest',
-    description: 'A node leaves its current state when a message has a higher epoch. The epoch is a number that grows with each election.',
+    description:
+      'A node leaves its current state when a message has a higher epoch. The epoch is a number that grows with each election.',
   },
   'leader-told': {
     source: 'KafkaRaftClient.maybeTransition, maybeHandleCommonResponse',
@@ -176,7 +179,8 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'leader-change-appended': {
     source: 'LeaderState.appendStartOfEpochControlRecords',
-    description: 'A new leader first appends a record of its own. It cannot commit any records until a majority has this one.',
+    description:
+      'A new leader first appends a record of its own. It cannot commit any records until a majority has this one.',
   },
   'records-appended': {
     source: 'BatchAccumulator.timeUntilDrain; KafkaRaftClient.maybeAppendBatches',
@@ -199,7 +203,10 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
     source: 'KafkaRaftClient.updateFollowerHighWatermark',
     description: 'The Fetch response tells a follower which records are committed (the high watermark).',
   },
-  'mark-unknown': { source: 'QuorumState', description: 'In this state, a node does not know which records are committed.' },
+  'mark-unknown': {
+    source: 'QuorumState',
+    description: 'In this state, a node does not know which records are committed.',
+  },
   'votes-begun': { source: 'CandidateState; ProspectiveState', description: 'A node first counts its own vote.' },
   'vote-counted': {
     source: 'KafkaRaftClient.handleVoteResponse',
@@ -216,11 +223,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'park-log-grew': {
     source: 'KafkaRaftClient.flushLeaderLog; ThresholdPurgatory.maybeComplete',
-    description: 'The leader answers a waiting Fetch as soon as it has new records. It treats the Fetch as if it had just arrived.',
+    description:
+      'The leader answers a waiting Fetch as soon as it has new records. It treats the Fetch as if it had just arrived.',
   },
   'park-mark-moved': {
     source: 'KafkaRaftClient.onUpdateLeaderHighWatermark; KIP-1166',
-    description: 'The leader answers a waiting Fetch as soon as more records are committed. It treats the Fetch as if it had just arrived.',
+    description:
+      'The leader answers a waiting Fetch as soon as more records are committed. It treats the Fetch as if it had just arrived.',
   },
   'park-failed': {
     source: 'KafkaRaftClient.onBecomeFollower, transitionToResigned',

@@ -69,7 +69,8 @@ export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blo
 
 export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedRow: row }) => {
   if (row === undefined || fieldOf(trace, row, 'led') === 1) return undefined
-  if (config[UNCLEAN]) return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
+  if (config[UNCLEAN])
+    return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
   return {
     text: 'No in-sync replica is running, and unclean election is off. So the partition stops accepting writes, instead of electing a replica that may lack records.',
   }

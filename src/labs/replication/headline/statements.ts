@@ -74,7 +74,9 @@ function* aboutMissingLeader(facts: PartitionFacts): Generator<Statement> {
   if (facts.behavior.eligibleLeaders)
     yield {
       suspects: [MIN_ISR, ELR],
-      text: ['No leader is running. A replica that leaves the ISR can still be elected only if the ISR is then smaller than min.insync.replicas.'],
+      text: [
+        'No leader is running. A replica that leaves the ISR can still be elected only if the ISR is then smaller than min.insync.replicas.',
+      ],
     }
 }
 

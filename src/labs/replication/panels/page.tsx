@@ -27,7 +27,8 @@ export const page: LabPage = {
     },
   ],
   help: {
-    subject: 'This lab takes one replicated partition through a list of steps, such as writes, fetches and crashes, with the behavior of each release',
+    subject:
+      'This lab takes one replicated partition through a list of steps, such as writes, fetches and crashes, with the behavior of each release',
     keys: [
       [
         'Table of steps',

@@ -13,7 +13,10 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
   const steps = rowsOfKind(trace, STEP).concat(rowsOfKind(trace, SKIPPED))
   if (steps.length > 0 && steps.every((row) => fieldOf(trace, row, 'step') !== PRODUCE))
     return [
-      { fault: SCHEDULE, ...noEffect('it does not send a record', 'Add the step "produce a record".', 'cannot lose anything') },
+      {
+        fault: SCHEDULE,
+        ...noEffect('it does not send a record', 'Add the step "produce a record".', 'cannot lose anything'),
+      },
     ]
   const elected = lastRowOfKind(trace, ELECTED)
   const leader = elected < 0 ? replicationOf(scenario)?.order[0] : subjectAt(trace, elected).name

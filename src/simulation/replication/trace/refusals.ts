@@ -58,7 +58,8 @@ const sentences: { readonly [refusal in Refusal]: (broker: string, facts: readon
   'would cut': (broker) => `${broker} must truncate its log first, and it cannot do that without the response.`,
   'not in sync': (broker, isr) => `${broker} is not in the ISR ${formatBrokers(isr)}.`,
   'not behind': (broker, [limit = NONE, most = 0]) => {
-    if (limit === NONE) return 'This variant does not have replica.lag.max.messages. Use the step "remove slow follower".'
+    if (limit === NONE)
+      return 'This variant does not have replica.lag.max.messages. Use the step "remove slow follower".'
     const never = limit > most ? ` A simulated log has at most ${most} records.` : ''
     return `The lag of ${broker} does not exceed replica.lag.max.messages=${limit}.${never}`
   },

@@ -8,7 +8,8 @@ type PartitionRule = { readonly description: string; readonly source: string; re
 /** The rules by id. */
 export const partitionRules = {
   append: {
-    description: 'The leader appends each record to the end of its log, and marks it with the number of its term as leader (the leader epoch).',
+    description:
+      'The leader appends each record to the end of its log, and marks it with the number of its term as leader (the leader epoch).',
     source: 'Partition.appendRecordsToLeader',
   },
   'sent-blindly': {
@@ -26,15 +27,18 @@ export const partitionRules = {
     source: 'Partition.updateFollowerFetchState',
   },
   'follower-watermark': {
-    description: 'A follower learns from the fetch response which records are committed (the high watermark). So it knows that later than the leader.',
+    description:
+      'A follower learns from the fetch response which records are committed (the high watermark). So it knows that later than the leader.',
     source: 'ReplicaFetcherThread.processPartitionData',
   },
   'watermark-rises': {
-    description: 'A record is committed when the leader knows that every replica in the ISR has it. The high watermark is the offset up to which that is true.',
+    description:
+      'A record is committed when the leader knows that every replica in the ISR has it. The high watermark is the offset up to which that is true.',
     source: 'Partition.maybeIncrementLeaderHW',
   },
   'watermark-frozen': {
-    description: 'The leader does not commit records while the ISR is smaller than min.insync.replicas, so the high watermark does not advance.',
+    description:
+      'The leader does not commit records while the ISR is smaller than min.insync.replicas, so the high watermark does not advance.',
     source: 'Partition.maybeIncrementLeaderHW, KAFKA-15583',
     setting: 'min.insync.replicas',
   },
@@ -76,7 +80,8 @@ export const partitionRules = {
     setting: 'replica.lag.time.max.ms',
   },
   crash: {
-    description: 'The process stops immediately. Its committed offset (the high watermark) is only written to disk from time to time, so it can be out of date.',
+    description:
+      'The process stops immediately. Its committed offset (the high watermark) is only written to disk from time to time, so it can be out of date.',
     source: 'ReplicaManager.checkpointHighWatermarks',
   },
   'log-lost': {
@@ -107,7 +112,8 @@ export const partitionRules = {
     setting: 'min.insync.replicas',
   },
   'unclean-restart': {
-    description: 'A broker that restarts after a crash may have lost records. So it no longer counts as in sync, or as eligible to be the leader.',
+    description:
+      'A broker that restarts after a crash may have lost records. So it no longer counts as in sync, or as eligible to be the leader.',
     source: 'ReplicationControlManager.handleBrokerShutdown (3.9: handleBrokerUncleanShutdown), KIP-966',
   },
   restart: {
@@ -115,11 +121,13 @@ export const partitionRules = {
     source: 'BrokerLifecycleManager; ReplicaManager',
   },
   'elected-by-seniority': {
-    description: 'The controller elects the running replica that has been in the ISR longest. It does not compare logs.',
+    description:
+      'The controller elects the running replica that has been in the ISR longest. It does not compare logs.',
     source: 'PartitionLeaderSelector.selectLeader',
   },
   'elected-by-assignment': {
-    description: 'The controller elects the first running in-sync replica in the partition’s list of replicas. It does not compare logs.',
+    description:
+      'The controller elects the first running in-sync replica in the partition’s list of replicas. It does not compare logs.',
     source: 'Election; PartitionChangeBuilder.electAnyLeader',
   },
   'elected-eligible': {
@@ -151,7 +159,8 @@ export const partitionRules = {
     setting: 'auto.leader.rebalance.enable',
   },
   'cut-to-watermark': {
-    description: 'When a replica starts to follow a leader, it removes all records that it does not know to be committed (those above its own high watermark).',
+    description:
+      'When a replica starts to follow a leader, it removes all records that it does not know to be committed (those above its own high watermark).',
     source: 'ReplicaManager.makeFollowers',
   },
   'cut-to-leader-end': {
@@ -188,7 +197,8 @@ export const partitionRules = {
     source: 'DelayedProduce.tryComplete',
   },
   'visible-lost': {
-    description: 'The leader does not have a record that was committed earlier. A consumer may already have read that record.',
+    description:
+      'The leader does not have a record that was committed earlier. A consumer may already have read that record.',
     source: 'ReplicaManager.readMessageSet',
   },
   'writes-blocked': {
@@ -212,12 +222,14 @@ export const partitionRules = {
     setting: 'acks',
   },
   'sent-lost': {
-    description: 'With acks=0, the producer does not get a response. It cannot know whether a leader received the record.',
+    description:
+      'With acks=0, the producer does not get a response. It cannot know whether a leader received the record.',
     source: 'KafkaApis.handleProduceRequest',
     setting: 'acks',
   },
   'acked-by-one-lost': {
-    description: 'With acks=1, only the leader must have the record. The record is lost if the controller elects a replica that does not have it.',
+    description:
+      'With acks=1, only the leader must have the record. The record is lost if the controller elects a replica that does not have it.',
     source: 'ReplicaManager.appendRecords',
     setting: 'acks',
   },

@@ -42,7 +42,8 @@ function describeTakenStep({
 function describeSkippedStep({ rule, facts: [nth, what, host, why, ...values] }: PartitionEvent): PartitionEventText {
   const broker = host === NONE ? 0 : host
   const reason = describeRefusal(why, letterOf(broker), values)
-  if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader, and does not send the record. ${reason}`]
+  if (rule === 'no-leader-found')
+    return [`Step ${nth}: The producer waits for a leader, and does not send the record. ${reason}`]
   return [`Step ${nth}, "${stepInWords(stepOf(what, broker))}", is skipped. ${reason}`]
 }
 
@@ -118,7 +119,9 @@ const describers = new Map<number, EventDescriber>([
   [kind.REPLICA_FETCH, describeFetch],
   [
     kind.FOLLOWER_MARK,
-    ({ broker, facts: [from, to] }) => [`${broker} learns from the response that more records are committed. Its high watermark moves from ${from} to ${to}.`],
+    ({ broker, facts: [from, to] }) => [
+      `${broker} learns from the response that more records are committed. Its high watermark moves from ${from} to ${to}.`,
+    ],
   ],
   [
     kind.LEADER_MARK,
@@ -157,7 +160,12 @@ const describers = new Map<number, EventDescriber>([
     ],
   ],
   [kind.LAST_STAYS, ({ broker }) => [`${broker} stays in the ISR as its last member.`]],
-  [kind.ELIGIBLE, ({ facts }) => [`The set of replicas that can be elected from outside the ISR (the ELR) is now ${formatBrokers(facts)}.`]],
+  [
+    kind.ELIGIBLE,
+    ({ facts }) => [
+      `The set of replicas that can be elected from outside the ISR (the ELR) is now ${formatBrokers(facts)}.`,
+    ],
+  ],
   [kind.POSITIONS_FORGOTTEN, ({ broker }) => [`${broker} forgets how far its followers have fetched.`]],
   [kind.DETECTED, ({ facts: [broker] }) => [`The controller marks ${letterOf(broker)} as failed.`]],
   [

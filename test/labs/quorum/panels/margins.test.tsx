@@ -95,7 +95,7 @@ test('an election has a trigger, a winner and a reason', () => {
   expect(election?.textContent).toBe(
     'Epoch 2: n2’s fetch timer expires at 1000 ms. n2 becomes the leader at 1400 ms. The election is unnecessary. At 1000 ms, the leader n1 was running and connected to a majority.',
   )
-  expect(screen.getByText(/a majority of the voters in both directions/)).toBeInTheDocument()
+  expect(screen.getByText(/exchange messages with a majority of the voters/)).toBeInTheDocument()
 })
 
 test('the detailed results have the figure and the consequences', async () => {

@@ -99,7 +99,7 @@ test('results are kept when the section closes', async () => {
 test('the memory estimate is shown before the search', async () => {
   await open()
   expect(
-    screen.getByText(/up to \d+ MB of memory\. A search that exceeds the state limit is undecided/),
+    screen.getByText(/up to \d+ MB of memory\. A search that needs more states than the limit ends without an answer/),
   ).toBeInTheDocument()
   const room = screen.getByLabelText(/^At most/)
   await userEvent.selectOptions(room, String(stateLimits[2]))
@@ -192,7 +192,7 @@ test('a result lists the real runs that confirm or contradict it', async () => {
   )
   expect(another).toHaveClass('by-another')
   expect(chip('Case 3.2, max lag 0', '0.8.1', 'H1')).toHaveAccessibleName(
-    /with a different schedule \(G6-next-record: .*This schedule does not reproduce it on real Kafka 0\.8\.1\.1 \(G6\)\. The simulator completes/,
+    /with a different schedule \(G6-next-record: .*This schedule does not reproduce it on real Kafka 0\.8\.1\.1 \(G6\)\. The simulator answers/,
   )
 })
 

@@ -32,8 +32,8 @@ function Legend() {
   return (
     <>
       <p>
-        The search tries every schedule, which is a sequence of writes, fetches and crashes. It stays within bounds, such as a
-        maximum number of crashes, and it tries the three replicas in every order. It tests two requirements.
+        The search tries every schedule, which is a sequence of writes, fetches and crashes. It stays within bounds,
+        such as a maximum number of crashes, and it tries the three replicas in every order. It tests two requirements.
       </p>
       <ul>
         <li>
@@ -48,7 +48,8 @@ function Legend() {
           <span className="good">✓</span> The requirement holds within the bounds. It may not hold beyond them.
         </li>
         <li>
-          <span className="bad">✕5</span> A record is lost in 5 steps. Select the result to open those steps (the counterexample).
+          <span className="bad">✕5</span> A record is lost in 5 steps. Select the result to open those steps (the
+          counterexample).
         </li>
         <li>
           <span className="bad">‖5</span> Writes are blocked in 5 steps.
@@ -189,7 +190,8 @@ function Progress() {
       <p className={bytes > MEMORY_WARNING_BYTES ? 'unsure' : undefined}>
         {searches === 1 ? 'The search uses' : `${searches} parallel searches use`} up to {megabytes(bytes)} of memory. A
         search that needs more states than the limit ends without an answer. Results are saved in this browser.
-        {bytes > MEMORY_WARNING_BYTES && ' Many devices do not allow that much, so the tab may crash and lose its contents.'}
+        {bytes > MEMORY_WARNING_BYTES &&
+          ' Many devices do not allow that much, so the tab may crash and lose its contents.'}
       </p>
       {notice && (
         <p className="bad" role="alert">
