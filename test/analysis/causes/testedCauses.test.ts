@@ -51,7 +51,7 @@ test('the elections of an isolated leader are explained by its epoch', () => {
     /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it sees the higher number/,
   )
   expect(recent.notes.map(toPlainText)).toEqual([
-    'an election starts only if a majority agrees to it in a pre-vote (KIP-996)',
+    'an election starts only if a majority agrees first (KIP-996)',
   ])
 })
 

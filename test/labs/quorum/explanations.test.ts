@@ -24,10 +24,10 @@ const withFaults = (faults, kafka = '4.4', until = 12_000) => ({
 // biome-ignore format: a case is one line.
 test.each([
   ['observer', {}, 2, 'observer', 'waits for the whole request timeout'],
-  ['spinning-follower', {}, 1, 'busyLoop', 'keeps polling'],
+  ['spinning-follower', {}, 1, 'busyLoop', 'checks again and again'],
   ['spinning-follower', {}, 2, 'busyLoop', 'sleeps'],
   ['half-the-fetch-timeout', {}, 0, 'repeats', 'announces itself again if a voter'],
-  ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not repeat'],
+  ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not announce itself again'],
   ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
   ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
   ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms and stays the leader'],

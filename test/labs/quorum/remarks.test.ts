@@ -36,7 +36,7 @@ describe('timeout advice', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
     ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to reach the leader, 500 ms of waiting there, and 249 ms for the way back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
-    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. A follower with a fetch timeout of 1000 ms gives up before the response arrives'],
+    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms for the way back. The fetch timeout of 1000 ms expires first'],
     ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
     const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'idleFetch')
@@ -62,7 +62,7 @@ describe('timeout advice', () => {
     ['G17: 1479 is not', '3.9.0', 1479, true, /n2 retries in time/],
     ['nothing helps in 3.7', '3.7', 1000, false, /thread keeps sleeping when a request times out/],
     ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms does not expire within that time/],
-    ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms is shorter/],
+    ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms expires within that time/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(scenario, 0, 'lostMessage')

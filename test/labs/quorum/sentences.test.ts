@@ -105,7 +105,7 @@ describe('a change of state', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(text).toBe(
-      'n2 has not had a successful Fetch for 2000 ms, so it becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
+      'n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
     )
   })
 
@@ -230,7 +230,7 @@ describe('leader events', () => {
       return story.row(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
-      'It is time for n1 to announce itself to n2 with BeginQuorumEpoch and n3. It skips n3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
+      'It is time for n1 to announce itself to n2 and n3 with BeginQuorumEpoch. It skips n3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
     )
   })
 
@@ -249,7 +249,7 @@ describe('leader events', () => {
     expect(plainly(sentence(trace, parked))).toBe(
       'n2’s Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.',
     )
-    expect(plainly(sentence(trace, answered))).toBe('n1 completes n2’s Fetch 4 after the maximum wait of 500 ms.')
+    expect(plainly(sentence(trace, answered))).toBe('n1 answers n2’s Fetch 4 after the maximum wait of 500 ms.')
   })
 })
 
@@ -329,7 +329,7 @@ describe('why a timer expired', () => {
     })
     expect(chain.slice(1)).toEqual([
       'n1 responds to n2’s Fetch (arrives at 1000 ms).',
-      'n1 completes n2’s Fetch 1 after the maximum wait of 500 ms.',
+      'n1 answers n2’s Fetch 1 after the maximum wait of 500 ms.',
       expect.stringMatching(/^n2’s Fetch 1 waits at n1/),
       'n2 sends Fetch 1 to n1 (arrives at 250 ms).',
 

@@ -131,7 +131,7 @@ describe('why a fetch timer expired after one lost response', () => {
   it('names the Fetch that held the slot, its setting, and that the election was unnecessary', () => {
     const reasons = because(lost)
     expect(reasons[0]).toBe(
-      'n2 has not had a successful Fetch for 2000 ms, so it becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms. The timer started at 0 ms. The election is unnecessary. At 2000 ms, the leader n1 was running and connected to a majority.',
+      'n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms. The timer started at 0 ms. The election is unnecessary. At 2000 ms, the leader n1 was running and connected to a majority.',
     )
     expect(reasons).toContain(
       '0 n2 cannot retry until Fetch 1 times out. Fetch 1 times out at 2000 ms (controller.quorum.request.timeout.ms=2000). No other Fetch can be sent until then.',

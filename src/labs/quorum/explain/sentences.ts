@@ -78,7 +78,7 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
     case 'fetch timer':
       return findShorteningEndEpoch(trace, row) >= 0
         ? [`${name} ${becomes} because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.`]
-        : [`${name} has not had a successful Fetch for ${length}, so it ${becomes}.`, '', `The limit is ${FETCH}.`]
+        : [`${name} has not had a successful Fetch for ${length} and ${becomes}.`, '', `The limit is ${FETCH}.`]
     case 'election timer':
       return [
         `${name} ${becomes} after an election timeout of ${length}.`,

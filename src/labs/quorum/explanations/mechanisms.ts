@@ -48,7 +48,7 @@ export const describeLateRetry = (name: string, { requestTimeout, fetchTimeout }
   `${name} would repeat its Fetch after the request timeout of ${formatDuration(requestTimeout)}, but its fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
 
 export const describeIsolatedElections = (name: string): string =>
-  `Without pre-vote, ${name} starts elections while it is cut off, and each election raises its election number (the epoch).`
+  `Without pre-vote, ${name} starts elections while it is cut off, and each one raises its epoch (the election number).`
 
 export const HIGHER_EPOCH = 'The leader steps down as soon as it sees the higher number.'
 

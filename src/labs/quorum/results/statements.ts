@@ -191,8 +191,8 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const hasElection = electionsOf(trace, world).length > 0
   const hasFailedPreVote = failedPreVotes(trace).length > 0
   const withElection = hasFailedPreVote
-    ? 'an election starts only if a majority agrees to it in a pre-vote'
-    : 'before each election, a majority must agree to it in a pre-vote'
+    ? 'an election starts only if a majority agrees first'
+    : 'a majority must agree (pre-vote) before each election'
   if (preVote === 'asked' && (hasFailedPreVote || hasElection))
     found.push({ suspects: ['preVote'], text: [hasElection ? withElection : 'pre-vote prevents an election'] })
   if (voterFetches === 'best node' && !hasElection)

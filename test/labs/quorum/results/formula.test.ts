@@ -73,7 +73,7 @@ describe('the rules of the fetch timer', () => {
 
   it('lostMessage: never holds in 3.7, where the request timeout does not wake the follower', () => {
     const rule = ruleOf(world(2000, 10, { requestSlots: 'by id' }, 100), 'lostMessage')
-    expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('does not wake') })
+    expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('keeps sleeping') })
   })
 
   it('idleFetch, connectionReset and lostMessage fail if every idle Fetch reaches the request timeout, except in 3.7', () => {
