@@ -17,7 +17,7 @@ export const fetchWords: TradeOffWords = {
   whyAboveDelay:
     'When the leader has no new records, it waits up to 500 ms before it answers a Fetch. Such a wait can come just before a freeze and just after it, and the follower’s timer keeps running. That is why the timeout must be well above the length of the freeze.',
   sideEffect: {
-    endsAt: (value) => `From ${value}, the leader stops repeating BeginQuorumEpoch`,
+    endsAt: (value) => `Repeats of BeginQuorumEpoch end at ${value}`,
     explain: (value) =>
       `Below ${value}, the leader keeps repeating its announcement (BeginQuorumEpoch) to healthy followers. That wastes requests, but it does not cause an election.`,
   },

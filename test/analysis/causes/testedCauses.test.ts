@@ -50,9 +50,7 @@ test('the elections of an isolated leader are explained by its epoch', () => {
   expect(toPlainText(old.explanations.elections.sentence)).toMatch(
     /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it sees the higher number/,
   )
-  expect(recent.notes.map(toPlainText)).toEqual([
-    'an election starts only if a majority agrees first (KIP-996)',
-  ])
+  expect(recent.notes.map(toPlainText)).toEqual(['an election starts only if a majority agrees first (KIP-996)'])
 })
 
 test('records fail because the controllers have no majority', () => {

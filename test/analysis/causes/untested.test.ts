@@ -379,7 +379,7 @@ test.each([
 
 test.each([
   ['p; c A', 'no step replaces the crashed leader A'],
-  ['c A; d A', 'it has no record'],
+  ['c A; d A', 'it does not send a record'],
 ])('the schedule %s is not tested', (schedule, reason) => {
   const { status, variants } = verify(
     { lab: 'replication', world: { workload: { schedule } } },

@@ -74,7 +74,7 @@ const contents = fc
       axis: { from: 0, to: axisEnd },
       zones,
       values: waits.map((wait, n) => ({ at: (axisEnd * n) / (waits.length - 1), wait: waitOf(wait), target })),
-      marks: marks.map((at) => ({ at: msOf(at), label: 'From 1.5 s, the leader stops repeating BeginQuorumEpoch' })),
+      marks: marks.map((at) => ({ at: msOf(at), label: 'Repeats of BeginQuorumEpoch end at 1.5 s' })),
       limit: msOf(limit),
       suggested: msOf(suggested),
       own: { at: msOf(own), label: `Your value: ${readableDuration(msOf(own))}`, figure: '19.5 s' },

@@ -43,7 +43,7 @@ test('a smaller difference does not hide a loss in both variants', () => {
 
 test('no setting is blamed when all brokers are down', () => {
   expect(texts(setReplication(first, { schedule: 'c A; c B; c C' }), [1, 3])[1]).toBe(
-    'All three brokers are down, so the partition has no leader that could accept a write. The schedule cannot lose anything, because it has no record. Add the step "produce a record".',
+    'All three brokers are down, so the partition has no leader that could accept a write. The schedule cannot lose anything, because it does not send a record. Add the step "produce a record".',
   )
 })
 

@@ -25,8 +25,8 @@ test('a loss is not attributed to an older truncation of another record', () => 
 })
 
 test.each([
-  [1, /^When the ISR and the ELR are empty/],
-  [2, /^When no in-sync replica is running/],
+  [1, /^When no replica is in sync or eligible/],
+  [2, /^When all in-sync replicas are down/],
 ])('the ELR is called empty only if it is, with min.insync.replicas=%i', (minIsr, description) => {
   const topic = { 'min.insync.replicas': minIsr, 'unclean.leader.election.enable': 'true' }
   const { trace } = play('4.1', topic, 'c B; d B; c C; d C; c A; d A; r A')

@@ -17,13 +17,13 @@ test.each<Row>([
     'The limit of 1 record is reached.',
   ],
   [
-    'a write does not find a leader before the crash is detected',
+    'a write finds no leader before the crash is detected',
     recent,
     'c A; p',
     'The leader is down, and the controller has not detected a crash yet.',
   ],
   [
-    'a write does not find a leader in an offline partition',
+    'a write finds no leader in an offline partition',
     partitionInput('kafka-2.1'),
     'p; s B; s C; c A; d A; p',
     'The partition has no leader.',

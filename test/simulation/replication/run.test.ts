@@ -105,7 +105,7 @@ describe('for any schedule', () => {
         const refusal = impossibleReason(partition, s, taken)
         const row = rows[i] as number
         // A step in which Kafka rejects a record is still a valid step.
-        const isRefused = refusal?.includes('but min.insync.replicas') ?? false
+        const isRefused = refusal?.includes('too small for min.insync.replicas') ?? false
         expect(kindOf(trace, row)).toBe(refusal === undefined || isRefused ? kind.STEP : kind.SKIPPED)
         if (refusal === undefined) partition.apply(s, taken)
         else expect(fullText(trace, isRefused ? row + 1 : row)).toContain(refusal)

@@ -125,7 +125,7 @@ function Rows() {
 test('groups the timeout checks of equal variants', () => {
   render(<AdvicePanel />)
   const advice = screen.getByText('Timeout checks').closest('details')
-  expect(advice).toHaveTextContent(/An idle Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
+  expect(advice).toHaveTextContent(/Without new records, a Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
   expect(advice).toHaveTextContent(
     /A follower tolerates one lost Fetch or response: failed\. A retry takes 520 ms. That leaves 1480 ms.*2000 ms does not expire within that time/,
   )
