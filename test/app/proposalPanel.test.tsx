@@ -225,7 +225,7 @@ test('a change with which a row fails is called worse than today', async () => {
   type(delivery, '3 s')
   await finished()
   expect(panel().textContent).toMatch(/your values, tested in each failure/)
-  expect(panel().textContent).toMatch(/Worse than today\. .*a requirement fails if a broker crashes/)
+  expect(panel().textContent).toMatch(/Worse than today\. .*It breaks a requirement if a broker crashes/)
 })
 
 test('the link counts the assumptions that it opens, and a print has them', async () => {

@@ -32,7 +32,7 @@ test('each row names an offsets topic with fewer replicas than its minimum ISR, 
     ['3.7', false],
   ])
     for (const { problems } of pausedSystem(kafka, offsets).rows)
-      expect(problems.join().includes('commits fail, and consumers cannot join'), kafka).toBe(isRefused)
+      expect(problems.join().includes('every commit fails'), kafka).toBe(isRefused)
 })
 
 test('records fail until the run ends only if writes do not resume', () => {

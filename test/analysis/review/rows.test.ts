@@ -55,7 +55,7 @@ test.each([
 
 test('a broker that drops all packets is the coordinator, which is the worst case', () => {
   const { faults, detail } = rowOf(systemWith('coordinator=3'), 'broker-drops-packets')
-  expect([faults[0].node, detail]).toEqual([2, 'leader and coordinator'])
+  expect([faults[0].node, detail]).toEqual([2, 'a leader and coordinator'])
 })
 
 test('without acks=all, a leader that crashes loses what its followers have not fetched', () => {

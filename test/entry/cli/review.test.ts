@@ -101,7 +101,7 @@ test.each([
   ['review --config missing.properties', "The file 'missing.properties' cannot be read."],
   ['review --set consumers=3 --require nothing=0', '--require: '],
   ['review broker-dies --format csv', '--format must be text, md, json or html'],
-  ['review slow-batch --require nothing=0', 'The review converts it to Broker failover.'],
+  ['review slow-batch --require nothing=0', 'so the review converts it to the Broker failover lab.'],
 ])('%s exits with 2', async (line, message) => {
   expect(await command(line)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
