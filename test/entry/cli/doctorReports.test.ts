@@ -124,7 +124,7 @@ test('a cluster of Strimzi with 1 controller has that finding, and none about el
     'kafka.yaml': [pool('controller', 1), pool('broker', 3), cluster].join('---\n'),
   })
   expect(stdout).toMatch(/^Kafka 4.4 accepts this broker configuration, with 1 notable finding/)
-  expect(stdout).toContain('The 3 brokers have only 1 controller')
+  expect(stdout).toContain('The 3 brokers have only one controller')
 })
 
 test('the JSON of a .NET application is read with its one-word names', async () => {
