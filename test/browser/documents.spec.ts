@@ -54,7 +54,7 @@ test('an entry opens on its example, and stays beside an edited run', async ({ p
 
 test('a preset leads to the claims of its document, and an unknown document says so', async ({ page }) => {
   await openLab(page, 'kip-1')
-  await expect(page.getByText('KIP-1 has no entry.')).toBeVisible()
+  await expect(page.getByText('The claims of KIP-1 are not tested here.')).toBeVisible()
   await page.getByRole('button', { name: 'Is KIP-601 right?' }).click()
   await expect(verdicts(page).nth(2)).toHaveText('Does not hold')
   await expect(page.locator('#side-panel')).toBeFocused()
@@ -84,10 +84,10 @@ test('the open claim is in view, and its verdict follows an edit', async ({ page
   const open = page.locator('.claims > [aria-current]')
   await openLab(page, 'kip-19/5')
   await expect(open).toBeInViewport({ ratio: 1 })
-  await expect(headline(page)).toContainText('The timeout does not cover')
+  await expect(headline(page)).toContainText('The request timeout does not cover')
   await enter(page, 'Request timeout', '5 s')
-  await expect(open).toContainText(/the timeout is 5/)
-  await expect(headline(page)).not.toContainText('The timeout does not cover')
+  await expect(open).toContainText(/the request timeout is 5/)
+  await expect(headline(page)).not.toContainText('The request timeout does not cover')
 })
 
 test('on a phone, a claim is the heading and leads to the next one', async ({ page }) => {
@@ -95,7 +95,7 @@ test('on a phone, a claim is the heading and leads to the next one', async ({ pa
   await openLab(page, 'kip-601/2')
   await expect(headline(page)).toContainText('Each offline bootstrap server')
   await page.getByRole('link', { name: 'Next claim' }).click()
-  await expect(headline(page)).toContainText('largest index')
+  await expect(headline(page)).toContainText('comes last in its list')
   await expect(page.locator('.answer-sentence')).toContainText('This does not hold.')
   await expect(page.getByRole('region', { name: 'Choices of a node' })).toBeVisible()
   await inBothThemes(page, () => expectAccessible(page, 'main'))

@@ -42,7 +42,7 @@ test('an edit outlasts a release, a reload and the lab', { tag: '@sample' }, asy
   await expect(headline(page)).not.toHaveText(/120\ss/)
   const edited = await headline(page).textContent()
   await button(page, /^0\.9/).click()
-  await expect(page.locator('.figure-edits')).toContainText('Kafka 0.9 does not have it')
+  await expect(page.locator('.figure-edits')).toContainText('Kafka 0.9 does not have this setting')
   await button(page, /^4\.4/).click()
   await button(page, 'TCP retries').press('Enter')
   await expect(page).toHaveURL(/timer=tcp-retries/)

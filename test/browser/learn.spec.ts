@@ -55,7 +55,7 @@ test('a task is judged while the learner types, also on a phone', async ({ page 
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, 'learn/connecting/12')
   const [field, checks] = [page.getByRole('textbox'), page.locator('.task [role=status]')]
-  await expect(checks).toContainText(/Failed: With 2 unreachable.*Passed.*Not yet/)
+  await expect(checks).toContainText(/Failed: With two offline.*Passed.*Not yet/)
   await field.fill('soon')
   await expect(page.getByRole('alert')).toContainText('must be a number')
   await field.fill('500 ms')

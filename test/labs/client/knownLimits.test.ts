@@ -16,7 +16,7 @@ test.each([
 ])('endOffsets() of %s with a new leader at %s names the retry loop: %s', (kafka, at, isNoted) => {
   const workload = consumer({ what: 'endOffsets' }, { what: 'endOffsets', at: '6 s' })
   const faults = [{ kind: 'take over', node: 2, at }]
-  expect(caveatsOf({ workload, faults }, { kafka }).includes('retry loop')).toBe(isNoted)
+  expect(caveatsOf({ workload, faults }, { kafka }).includes('retries as Kafka 4.3 does')).toBe(isNoted)
 })
 
 test.each([
