@@ -106,13 +106,13 @@ describe('advice', () => {
     const [{ measures, changes }] = analyze({ lab: 'quorum', until: '40 s', world: { faults } }).variants
     expect(measures.elections.value).toBe(0)
     expect(changes[0].result).toMatch(
-      /^Benefit: .*no fetch timer expires \(without the change, the quorum has \d+ fetch timeouts/,
+      /^Benefit: .*no fetch timer expires \(without the change, the quorum has \d+ expired fetch timers?/,
     )
   })
 
   test('in a run that does not settle, advice starts from the figure in the table', () => {
     const [{ measures, changes }] = analyze(read('slow-api')).variants
-    const start = expect.stringContaining(`without the change, the group falls behind by ${measures.lagGrowth.value} `)
+    const start = expect.stringContaining(`without the change, a consumer times out ${measures.removals.value} times`)
     expect(changes.map(({ result }) => result)).toEqual([start, start])
     expect(changes[0].result).toMatch(/^Benefit: in a run of 35 min, /)
   })
@@ -121,7 +121,7 @@ describe('advice', () => {
 describe('sentences', () => {
   test('a change that is not verified has no claim about other timings', () =>
     expect(textOf(read('wan-backlog'))).toMatch(
-      /batch.size=131072 Benefit: no records fail \(without the change, [^)]*736 records\), and [^.]+\. ==/,
+      /batch.size=131072 Benefit: no records fail \(without the change, [^.]*736 records[^.]*\), and [^.]+\. ==/,
     ))
 
   test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
