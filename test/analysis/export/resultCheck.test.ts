@@ -101,7 +101,9 @@ describe('the comparison', () => {
   })
 
   test('asks for an update if the sender had more corrections', () => {
-    expect(compare(corrections.length + 2, changed).details.at(-1)).toContain('2 more corrections. Update Timeout Lab')
+    expect(compare(corrections.length + 2, changed).details.at(-1)).toContain(
+      '2 more corrections to the simulation. Update Timeout Lab',
+    )
   })
 
   test('skips runs beyond the event limit of the page', () => {
