@@ -116,7 +116,7 @@ test.each([
   const config = members === 'static' ? { group: { 'group.instance.id': 'per-consumer' } } : {}
   const variants = [{ name: members, kafka: '3.0', config }]
   const texts = firstScreen({ ...presetScenario('consumer-crash'), title: 'My consumer group', world, variants })
-  expect(texts.includes('there are more consumers than partitions'), texts).toBe(isHarmless)
+  expect(texts.includes('There are more consumers than partitions'), texts).toBe(isHarmless)
 })
 
 test('a run that reaches its event limit has no figure', () => {
