@@ -61,7 +61,7 @@ test.each([
 })
 
 test.each([
-  ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*Chance decides/],
+  ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*is due to chance/],
   ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
   ['pre-vote-blamed-for-chance', /The difference between the variants is due to chance\.$/],
 ])('chance decides: %s', (name, facts) => {

@@ -89,7 +89,9 @@ describe('several requirements', () => {
     const { safe, variants } = report(scenario, [`${FETCH}=700..2000`], requirements)
     expect(safe).toEqual([])
     expect(variants[0].conflicts).toEqual([['elections = 0 with fault 1', 'margin < 500 ms with no faults']])
-    expect(variants[0].remarks[0]).toMatch(/conflict\. elections .* from 1381 ms\. margin .* up to 1079 ms/)
+    expect(variants[0].remarks[0]).toMatch(
+      /requirements together\. elections .* from 1381 ms\. margin .* up to 1079 ms/,
+    )
   })
 
   test('for all cases include the faults that another one names', () => {

@@ -96,11 +96,11 @@ describe('remarks on faults that affect records', () => {
     ['none for 2 partitions that move at once', asking({}, [takesOver, { ...takesOver, partition: 1 }]), []],
     ['a scenario without records', withFaults([takesOver]), ['1: This fault has no effect, because it affects only records, and this scenario does not send any. Use the Requests lab.']],
     ['a partition that does not exist', asking({}, [{ ...takesOver, partition: 7 }]), ['1: This fault has no effect, because partition 7 does not exist. The scenario has 2 partitions, numbered from 0. Choose one of them, or add more.']],
-    ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (is offline), which blocks both directions. Move or remove one of them.']],
-    ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which prevents responses to PRODUCE. Move or remove one of them.']],
-    ['the first of 2 errors applies', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: This fault has no effect, because it is covered by fault 1 (returns an error), which takes precedence. Move or remove one of them.']],
-    ['no responses at all covers no responses to some requests', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which prevents all responses. Move or remove one of them.']],
-    ['no responses to PRODUCE does not cover other requests', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms, fault 1 (stops responding) also applies.']],
+    ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect, because fault 1 (the broker is offline) blocks both directions the whole time. Move or remove one of them.']],
+    ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect, because fault 1 (the broker stops responding) prevents responses to PRODUCE the whole time. Move or remove one of them.']],
+    ['the first of 2 errors applies', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: This fault has no effect, because fault 1 (the broker returns an error) takes precedence the whole time. Move or remove one of them.']],
+    ['no responses at all covers no responses to some requests', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: This fault has no effect, because fault 1 (the broker stops responding) prevents all responses the whole time. Move or remove one of them.']],
+    ['no responses to PRODUCE does not cover other requests', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms, fault 1 (the broker stops responding) also applies.']],
   ])('%s', (_, scenario, expected) => expect(textOf(scenario)).toEqual(expected))
 })
 
@@ -146,15 +146,15 @@ describe('a fault that cannot happen', () => {
 describe('a fault that another one covers', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[], string[]]>([
-    ['a lost SYN while all packets are dropped', [hole, lose('SYN')], ['2: This fault has no effect, because it is covered by fault 1 (is offline), which blocks both directions. Move or remove one of them.']],
-    ['a lost response on a cut link', [cutFrom(0), lose('answer')], ['2: This fault has no effect, because it is covered by fault 1 (has a cut link), which blocks packets from the broker. Move or remove one of them.']],
-    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: This fault has no effect, because it is covered by fault 1 (refuses connections), which closes the port. Move or remove one of them.']],
+    ['a lost SYN while all packets are dropped', [hole, lose('SYN')], ['2: This fault has no effect, because fault 1 (the broker is offline) blocks both directions the whole time. Move or remove one of them.']],
+    ['a lost response on a cut link', [cutFrom(0), lose('answer')], ['2: This fault has no effect, because fault 1 (the broker has a cut link) blocks packets from the broker the whole time. Move or remove one of them.']],
+    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: This fault has no effect, because fault 1 (the broker refuses connections) closes the port the whole time. Move or remove one of them.']],
     ['a pause while the address changes', [fault('new address', 0, 20), fault('pause', 5, 9)], [expect.stringMatching(/^2: This fault has no effect.*closes the port/)]],
-    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: This fault has no effect, because it is covered by fault 1 (is killed), which closes the port. Move or remove one of them.']],
-    ['a full backlog of an unreachable broker', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: This fault has no effect, because it is covered by fault 2 (is unreachable), which blocks packets to the broker. Move or remove one of them.']],
-    ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect, because it is covered by fault 1 (is offline), which blocks both directions. Move or remove one of them.']],
-    ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which does the same. Move or remove one of them.']],
-    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect, because it is covered by fault 1 (has a cut link), which blocks packets to the broker. Move or remove one of them.']],
+    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: This fault has no effect, because fault 1 (the broker is killed) closes the port the whole time. Move or remove one of them.']],
+    ['a full backlog of an unreachable broker', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: This fault has no effect, because fault 2 (the broker is unreachable) blocks packets to the broker the whole time. Move or remove one of them.']],
+    ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect, because fault 1 (the broker is offline) blocks both directions the whole time. Move or remove one of them.']],
+    ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect, because fault 1 (the broker stops responding) does the same the whole time. Move or remove one of them.']],
+    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect, because fault 1 (the broker has a cut link) blocks packets to the broker the whole time. Move or remove one of them.']],
   ])('%s', (_, faults, description) => expect(textOf(withFaults(faults))).toEqual(description))
 
   test('has an effect in a variant in which the other is off', () => {
@@ -166,18 +166,18 @@ describe('a fault that another one covers', () => {
 describe('overlapping faults', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[], string[]]>([
-    ['the path decides before the listener, yet a stop still ends connections', [hole, fault('stop', 1000, 2000)], ['2: From 1 s to 2 s, fault 1 (is offline) takes precedence. It blocks both directions.']],
-    ['the listener decides before the process', [fault('mute', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (refuses connections) takes precedence. It closes the port.']],
-    ['an ICMP error takes precedence over a closed port', [fault('refuse', 0, 5000), fault('unreachable', 1000)], ['1: From 1 s to 5 s, fault 2 (is unreachable) takes precedence. It blocks packets to the broker.']],
-    ['the earlier of 2 equal faults takes precedence', [fault('black hole', 1000), fault('black hole', 0, 5000)], ['1: From 1 s to 5 s, fault 2 (is offline) takes precedence because it starts earlier. It blocks both directions.']],
-    ['the two ways of a link are both cut', [cutTo(0, 5000), cutFrom(1000)], ['2: From 1 s to 5 s, fault 1 (has a cut link) also applies.']],
-    ['dropping all packets adds the other direction', [cutTo(0), fault('black hole', 1000)], ['2: From 1 s on, fault 1 (has a cut link) also applies.']],
-    ['a pause and missing responses both apply', [fault('pause', 0, 5000), fault('mute', 1000)], ['1: From 1 s to 5 s, fault 2 (stops responding) also applies.']],
-    ['a refusal comes late over a slow link', [fault('slow link', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (refuses connections) also applies.']],
-    ['two slow links add up', [fault('slow link', 0, 5000), fault('slow link', 1000)], ['2: From 1 s to 5 s, fault 1 (has a slow link) also applies. Delays in the same direction add up.']],
-    ['a full backlog does not hide missing responses', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s, fault 1 (has a full listen backlog) also applies.']],
-    ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: This fault starts in the same millisecond as fault 1 (stalls the handshake), which is applied first.', '2: From 7 ms on, fault 1 (stalls the handshake) also applies.']],
-    ['a lost message is applied after a fault with the same start', [fault('mute', 7), fault('lose message', 7)], ['2: This fault starts in the same millisecond as fault 1 (stops responding), which is applied first.']],
+    ['the path decides before the listener, yet a stop still ends connections', [hole, fault('stop', 1000, 2000)], ['2: From 1 s to 2 s, fault 1 (the broker is offline) takes precedence. It blocks both directions.']],
+    ['the listener decides before the process', [fault('mute', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (the broker refuses connections) takes precedence. It closes the port.']],
+    ['an ICMP error takes precedence over a closed port', [fault('refuse', 0, 5000), fault('unreachable', 1000)], ['1: From 1 s to 5 s, fault 2 (the broker is unreachable) takes precedence. It blocks packets to the broker.']],
+    ['the earlier of 2 equal faults takes precedence', [fault('black hole', 1000), fault('black hole', 0, 5000)], ['1: From 1 s to 5 s, fault 2 (the broker is offline) takes precedence because it starts earlier. It blocks both directions.']],
+    ['the two ways of a link are both cut', [cutTo(0, 5000), cutFrom(1000)], ['2: From 1 s to 5 s, fault 1 (the broker has a cut link) also applies.']],
+    ['dropping all packets adds the other direction', [cutTo(0), fault('black hole', 1000)], ['2: From 1 s on, fault 1 (the broker has a cut link) also applies.']],
+    ['a pause and missing responses both apply', [fault('pause', 0, 5000), fault('mute', 1000)], ['1: From 1 s to 5 s, fault 2 (the broker stops responding) also applies.']],
+    ['a refusal comes late over a slow link', [fault('slow link', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (the broker refuses connections) also applies.']],
+    ['two slow links add up', [fault('slow link', 0, 5000), fault('slow link', 1000)], ['2: From 1 s to 5 s, fault 1 (the broker has a slow link) also applies. Delays in the same direction add up.']],
+    ['a full backlog does not hide missing responses', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s, fault 1 (the broker has a full listen backlog) also applies.']],
+    ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: This fault starts in the same millisecond as fault 1 (the broker stalls the handshake), which is applied first.', '2: From 7 ms on, fault 1 (the broker stalls the handshake) also applies.']],
+    ['a lost message is applied after a fault with the same start', [fault('mute', 7), fault('lose message', 7)], ['2: This fault starts in the same millisecond as fault 1 (the broker stops responding), which is applied first.']],
   ])('%s', (_, faults, description) => expect(textOf(withFaults(faults))).toEqual(description))
 
   test('a fault has at most 3 remarks on overlaps', () => {

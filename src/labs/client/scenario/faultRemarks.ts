@@ -129,8 +129,10 @@ function haveSameTarget(a: IndexedFault, b: IndexedFault): boolean {
   return a.node === b.node && shareAddress && a.variants.some((variant) => b.variants.includes(variant))
 }
 
+/** Returns `fault 1 (the broker is offline)`. The label of a fault that has no broker names its own subject. */
 function nameFault({ index, kind }: IndexedFault): string {
-  return `fault ${index + 1} (${brokerFaults[kind as ClientFaultKind].label})`
+  const { label, wording } = brokerFaults[kind as ClientFaultKind]
+  return wording?.target ? `fault ${index + 1} (${label})` : `fault ${index + 1} (the broker ${label})`
 }
 
 /** Returns how a fault blocks the path or the listener, or undefined if it blocks neither. */
@@ -152,7 +154,7 @@ function findCompleteMasking(fault: IndexedFault, others: readonly IndexedFault[
   for (const other of others) {
     if (!covers(other, fault)) continue
     const reason = findMaskingReason(fault, other)
-    if (reason) return noEffect(`it is covered by ${nameFault(other)}, which ${reason}`, 'Move or remove one of them.')
+    if (reason) return noEffect(`${nameFault(other)} ${reason} the whole time`, 'Move or remove one of them.')
   }
   return undefined
 }
