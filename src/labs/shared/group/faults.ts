@@ -54,7 +54,7 @@ const kinds = {
   },
   'close without leaving': {
     label: 'closes without leaving',
-    asVariant: 'no LeaveGroup',
+    asVariant: 'an unannounced close',
     plural: 'close without leaving',
     noun: 'shutdown',
     help: 'The consumer finishes its batch and commits, but does not leave the group, as in Kafka Streams. It keeps its partitions until its session expires. It restarts when the fault ends.',
