@@ -1,4 +1,4 @@
-// npm run screenshot: builds the page and writes the README's pictures.
+// npm run screenshot: builds the page and writes the pictures of the README and the guides. `-- NAME` writes only that one.
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,37 +6,66 @@ import { recordDrags, reduceColors } from './animation.mjs'
 import { withBuiltPage } from './builtPage.mjs'
 import { root } from './sources.mjs'
 
-const showExample = (page) => page.getByRole('button', { name: 'Log with a TimeoutException' }).click()
+const click = (page, name) => page.getByRole('button', { name }).first().click()
 
-async function showBothSides(page) {
-  await page.getByRole('button', { name: 'Choose a timeout' }).click()
-  await page.getByRole('button', { name: /^Session timeout\b.* session\.timeout\.ms$/ }).click()
-  for (const [name, text] of Object.entries({ 'Length of the delay': '8 s', 'Limit of the wait': '30 s' })) {
-    const field = page.getByRole('textbox', { name })
-    await field.fill(text)
-    await field.blur()
-  }
+async function enter(page, name, text) {
+  const field = page.getByRole('textbox', { name })
+  await field.fill(text)
+  await field.blur()
 }
 
-/** The name of each picture, its link, what shows that it is complete, and what to do first. */
+async function chooseSessionTimeout(page) {
+  await click(page, 'Choose a timeout')
+  await click(page, /^Session timeout\b.* session\.timeout\.ms$/)
+  await enter(page, 'Length of the delay', '8 s')
+  await enter(page, 'Limit of the wait', '30 s')
+}
+
+async function openShareMenu(page) {
+  await enter(page, 'Setup timeout', '3 s')
+  await click(page, 'Share')
+}
+
+/** Follows the steps of docs/sweep.md. */
+async function findSafeLatency(page) {
+  await page.getByRole('tab', { name: 'Sweep' }).click()
+  await page.getByRole('combobox', { name: 'Input 1' }).selectOption('latency')
+  await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
+  await enter(page, 'Values of input 1', '10 to 300')
+  await click(page, 'Set a limit')
+  await page.getByRole('textbox', { name: /at most/ }).fill('0')
+  await click(page, 'Find the safe range')
+}
+
+/** Each picture has its name, its link, the element that shows that it is complete, and what to do first. */
 const pictures = [
   ['first-screen', '', '.answer-table[aria-busy=false]'],
+  ['share', '', '.answer-table[aria-busy=false]', openShareMenu],
   ['learn', 'learn', '.timer-help dl'],
-  ['both-sides', 'c1.my-crash.2', '.sweep[aria-busy=false]', showBothSides],
+  ['both-sides', 'c1.my-crash.2', '.sweep[aria-busy=false]', chooseSessionTimeout],
+  ['sweep', 'thousand-at-200', '.sweep[aria-busy=false]', findSafeLatency],
   ['review', 'review', '.review-list[aria-busy=false]'],
-  ['diagnose', 'check', '.doctor-result[aria-busy=false] .log-causes', showExample],
+  ['doctor', 'check', '.doctor-result[aria-busy=false]', (page) => click(page, 'Fail-fast producer')],
+  [
+    'diagnose',
+    'check',
+    '.doctor-result[aria-busy=false] .log-causes',
+    (page) => click(page, 'Log with a TimeoutException'),
+  ],
 ]
+const askedNames = process.argv.slice(2)
 
 /** The time for the last runs and transitions. */
 const SETTLE_MS = 8000
 
 await withBuiltPage(async (open) => {
   for (const [name, link, complete, prepare] of pictures) {
+    if (askedNames.length > 0 && !askedNames.includes(name)) continue
     const page = await open(link)
     await prepare?.(page)
     await page.locator(complete).first().waitFor({ timeout: 900_000 })
     await page.waitForTimeout(SETTLE_MS)
-    const picture = link === '' ? await recordDrags(page) : reduceColors(await page.screenshot())
+    const picture = name === 'first-screen' ? await recordDrags(page) : reduceColors(await page.screenshot())
     writeFileSync(join(root, `docs/${name}.png`), picture)
     await page.close()
     console.log(`Wrote docs/${name}.png`)
