@@ -123,7 +123,9 @@ test('Why shows fault, timer and effect of a step, and the details add the rest 
   expect(causes().map(({ dataset }) => dataset.role)).toEqual(['fault', 'timer', 'effect'])
   expect(document.querySelector('.source')).toBeNull()
   await user().click(screen.getByRole('button', { name: /more causes?/ }))
-  expect(sentences().join()).toMatch(/^Fault: broker \d.*opens a connection.*SYNs to broker \d are lost.*kernel stops/)
+  expect(sentences().join()).toMatch(
+    /^Fault: broker \d.*opens a connection.*SYNs to broker \d are lost.*kernel gives up/,
+  )
   expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
   await user().click(screen.getByRole('button', { name: 'Hide details' }))
   expect(sentences()).toEqual(short)

@@ -230,7 +230,7 @@ describe('a setting that is not simulated', () => {
     })
     expect(new Set(hints)).toEqual(new Set(['Transactions are not simulated, so a real run can differ.']))
     expect(run(fromLink(toLink(scenario))).caveats.join(' ')).toMatch(
-      /Transactions are not simulated.*fewer than 3 brokers/,
+      /Transactions are not simulated.*fewer than three brokers/,
     )
   })
 
