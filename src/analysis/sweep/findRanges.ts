@@ -159,6 +159,11 @@ export class SweepLine {
         yield* this.testFully(safeEnds)
         continue
       }
+      const rareFailureJobs = this.listRareFailureJobs()
+      if (rareFailureJobs.length > 0) {
+        yield* runJobs(rareFailureJobs)
+        continue
+      }
       if (isOutOfEvents) return
 
       // The failing side is tested too, for the share of start times that fail.
@@ -217,6 +222,27 @@ export class SweepLine {
       if (jobs.length === 0) return
       yield* runJobs(jobs)
     }
+  }
+
+  /**
+   * Returns further cases for the ends of a timeout's safe range. Users quote those ends, and a value right next to a
+   * failing one often fails too, but in too few runs for the full test to notice. Only the requirement that fails beyond an
+   * end is tested there.
+   */
+  private listRareFailureJobs(): Job[] {
+    if (!this.isAboutBothSides) return []
+    const tested = this.entries
+    const jobs: Job[] = []
+    for (const end of listEnds(this.spansOf())) {
+      const index = tested.findIndex(([position]) => position === end)
+      const [, endPoint] = tested[index]
+      const nearbyPoints = tested.slice(Math.max(0, index - 1), index + 2).map(([, point]) => point)
+      for (const requirement of this.boundingRequirements) {
+        const failsNearby = nearbyPoints.some((point) => witnessesOf(point, requirement).length > 0)
+        if (failsNearby) jobs.push(...endPoint.checks[requirement].flatMap((check) => check.nextRareFailureRound()))
+      }
+    }
+    return jobs
   }
 
   /** Returns the next positions to test: one between each two neighbors that differ for a requirement, if there is room. */
