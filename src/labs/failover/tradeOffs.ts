@@ -64,7 +64,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
   const all = [brokerSession, request, delivery]
   if (failoverOf(system).replicas > 1) all.push(replicaLag)
   if (!hasConsumers(system)) return all
-  const ofConsumers = consumerTradeOffs(system, crash, {
+  const ofConsumers = consumerTradeOffs(crash, {
     pause: 'pause consumer',
     cut: 'cut consumer',
     removals: 'rebalances',

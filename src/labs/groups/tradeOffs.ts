@@ -3,7 +3,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { consumerTradeOffs } from '../shared/group/tradeOffs.ts'
 
 export const tradeOffs = (system: Scenario): TradeOff[] =>
-  consumerTradeOffs(system, usualFaultsOf(system)[0].fault, { pause: 'pause', cut: 'cut link', removals: 'removals' }, [
+  consumerTradeOffs(usualFaultsOf(system)[0].fault, { pause: 'pause', cut: 'cut link', removals: 'removals' }, [
     'start',
     'rolling restart',
   ])

@@ -31,7 +31,7 @@ export type SidesFindings = {
   readonly own: ValueFindings | undefined
   /** No value ends the failure in this system, as with a single consumer. The safe ranges then follow from the delay alone. */
   readonly isFailureEndless: boolean
-  /** Elections or jitter decide the ends of the safe range, so an end can fail in about 2% of the runs. */
+  /** Elections or jitter decide the ends of the safe range, so an end can fail in up to 2% of the runs. */
   readonly hasChanceAtEnds: boolean
   /** A run with a rare timing that no value rules out. It has not decided the range. `at` is its value in ms. */
   readonly rareRace: { readonly at: number; readonly run: TestedRun } | undefined

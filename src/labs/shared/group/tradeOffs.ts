@@ -1,6 +1,5 @@
 // The 2 sides of a consumer's timeouts, for each lab that has a group.
 
-import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { type TradeOff, temporaryFaults, usualFailure } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -14,14 +13,13 @@ type Names = Record<'pause' | 'cut' | 'removals', string>
 
 /** `crash` kills 1 consumer. `joins` are the kinds of fault in which a consumer joins. Pass them only if `removals` does not count a join. */
 export function consumerTradeOffs(
-  system: Scenario,
   crash: Fault,
   { pause, cut, removals }: Names,
   joins: readonly string[] = [],
 ): TradeOff[] {
   const hang = { ...crash, kind: 'slow batch' }
-  // The consumers of that protocol send their heartbeats at unrelated times, and each learns of a change with its next one.
-  const hasChanceAtEnds = settingValue(system, 0, 'group.protocol')?.value === 'consumer'
+  // Each consumer learns of a change with its next heartbeat, and chance decides how far apart their heartbeats are.
+  const hasChanceAtEnds = true
   return [
     {
       timer: 'session',

@@ -161,5 +161,5 @@ function describeSideEffect(context: AnswerContext): string | undefined {
 
 function describeChanceAtEnds({ variant }: AnswerContext): string | undefined {
   if (variant.safe.length === 0 || !variant.sidesFindings?.hasChanceAtEnds) return undefined
-  return 'Kafka’s timing is partly random, so a value at either end of this range can fail in about 2% of the runs. Stay near the middle.'
+  return 'Kafka’s timing is partly random, so a value at either end of this range can still fail in up to 2% of the runs. Stay near the middle.'
 }
