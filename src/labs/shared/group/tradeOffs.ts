@@ -2,7 +2,6 @@
 
 import { type TradeOff, temporaryFaults, usualFailure } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { pollWords, sessionWords } from './tradeOffWords.ts'
 
 /** In ms. The heartbeats of about 6 h fill a run, and the timeout must be longer than the delay. */
