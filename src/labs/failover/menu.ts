@@ -59,7 +59,7 @@ export const failoverQuestions: readonly Preset[] = [
     revision: 2,
     place: 2,
     title: 'I restart my brokers',
-    question: 'Is a rolling restart free of errors?',
+    question: 'Does a rolling restart work without failed or lost records?',
     picture: { measure: 'readGap', timers: ['fetch-backoff'] },
     sliders: ['replica.fetch.backoff.ms'],
     inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'],

@@ -14,7 +14,7 @@ export const answers: PresetAnswers = {
   'kafka-1555-requirements': [
     {
       when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost > 0'],
-      text: 'The ticket is right. With one broker down, acks=3 blocks writes, and acks=1, acks=2 and acks=all each lose a record.',
+      text: 'The ticket is right. With one broker down, acks=3 blocks writes, and acks=1, acks=2 and acks=all each lose at least one record.',
     },
   ],
   'kafka-1555-case-1': [

@@ -10,7 +10,7 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 
 test.each([
-  ['majority-down', /restarts at 31 s.*needs 2 of the 3 voters, but only one is running/],
+  ['majority-down', /restarts at 31 s.*needs 2 of the 3 voters \(controllers\), but only one is running/],
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],
 ])('the length of a fault decides: %s', (name, facts) => {

@@ -294,7 +294,11 @@ describe('the questions', () => {
   })
 
   test.each([
-    ['broker-roll', {}, 'Yes. Each broker hands over its partitions before it stops, so no record fails or is lost.'],
+    [
+      'broker-roll',
+      {},
+      'Yes. Each broker hands over its partitions before it stops. The producer may have to retry, but no record fails or is lost.',
+    ],
     [
       'broker-roll',
       { replicas: 2, retries: 0 },

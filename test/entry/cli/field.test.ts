@@ -16,7 +16,7 @@ async function reportOf(name: string) {
 test('a quorum without a majority has no leader and no margin, in every format', async () => {
   const { variants, reason, measure } = await reportOf('majority-lost')
   expect(measure).toBe('leaderless')
-  expect(reason).toMatch(/needs 2 of the 3 voters, but only one is running/)
+  expect(reason).toMatch(/needs 2 of the 3 voters \(controllers\), but only one is running/)
   for (const { result, measures } of variants) {
     expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
     expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })

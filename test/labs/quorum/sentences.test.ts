@@ -81,14 +81,14 @@ describe('a fault of a node', () => {
       'lose message',
       NEVER,
       [2, out, 'Fetch answer', 1],
-      'The next Fetch response from n1 to n2 is lost.',
+      'The next Fetch response from n1 to n2 will be lost.',
       'The fault no longer drops any Fetch response from n1 to n2.',
     ],
     [
       'lose message',
       NEVER,
       [NONE, out, 'Vote', 3],
-      'The 3rd Vote from n1 to each other node is lost. The count begins when the fault starts.',
+      'The 3rd Vote from n1 to each other node will be lost. The count begins when the fault starts.',
       'The fault no longer drops any Vote from n1 to each other node.',
     ],
   ])('%s (until %s, %j) names the links or the message that it hits', (what, until, hits, begins, ends) => {
@@ -310,7 +310,7 @@ describe('why a timer expired', () => {
       expect.stringMatching(/^n2 has not had a successful Fetch/),
       'BeginQuorumEpoch does not reset the fetch timer.',
       'n1’s Fetch response 1 to n2 is lost.',
-      'Fault: the next Fetch response from n1 to n2 is lost.',
+      'Fault: the next Fetch response from n1 to n2 will be lost.',
     ])
   })
 

@@ -23,7 +23,7 @@ const ALL = { acks: 'all' }
 const OLD_ALL = { 'request.required.acks': -1 }
 
 test.each([
-  ['4.4', { acks: '0' }, 'p; c A; d A', 'lost', 'treats m0 as sent without waiting for any broker'],
+  ['4.4', { acks: '0' }, 'p; c A; d A', 'lost', 'treats the record m0 as sent without waiting for any broker'],
   ['4.4', { acks: '0' }, 'c A; p', 'lost', 'does not notice that no leader is running'],
   ['4.4', { acks: '1' }, 'p; f B; c A; d A', 'lost', 'The new leader B happens to have every acknowledged record'],
   ['4.4', { acks: '1' }, 'p; c B; c A; d A', 'acked', 'is itself down'],
@@ -41,7 +41,7 @@ test.each([
     'Consumers could already read m0',
   ],
   ['0.8.1', OLD_ALL, 'p; f B; f C; f B; f C', 'rejected', 'This release does not have min.insync.replicas'],
-  ['4.4', {}, 'c A; d A; r A; f A; f A; p; pl A', 'lost', 'The leader changes while the write waits'],
+  ['4.4', {}, 'c A; d A; r A; f A; f A; p; pl A', 'lost', 'The leader changes before that'],
   ['0.8.1', { 'request.required.acks': 3 }, 'c B', 'blocked', 'With acks=3, a write needs 3 in-sync replicas'],
   ['0.8.1', { 'request.required.acks': 2 }, 'p', 'lost', 'knows that 2 in-sync replicas have it'],
 ])('Kafka %s with %o and the steps "%s" explains %s: %s', (kafka, topic, schedule, measure, text) =>

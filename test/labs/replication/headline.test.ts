@@ -49,7 +49,7 @@ test('no setting is blamed when all brokers are down', () => {
 
 test.each([
   ['3.6', 'asks for more than the 3 replicas'],
-  ['3.7', 'The ISR has only 2 replicas'],
+  ['3.7', 'The set of in-sync replicas (ISR) has only 2 replicas'],
 ])('with min.insync.replicas=4, Kafka %s rejects writes with the reason "%s"', (kafka, reason) => {
   const variants = [{ name: kafka, kafka, config: { topic: { 'min.insync.replicas': 4 } } }]
   const scenario = setReplication({ ...first, variants }, { schedule: 'c C; d C; p; r C; f C' })

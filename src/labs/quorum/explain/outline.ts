@@ -122,7 +122,7 @@ function tellLostMajority(trace: Trace, world: QuorumWorld): OutlineStep[] {
     return at > 0 && majorityAt(trace, world, at - 1).exists && !majorityAt(trace, world, at).exists
   })
   if (row === undefined) return []
-  return [{ row, text: `${subjectAt(trace, row).name} has shut down, so no voter can reach a majority.` }]
+  return [{ row, text: `${subjectAt(trace, row).name} has shut down, so no controller can reach a majority.` }]
 }
 
 /** Returns the Fetch that ends a gap, if one does. A leader that is back is `idle` until a majority fetches from it. */
@@ -152,7 +152,8 @@ function tellTimeouts(trace: Trace): OutlineStep[] {
  */
 function tellFailedPreVote(trace: Trace, { row, node, role, leader }: StateInterval): OutlineStep {
   if (role !== 'Follower' || findExpiredStateTimer(trace, row) !== undefined) return { row }
-  const text = `Too few voters agree to an election (pre-vote), so ${raftNodeName(trace, node)} follows ${raftNodeName(trace, leader)} again.`
+  const name = raftNodeName(trace, node)
+  const text = `Too few controllers agree to ${name}’s request for an election (pre-vote), so ${name} follows ${raftNodeName(trace, leader)} again.`
   return { row, text }
 }
 

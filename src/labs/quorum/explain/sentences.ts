@@ -297,7 +297,7 @@ function describeLinkFault(
     const route = `from ${name} to ${other ?? 'each other node'}`
     if (isOver) return [`The fault no longer drops any ${messageLabel(message)} ${route}.`]
     return [
-      `The ${nth > 1 ? formatOrdinal(nth) : 'next'} ${messageLabel(message)} ${route} is lost.`,
+      `The ${nth > 1 ? formatOrdinal(nth) : 'next'} ${messageLabel(message)} ${route} will be lost.`,
       ends && `The fault lasts${ends}.`,
       nth > 1 ? 'The count begins when the fault starts.' : '',
     ]

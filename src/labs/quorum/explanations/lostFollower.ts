@@ -78,12 +78,18 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   const limit = formatDuration(config.fetchTimeout)
   const timers = ['fetch']
   if (hasOutage(trace, timeout.node, timeout))
-    return { text: `${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`, timers }
+    return {
+      text: `The follower ${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`,
+      timers,
+    }
 
   // `before` is the state that the timeout has ended, in which the node still knew its leader.
   const leader = timeout.before?.leader ?? timeout.node
   if (!areLinked(world, timeout.node, leader, timeout.at))
-    return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
+    return {
+      text: `The follower ${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`,
+      timers,
+    }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
   const blockingEvent = findResetBlocker(trace, timeout.row)
@@ -110,18 +116,18 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
 /** Returns the sentence on what the timeout of a follower does to the leader, or undefined if none fits. */
 function describeEffect(facts: Facts, timeout: StateInterval): string | undefined {
   const { elections, gaps, hasPreVote, nameOf } = facts
+  const name = nameOf(timeout.node)
   const election = elections.at(0)
   if (!election) {
     const alwaysHasLeader = gaps.length === 0
     return alwaysHasLeader
-      ? 'It asks the other voters to agree to an election (pre-vote), but too few agree, so the leader stays.'
+      ? `${name} asks for an election (pre-vote), but too few controllers agree, so the leader stays.`
       : undefined
   }
-  if (hasPreVote) return 'It asks the other voters to agree to an election (pre-vote), and enough of them agree.'
-  const name = nameOf(timeout.node)
+  if (hasPreVote) return `${name} asks for an election (pre-vote), and enough controllers agree.`
   if (election.old && stepsDown(facts, election.old))
-    return `Without pre-vote, ${name} starts an election at once, and the leader steps down.`
-  return `Without pre-vote, ${name} starts an election at once.`
+    return `${name} starts an election without asking the others first (no pre-vote), and the leader steps down.`
+  return `${name} starts an election without asking the others first (no pre-vote).`
 }
 
 /** Returns whether a leadership ends because the leader learns of a higher epoch. */

@@ -34,7 +34,7 @@ export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections
   const isSuccessorReplaced = elections.some((election) => election.row > successor.row && election.old === successor)
   if (!isSuccessorReplaced) return undefined
   return {
-    text: `The voters replace ${nameOf(leader)}, but they soon replace the new leader too. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
+    text: `The controllers replace ${nameOf(leader)}, but they soon replace the new leader too. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
     timers: ['fetch'],
   }
 }
@@ -44,19 +44,20 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (loss?.how !== 'resigned') return undefined
   const { leader, won: successor, failed: failedElections, timeout } = loss
   const name = nameOf(leader)
-  if (!successor) return { text: `${name} resigns, and the run ends before a successor has won an election.` }
+  if (!successor)
+    return { text: `The leader ${name} resigns, and the run ends before a successor has won an election.` }
 
   const successorName = nameOf(successor.node)
   // The successor reacts if the leader's EndQuorumEpoch has shortened the fetch timer that made it ask for votes.
   const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).row) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
-    const text = `${name} resigns, but its successor does not win at once. The voters elect ${successorName} in a later attempt.`
+    const text = `The leader ${name} resigns, but its successor does not win at once. The controllers elect ${successorName} in a later attempt.`
     return { text }
   }
 
   // The sentences below would be wrong if the successor had waited for its fetch timeout.
   if (timeout?.node === successor.node) return undefined
-  const handover = `${name} tells the others that it resigns, so they do not have to wait for a timeout.`
+  const handover = `The leader ${name} tells the others that it resigns, so they do not have to wait for a timeout.`
   if (hasPreVote)
     return {
       text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.`,
@@ -75,7 +76,7 @@ export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   )
   if (!resignsAtRestart) return undefined
   return {
-    text: `${nameOf(leader)} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the voters need an election.`,
+    text: `${nameOf(leader)} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the controllers need an election.`,
   }
 }
 
@@ -98,7 +99,7 @@ export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
   const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
   if (!isBackBeforeTimeout) return undefined
   return {
-    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
+    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -113,7 +114,7 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
   const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
   if (!expiresAfterReturn) return undefined
   return {
-    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the fetch timeout of ${formatDuration(config.fetchTimeout)} still expires, and the voters hold an election.`,
+    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the fetch timeout of ${formatDuration(config.fetchTimeout)} still expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -129,7 +130,8 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
     const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit records only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
     return { text }
   }
-  if (loss.timeout) return { text: `A follower times out, but ${name} is back before any voter has won an election.` }
+  if (loss.timeout)
+    return { text: `A follower times out, but ${name} is back before any controller has won an election.` }
   return {
     text: `${name} is back before the fetch timeout of ${formatDuration(config.fetchTimeout)} expires on a follower. So it stays the leader.`,
     timers: ['fetch'],
@@ -147,7 +149,7 @@ export const oldLeaderKeepsTrying: Entry = ({ world, history, loss, elections, m
   if (!triesAlone) return undefined
   const name = nameOf(leader)
   return {
-    text: `The other voters replace ${name}, which is cut off. Without pre-vote, ${name} also starts elections of its own, although it cannot win them.`,
+    text: `The other controllers replace ${name}, which is cut off. ${name} also starts elections without asking the others first (no pre-vote), but it cannot win them.`,
   }
 }
 
@@ -173,16 +175,16 @@ function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap 
   const name = nameOf(leader)
   const timeout = formatDuration(config.fetchTimeout)
   if (how === 'stopped')
-    return `The followers notice that ${name} was killed only after their fetch timeout of ${timeout}.`
+    return `The followers notice that the leader ${name} was killed only after their fetch timeout of ${timeout}.`
   if (how === 'paused')
-    return `The followers notice that ${name} is frozen only after their fetch timeout of ${timeout}.`
+    return `The followers notice that the leader ${name} is frozen only after their fetch timeout of ${timeout}.`
   if (how !== 'cut off') return undefined
 
   // A leader also counts as cut off if its links work, but too many followers are stopped. The sentence below would
   // then be wrong, so there is none if the leader has links to a majority.
   const linkedVoters = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
   if (2 * linkedVoters.length > world.voters.length) return undefined
-  return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`
+  return `The followers notice that the leader ${name} is cut off only after their fetch timeout of ${timeout}.`
 }
 
 /** Returns the sentence on how the election goes. */

@@ -41,11 +41,13 @@ export const majorityIsGone: Entry = (facts) => {
   const electionsInGap = elections.filter(({ at }) => at >= lastGap.from)
   if (measure === 'elections') {
     if (!hasPreVote && electionsInGap.some(({ won }) => !won))
-      return { text: `${shortage} Without pre-vote, the quorum keeps holding elections that nobody can win.` }
+      return {
+        text: `${shortage} The controllers do not ask each other first (no pre-vote), so they keep holding elections that nobody can win.`,
+      }
     const timesOutWithoutElection = timeouts.length > 0 && elections.length === 0
     if (hasPreVote && timesOutWithoutElection)
       return {
-        text: `${shortage} A voter first needs a majority to agree to an election (pre-vote), so the election never starts.`,
+        text: `${shortage} A controller first needs a majority to agree to an election (pre-vote), so the election never starts.`,
       }
   }
 
@@ -69,12 +71,12 @@ export const majorityReturns: Entry = ({ world, loss, measure, hasPreVote, nameO
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
   const backAt = withoutMajority[withoutMajority.length - 1].to
-  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters, and that many cannot work together again until ${formatDuration(backAt)}.`
+  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters (controllers), and that many cannot work together again until ${formatDuration(backAt)}.`
 
   const countsElections = measure === 'elections'
   const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
   if (countsElections && !hasPreVote && failsBeforeReturn)
-    return { text: `${shortage} Without pre-vote, the quorum holds elections before then, but nobody can win them.` }
+    return { text: `${shortage} The quorum holds elections before then, but nobody can win them.` }
   if (!winner) return { text: `${shortage} Until then, the quorum cannot commit records.` }
 
   const timesOutWithoutFailure = timeout !== undefined && failedElections.length === 0
@@ -97,6 +99,6 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   const losesOnlyMinority = majorityOf(world) <= fewestReached && fewestReached < voterCount
   if (!losesOnlyMinority) return undefined
   return {
-    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters, counting itself. That is a majority, so it stays the leader and can commit records.`,
+    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters (controllers), counting itself. That is a majority, so it stays the leader and can commit records.`,
   }
 }

@@ -7,7 +7,7 @@ export const ONLY_VOTER =
   'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
 
 export const OBSERVER_SEARCH =
-  'An observer asks random voters who the leader is. Each time that a voter does not answer, the observer waits for the whole request timeout.'
+  'An observer asks random controllers who the leader is. Each time that one does not answer, the observer waits for the whole request timeout.'
 
 export const UPDATE_VOTER_LOOP =
   'The follower cannot send its UpdateRaftVoter request while a Fetch is unanswered. Instead of sleeping, its Raft thread checks again and again.'
@@ -17,10 +17,11 @@ export const majorityOf = ({ voters }: QuorumWorld): number => Math.floor(voters
 
 export function describeMissingMajority(world: QuorumWorld, running: number): string {
   const [needed, all] = [majorityOf(world), world.voters.length]
-  if (running === 0) return `A leader needs ${needed} of the ${all} voters, but none of them is running.`
-  if (running === 1) return `A leader needs ${needed} of the ${all} voters, but only one is running.`
-  if (running < needed) return `A leader needs ${needed} of the ${all} voters, but only ${running} are running.`
-  return `A leader needs ${needed} of the ${all} voters, but no voter can reach that many.`
+  if (running === 0) return `A leader needs ${needed} of the ${all} voters (controllers), but none of them is running.`
+  if (running === 1) return `A leader needs ${needed} of the ${all} voters (controllers), but only one is running.`
+  if (running < needed)
+    return `A leader needs ${needed} of the ${all} voters (controllers), but only ${running} are running.`
+  return `A leader needs ${needed} of the ${all} voters (controllers), but none can reach that many.`
 }
 
 export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: number): string =>
@@ -33,7 +34,7 @@ export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfi
   `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`
 
 export const describeSlowFetch = ({ maxFetchWait, fetchTimeout }: QuorumConfig, roundTripMs: number): string =>
-  `When there are no new records, a Fetch takes ${formatDuration(maxFetchWait + roundTripMs)}, which is too slow for a fetch timeout of ${formatDuration(fetchTimeout)}.`
+  `A Fetch without new records takes ${formatDuration(maxFetchWait + roundTripMs)}, but it must take less than the fetch timeout of ${formatDuration(fetchTimeout)}.`
 
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`
@@ -42,15 +43,15 @@ export const describeSlowVotes = ({ electionTimeout }: QuorumConfig, roundTripMs
   `A vote needs a round trip of ${formatDuration(roundTripMs)}, which is too slow for an election timeout of ${formatDuration(electionTimeout)}.`
 
 export const describeMissingResponse = (name: string, { fetchTimeout }: QuorumConfig): string =>
-  `${name} does not get a Fetch response within its fetch timeout of ${formatDuration(fetchTimeout)}.`
+  `The follower ${name} does not get a Fetch response within its fetch timeout of ${formatDuration(fetchTimeout)}.`
 
 export const describeLateRetry = (name: string, { requestTimeout, fetchTimeout }: QuorumConfig): string =>
-  `${name} would repeat its Fetch after the request timeout of ${formatDuration(requestTimeout)}, but its fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
+  `The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(requestTimeout)}, but its fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
 
 export const describeIsolatedElections = (name: string): string =>
-  `Without pre-vote, ${name} starts elections while it is cut off, and each one raises its epoch (the election number).`
+  `While ${name} is cut off, it starts elections without asking the others first (no pre-vote). Each one raises its epoch (the election number).`
 
 export const HIGHER_EPOCH = 'The leader steps down as soon as it sees the higher number.'
 
 export const describeUnknownLeader = (name: string): string =>
-  `${name} does not learn of a leader before its election timeout expires.`
+  `The controller ${name} does not learn of a leader before its election timeout expires.`

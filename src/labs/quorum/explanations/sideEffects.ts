@@ -14,7 +14,7 @@ import { OBSERVER_SEARCH, UPDATE_VOTER_LOOP } from './mechanisms.ts'
 export const observerSearches: Entry = ({ trace, world, measure }) => {
   const found = measure === 'observer' ? observerRecovery(trace, world.observers) : undefined
   if (!found) return undefined
-  const start = 'A new leader does not announce itself to observers.'
+  const start = 'A new leader does not announce itself to observers (nodes that do not vote).'
   const hasWaited = rowsOfKind(trace, REQUEST_TIMEOUT).some(
     (row) => row < found.row && nodeOf(trace, row) === found.node,
   )

@@ -83,9 +83,8 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   const isLeaderUndisturbed = elections.length === 0 && gaps.length === 0
   if (!isLeaderUndisturbed) return undefined
   const name = nameOf(slowFetch.timeout.node)
-  const idleFetchMs = config.maxFetchWait + slowFetch.roundTripMs
   return {
-    text: `${name} times out, because a Fetch without new records takes ${formatDuration(idleFetchMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Too few voters agree to an election (pre-vote), so the leader stays.`,
+    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} So the follower ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
     timers: ['fetch'],
   }
 }
@@ -110,7 +109,7 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
 export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, measure }) => {
   if (!slowFetch || hasPreVote || measure !== 'elections') return undefined
   return {
-    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} Without pre-vote, a follower starts an election each time that it times out.`,
+    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} At each timeout, a follower starts an election without asking the others first (no pre-vote).`,
     timers: ['fetch'],
   }
 }

@@ -25,7 +25,7 @@ export const retryIsInTime: Entry = (facts) => {
   )
   if (!isRetried) return undefined
   return {
-    text: `${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the fetch timeout of ${formatDuration(config.fetchTimeout)} would expire.`,
+    text: `The follower ${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the fetch timeout of ${formatDuration(config.fetchTimeout)} would expire.`,
     timers: ['request', 'fetch'],
   }
 }
@@ -41,14 +41,16 @@ export const announcementIsLost: Entry = (facts) => {
   const name = nameOf(voter)
   if (stateBefore(history, voter, lost)?.role === 'Follower')
     return {
-      text: `${name} already knows the leader and keeps fetching from it. So it does not need the announcement that is lost.`,
+      text: `The lost request (BeginQuorumEpoch) only announces the leader. The follower ${name} already knows the leader, and keeps fetching.`,
     }
   const joined = history.of(voter).states.find(({ role, row }) => role === 'Follower' && row > lost)
   const cause = joined ? causeOf(trace, joined.row) : -1
   if (!isReceivedMessage(trace, cause)) return undefined
   if (wordAt(trace, cause, 'message') === 'Fetch answer')
-    return { text: `${name} misses the leader’s announcement, but finds the leader with a Fetch of its own.` }
-  return { text: `${name} misses the leader’s announcement, but the leader repeats it in time.` }
+    return {
+      text: `The controller ${name} misses the leader’s announcement, but finds the leader with a Fetch of its own.`,
+    }
+  return { text: `The controller ${name} misses the leader’s announcement, but the leader repeats it in time.` }
 }
 
 export const followerStillWaits: Entry = (facts) => {
@@ -63,7 +65,7 @@ export const followerStillWaits: Entry = (facts) => {
   })
   if (waiting === undefined) return undefined
   return {
-    text: `${nameOf(waiting)} still waits for a Fetch response when the run ends, but its fetch timeout of ${formatDuration(config.fetchTimeout)} has not expired yet.`,
+    text: `The follower ${nameOf(waiting)} still waits for a Fetch response when the run ends, but its fetch timeout of ${formatDuration(config.fetchTimeout)} has not expired yet.`,
     timers: ['fetch'],
   }
 }

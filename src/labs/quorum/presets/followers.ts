@@ -56,7 +56,7 @@ export const followerPresets: readonly Preset[] = [
     link: 'lost-each',
     title: 'A Fetch or a repeated BeginQuorumEpoch is lost',
     question:
-      'KIP-1236 discusses what happens if one of these two messages is lost. Which loss makes a follower time out?',
+      'Followers send Fetch, and the leader announces itself with BeginQuorumEpoch. Which loss makes a follower time out (KIP-1236)?',
     measure: 'timeouts',
     picture: { measure: 'timeouts', timers: ['fetch'] },
     expectsIdleFaults: true,

@@ -18,7 +18,7 @@ export const leaderRejectsWrite: PartitionEntry = ({ trace, config, refused }) =
   if (fieldOf(trace, row, 'minIsr') > REPLICAS) return { text: describeImpossibleMinIsr(config[MIN_ISR]) }
   const isr = formatCount(restFieldsOf(trace, row).length, 'replica')
   return {
-    text: `The ISR has only ${isr}, fewer than min.insync.replicas=${config[MIN_ISR]}. So the leader rejects the write, and the producer knows that the record is not stored.`,
+    text: `The set of in-sync replicas (ISR) has only ${isr}, fewer than min.insync.replicas=${config[MIN_ISR]}. So the leader rejects the write, and the producer knows that the record is not stored.`,
   }
 }
 
@@ -26,7 +26,7 @@ export const writeFailsAfterAppend: PartitionEntry = ({ config, records }) => {
   const record = records.find(({ failed }) => failed !== undefined)
   if (!record) return undefined
   return {
-    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The producer gets an error, but m${record.id} stays in the log, so a retry can store it twice.`,
+    text: `The number of in-sync replicas (ISR) falls below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The producer gets an error, but m${record.id} stays in the log, so a retry can store it twice.`,
   }
 }
 
@@ -87,7 +87,7 @@ export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
   const isrSize = isrBefore(trace, record.unknown ?? trace.rows).length
   if (isrSize >= Math.min(config[MIN_ISR], REPLICAS)) return undefined
   return {
-    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
+    text: `The number of in-sync replicas (ISR) falls below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
   }
 }
 
@@ -98,18 +98,18 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
   const { id, unknown } = record
   if (config.acks >= 0)
     return {
-      text: `With acks=${config.acks}, the leader acknowledges m${id} only when it knows that ${config.acks} in-sync replicas have it. In these steps, m${id} is never acknowledged.`,
+      text: `With acks=${config.acks}, the leader acknowledges the record m${id} only when it knows that ${config.acks} in-sync replicas have it. In these steps, m${id} is never acknowledged.`,
     }
   if (unknown === undefined)
     return {
-      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The write is still waiting for that when the steps end.`,
+      text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The write is still waiting for that when the steps end.`,
     }
   if (ruleOf(trace, unknown).id === 'leader-gone')
     return {
-      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader crashes before the followers have fetched and confirmed it, so the producer can retry.`,
+      text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The leader crashes before that, so the producer gets no acknowledgment and can retry.`,
     }
   return {
-    text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader changes while the write waits, so the producer can retry.`,
+    text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The leader changes before that, so the producer gets an error and can retry.`,
   }
 }
 

@@ -64,7 +64,7 @@ export const producerDoesNotWait: PartitionEntry = ({ config, loss }) => {
   if (!loss || config.acks !== 0) return undefined
   const { id, leader } = loss
   return {
-    text: `With acks=0, the producer treats m${id} as sent without waiting for any broker. ${leader} then becomes the leader without m${id}.`,
+    text: `With acks=0, the producer treats the record m${id} as sent without waiting for any broker. ${leader} then becomes the leader without m${id}.`,
   }
 }
 
@@ -72,7 +72,7 @@ export const leaderDoesNotWait: PartitionEntry = ({ config, loss }) => {
   if (!loss || config.acks !== 1) return undefined
   const { id, leader } = loss
   return {
-    text: `With acks=1, the leader acknowledges m${id} before any follower has it. ${leader} then becomes the leader without m${id}.`,
+    text: `With acks=1, the leader acknowledges the record m${id} before any follower has it. ${leader} then becomes the leader without m${id}.`,
   }
 }
 
@@ -80,7 +80,7 @@ export const leaderWaitsForSomeReplicas: PartitionEntry = ({ config, loss }) => 
   if (!loss || config.acks < 2) return undefined
   const { id, leader } = loss
   return {
-    text: `With acks=${config.acks}, the leader acknowledges m${id} when ${config.acks} replicas have it. The controller does not compare logs, so it elects ${leader}, which does not have m${id}.`,
+    text: `With acks=${config.acks}, the leader acknowledges the record m${id} when ${config.acks} replicas have it. The controller does not compare logs, so it elects ${leader}, which does not have m${id}.`,
   }
 }
 
