@@ -130,7 +130,7 @@ test.each([
   ['KIP-1236', 8, /times out at 1500 ms/],
   ['KIP-601', 9, /10 s.* 20 s.* 30 s.* 60 s.* future/],
   ['KIP-1236', 7, /at 800 ms/],
-  ['KIP-1236', 6, /below 250 ms.* At 249 ms, a margin of 2 ms/],
+  ['KIP-1236', 6, /below 250 ms.* latency of 249 ms, the response arrives 2 ms before the timeout/],
   ['KAFKA-1555', 1, /acks=all loses 2/],
 ])('the reason of %s, claim %i, has the figures of the run', (number, claim, figures) => {
   const { conclusion, reason } = judgmentOf(number, claim)

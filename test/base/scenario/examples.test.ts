@@ -31,7 +31,9 @@ test('each card compares 2 different results', () => {
 
 test.each(cardIds)('the card of %s has the measure of its picture', (id) => {
   const { scenario, picture } = presetOf(id)
-  expect(cards[id].measure).toBe(labOf(scenario).measures[picture.measure].column)
+  // These examples send too few records to speak of the slowest one.
+  const hasFewRecords = ['unanswered-request', 'retries-add-up'].includes(id)
+  expect(cards[id].measure).toBe(hasFewRecords ? 'Record' : labOf(scenario).measures[picture.measure].column)
 })
 
 test('no 2 cards have the same fault, measure and variants', () => {
