@@ -17,7 +17,7 @@ import { QUEUED_RECORD } from '../../shared/client/results/blockedCall.ts'
 import type { BlockedCall, Calls, Queue } from './applicationHistory.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
 import { connectionSection } from './connectionSection.ts'
-import { lastExpiry, orLastExpiry } from './expiries.ts'
+import { labelOfTimer, lastExpiry, orLastExpiry } from './expiries.ts'
 
 type RecordCounts = { waiting: number; succeeded: number; failed: number }
 
@@ -94,7 +94,8 @@ function buildApplicationRows(client: Client, wait: ClientWait, allQueues: reado
   const makesCalls = producer || apiCall || caller.maxBlock !== undefined
   if (makesCalls) {
     const instead = wait.call ? ['This call has no timeout', 'No timeout'] : undefined
-    const callTimerRow: TimerRow = { kind: 'timer', running: wait.timers.call, instead }
+    const running = wait.timers.call
+    const callTimerRow: TimerRow = { kind: 'timer', running, label: running && labelOfTimer(running), instead }
     rows.push(orLastExpiry(callTimerRow, client, 'call', at))
   }
   return rows

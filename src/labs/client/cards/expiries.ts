@@ -3,11 +3,11 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import type { TimerPeriod } from '../../../base/core/timers.ts'
-import type { TimerRow } from '../../../drawing/cluster/card.ts'
+import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import type { TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { CLIENT, type Client } from './client.ts'
 
-type Expiry = Pick<TimerPeriod, 'peer' | 'endedAt'> & { readonly name: string }
+type Expiry = Pick<TimerPeriod, 'peer' | 'endedAt'> & Pick<Timer, 'id' | 'name'>
 
 const layers = {
   call: ['max-block', 'api', 'close'],
@@ -22,9 +22,9 @@ const expiriesOf = memoize(({ source: { timers } }: Client): Record<Layer, Expir
   const of = (layer: Layer): Expiry[] =>
     timers
       .filter(({ id }) => layers[layer].includes(id))
-      .flatMap(({ name, periods }) =>
+      .flatMap(({ id, name, periods }) =>
         periods.flatMap(({ node, end, peer, endedAt }) =>
-          end === 'expired' && node === CLIENT ? { name, peer, endedAt } : [],
+          end === 'expired' && node === CLIENT ? { id, name, peer, endedAt } : [],
         ),
       )
       .sort((a, b) => a.endedAt - b.endedAt)
@@ -42,11 +42,16 @@ export function lastExpiry(client: Client, layer: Layer, at: number, within = In
 export function orLastExpiry(row: TimerRow, client: Client, layer: Layer, at: number): TimerRow {
   const expiry = row.running || row.instead ? undefined : lastExpiry(client, layer, at)
   if (!expiry) return row
-  const { name, peer, endedAt } = expiry
+  const { peer, endedAt } = expiry
   const time = formatResultDuration(endedAt)
   return {
     ...row,
-    label: name,
+    label: labelOfTimer(expiry),
     instead: peer ? [`expired at ${time} for ${peer}`, `expired at ${time}`] : `expired at ${time}`,
   }
+}
+
+/** Returns a timer's name on a card. In Kafka 0.8.2, the name of the limit of send() is too long for a narrow card. */
+export function labelOfTimer({ id, name }: Pick<Timer, 'id' | 'name'>): Words {
+  return id === 'max-block' ? [name, 'send() limit'] : name
 }
