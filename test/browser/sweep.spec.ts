@@ -138,7 +138,9 @@ test('the button beside a number sweeps it, and a link holds the edited question
 
   await openLab(page, (await copyFromShare(page, 'Copy link')).split('#')[1])
   await finished(page)
-  await expect(page.locator('.reason')).toHaveText(/margin of 99\sms. Values from 100\sms/)
+  await expect(page.locator('.reason')).toHaveText(
+    /margin of 99\sms to the limit of 249\sms \(rounded to 240\sms\). Values from 100\sms/,
+  )
 })
 
 test('a cell of the map says its result and opens its run, and the card downloads', async ({ page }) => {

@@ -224,6 +224,13 @@ function describeResult({ base, measure, scenario }: CauseSubject): RichText {
   return [stateReading(scenario, reading, amount)]
 }
 
+/** The words for each stored value of the replica placement. */
+const PLACEMENT_TEXTS: { readonly [placement: string]: string | undefined } = {
+  'in order': 'on each broker in turn',
+  kafka: 'random, with broker.rack set',
+  'kafka without racks': 'it ignores the zones, because broker.rack is not set',
+}
+
 /** Returns a setting with its key and value. Another input only gets a text, such as `the record rate (100/s)`. */
 function toDecidingInput(scenario: Scenario, factor: Factor): DecidingInput {
   const { id, input, kind } = factor
@@ -233,6 +240,7 @@ function toDecidingInput(scenario: Scenario, factor: Factor): DecidingInput {
   let valueText = String(value)
   if (isTime) valueText = formatSetTime(scenario, Number(value))
   else if (unit === '/s') valueText = `${value}/s`
+  else if (id === 'placement') valueText = PLACEMENT_TEXTS[valueText] ?? valueText
 
   // Only a setting has `keyIn`, which gives its key in a configuration file.
   if (!input?.keyIn) return { text: `the ${nameInput(factor)} (${valueText})` }

@@ -143,7 +143,7 @@ function describeValue({ min, max, likely }: ValueRange): string {
   const duration = formatPreciseDuration(likely)
   if (min === 0 && max > WIDE_RANGE_MS) return ` (at most ${formatNumber(max)} ms, simulated as ${duration})`
   if (min === max) return ` (${duration})`
-  return ` (most likely ${duration}, or between ${formatNumber(min)} and ${formatNumber(max)} ms)`
+  return ` (most likely ${duration}, which we estimate from the log)`
 }
 
 function describeDefault(key: string, { timers, otherDefaults }: LoggingClient): string {
@@ -170,11 +170,11 @@ export function describeCount({ count, first: firstTime, last: lastTime, line }:
 export function describeAttempt(attempt: ReproductionAttempt): string {
   if (attempt === 'not simulated') return 'This cause is not simulated.'
   if (attempt === 'differs')
-    return 'The simulation of this cause does not give this error, but the cause is still possible.'
+    return 'Our simulation of this cause does not give this error, but the cause is still possible in a real system.'
   const time = formatPreciseDuration(attempt.at)
   if (attempt.isStandIn)
-    return `In a simulation of this cause with the Java client instead of yours, this happens at ${time}: ${attempt.sentence}`
-  return `In a simulation of this cause, this happens at ${time}: ${attempt.sentence}`
+    return `We simulated this cause with the Java client instead of yours. This happens ${time} after the simulation starts: ${attempt.sentence}`
+  return `We simulated this cause. This happens ${time} after the simulation starts: ${attempt.sentence}`
 }
 
 /** Returns the note that explains the file CLIENT.properties, or undefined if no command that confirms a cause uses it. */

@@ -238,7 +238,7 @@ function describeExplainedErrors(id: CauseId, evidence: Evidence): string | unde
   const titleByLine = new Map(kinds.map(({ line, title }) => [line, `“${title}”`]))
   const titles = [...titleByLine.values()]
   if (titles.length < 2) return undefined
-  if (titles.length === 2) return `This cause fits both ${formatList(titles)}.`
+  if (titles.length === 2) return `This cause fits both messages, ${formatList(titles)}.`
   return `This cause fits ${titles.length} of the ${evidence.errorKinds.length} kinds of errors in the text.`
 }
 

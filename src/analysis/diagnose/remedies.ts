@@ -67,7 +67,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   'producer-id-expired': 'Replace the producer after this error, or upgrade to a client that recovers from it.',
   'leader-lost-records': 'Turn off unclean elections, and use min.insync.replicas=2 with three replicas. Replace the producer.',
   'earlier-batch-failed': 'Fix the error of the earlier batch, and allow enough retries and time for a change of leader.',
-  'batch-overtaken': 'Replace the producer. If only one request is in flight at a time, a batch cannot overtake an earlier batch.',
+  'batch-overtaken': 'Replace the producer. With at most one request in flight at a time, a batch cannot overtake an earlier batch.',
   'unordered-batches': 'Allow only one request in flight, or upgrade the client.',
   'wrong-credentials': 'Correct the user name and the secret, and check their quoting.',
   'unknown-user': 'Create the user for this mechanism and listener.',

@@ -30,7 +30,7 @@ export function estimateFromElapsed(elapsedMs: number, defaultMs: number): Value
     min: Math.min(lowestUsualMs, likelyMs),
     max: elapsedMs,
     likely: likelyMs,
-    note: 'The message gives the time that had passed. That is usually less than 1 s longer than the timeout, but can be much longer if the client was paused.',
+    note: 'The message gives the time that had passed, and not the timeout itself. Usually, the two differ by less than 1 s. If the client was paused, the timeout can be much shorter.',
   }
 }
 

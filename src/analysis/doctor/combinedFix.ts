@@ -269,7 +269,7 @@ function describeRecheck(reportAfter: Report, separateFixes: number): string {
 
   if (failingRows > 0) {
     sentences.push(
-      `A review of the changed file still finds problems in at least ${failingRows} of the failures that it tests.`,
+      `A review is a separate test that simulates more failures. With the changed file, at least ${failingRows} of those failures can still cause problems.`,
     )
   }
   if (separateFixes > 0) {

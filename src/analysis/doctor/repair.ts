@@ -214,7 +214,7 @@ function describeLastAcceptingRelease({ config, rejection }: RepairStep): string
   // A release that does not have one of the settings only ignores it.
   const unknownKeys = verdictOf({ ...config, kafka: lastRelease }).unknown
   const lacksSetting = ['enable.idempotence', ...rejection.involved].some((name) => unknownKeys.includes(name))
-  return lacksSetting ? '' : ` Kafka ${lastRelease} still accepts this value.`
+  return lacksSetting ? '' : ` The older Kafka ${lastRelease} still accepts this value.`
 }
 
 /** Names the release that a fix needs, because a topic is rejected for a name that its release does not have yet. */

@@ -214,14 +214,14 @@ export function describeUpgrade({ system: { variants } }: Review): string | unde
 export function describeTests({ runs }: Review): string[] {
   return [
     `The review made ${formatCount(runs, 'run')}. Where it says "holds", the system has passed the full test of "timeout-lab verify", which starts the failure at many different moments and with many random seeds.`,
-    'Each value is the worst that these runs found. They are a sample from a simulation, and not a proof.',
+    'Each value is the worst that these runs found. The runs do not cover every possible timing, so they are not a proof.',
     SCOPE,
   ]
 }
 
 /** Returns the short form of `describeTests`, and of the notes about what no recording covers. */
 export function describeSample({ runs, variants }: Review): string {
-  const sample = `The results come from a sample of ${formatCount(runs, 'run')}, so they are not a proof.`
+  const sample = `The results come from ${formatCount(runs, 'simulated run')}. The runs do not cover every possible timing, so they are not a proof.`
   // `method` has the sentences about what no recording of real Kafka covers.
   const lacksRecording = variants.some(({ method }) => method.length > 0)
   return lacksRecording ? `${sample} We have not compared this exact system with real Kafka.` : sample

@@ -2,7 +2,7 @@
 // which all requirements hold. The answer has a headline, a summary below it, and remarks with the details:
 //
 //   Keep the fetch timeout at 1.4 s to 2.9 s
-//   Your value, 2000 ms, is safe, with a margin of 619 ms. Values from 600 ms to 3000 ms were tested.
+//   Your value, 2000 ms, is safe, with a margin of 619 ms to the limit of 1381 ms (rounded to 1.4 s).
 //   At 1380 ms, elections = 0 fails for 2 of 580 start times of the faults.
 //
 // A position is a value on the axis, or its index if the axis is a list of words. A span is a range of positions. A variant's
@@ -15,7 +15,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf } from '../../base/core/range.ts'
-import { capitalize, lowerFirst, lowerFirstWord } from '../../base/core/text/grammar.ts'
+import { capitalize, lowerFirstWord } from '../../base/core/text/grammar.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { formatVariantNames } from '../results/headline/variantNames.ts'
@@ -27,7 +27,7 @@ import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
 import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
-import { formatRoundRange, formatSpans, roundedInward } from './rangeWords.ts'
+import { formatRoundRange, formatSpans, formatTestedTime, roundedInward } from './rangeWords.ts'
 import { allReasonsUntested, type Remark } from './runs.ts'
 import { isNothingTested, overlapOf, type Sweep, safeRangesOf, type VariantSweep } from './sweep.ts'
 import { describeTestedValues } from './valueRemarks.ts'
@@ -131,8 +131,8 @@ function describeSecondAxis(axis: SweepAxis, variants: readonly VariantSweep[]):
   const { input } = axis
   const ownValues = new Set(variants.map(({ scenario }) => String(input.get(scenario, 0) ?? input.whenEmpty)))
   const position = ownValues.size === 1 ? ownPositionOf(axis, variants[0].scenario) : undefined
-  const value = position === undefined ? 'your value' : formatPosition(axis, position)
-  return `For this range, ${lowerFirst(input.label)} is ${value}.`
+  const value = position === undefined ? 'your current value' : formatPosition(axis, position)
+  return `This answer assumes that you keep the ${lowerFirstWord(input.label)} at ${value}.`
 }
 
 /** Returns a sentence such as `Your value, 2000 ms, is safe, with a margin of 619 ms.` It is empty until that value has run. */
@@ -151,12 +151,27 @@ export function describeOwnValue(question: Question, variant: VariantSweep): str
     ownPosition === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, ownPosition)},`
   const margin = marginOf(axis, variant)
   if (margin === 0) return `${subject} is safe, but it is at the very end of the safe range.`
-  if (margin !== undefined) return `${subject} is safe, with a margin of ${formatPosition(axis, margin)}.`
+  if (margin !== undefined)
+    return `${subject} is safe, with a margin of ${formatPosition(axis, margin)}${describeRoundedEnd(axis, variant, margin)}.`
   if (verdict === 'holds') return `${subject} is safe.`
   if (verdict === 'not tested') return `${subject} was not tested. ${allReasonsUntested(question, finding)[0]}`
   const failure = verdict === 'rejected' ? `${subject} is rejected.` : `${subject} is not safe.`
   const advice = describeNearestSafeValue(axis, variant)
   return advice ? `${failure} ${advice}` : failure
+}
+
+/**
+ * A margin reaches to the exact end of the safe range, and the headline has a rounded one. If they differ, this returns
+ * words such as ` to the limit of 249 ms (rounded to 240 ms)`.
+ */
+function describeRoundedEnd(axis: SweepAxis, { safe, ownPosition }: VariantSweep, margin: number): string {
+  if (ownPosition === undefined) return ''
+  const span = safe.find(({ from, to }) => from <= ownPosition && ownPosition <= to)
+  if (!span) return ''
+  const end = span.to < axis.to && span.to - ownPosition === margin ? 'to' : 'from'
+  const rounded = roundedInward(axis, span)[end]
+  if (rounded === span[end]) return ''
+  return ` to the limit of ${formatPosition(axis, span[end])} (rounded to ${formatTestedTime(rounded)})`
 }
 
 function describeNearestSafeValue(axis: SweepAxis, { safe, ownPosition }: VariantSweep): string | undefined {

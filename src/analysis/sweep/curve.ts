@@ -254,7 +254,8 @@ export function withHarms(text: string, { harms }: CurveResult): string {
   return figures.length > 0 ? `${text} (${figures.join(', ')})` : text
 }
 
-export const CURVE_CAVEAT = 'Each point is a single run. With another random seed or fault time, the result can differ.'
+export const CURVE_CAVEAT =
+  'Each point is a single run. The result can differ with other random timing, or if a fault starts at another moment.'
 
 /** `Writes stop, by Request timeout`. */
 export const curveTitleOf = ({ measure, axis }: CurveQuestion): string => `${measure.column}, by ${axis.input.label}`

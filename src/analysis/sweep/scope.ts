@@ -1,7 +1,7 @@
 // Says what a sweep assumed, what it tested, and what it did not, so that a reader knows how far its safe range holds.
 //
 // The assumptions describe the scenario, such as "Fault 1: n1 stops from 2 s." The tests are described by counting the runs:
-// "This is a sample, not a proof." Each value of a sweep has checks, which run it with many seeds and start times of the
+// "These runs are not a proof." Each value of a sweep has checks, which run it with many seeds and start times of the
 // faults. All values get a small sample of those cases, and only the important ones get the `full` test.
 //
 // A swept variant has a `scenario` with only that variant, so its index there is 0. Its `index` is that in the user's
@@ -144,7 +144,9 @@ export function describeTests(sweep: Sweep): string[] {
   const hasFullTestCases = fullTestCases.length > 0
   if (hasFullTestCases) {
     if (hasAxis)
-      sentences.push('The ends of a safe range got the full test, and so did your value unless it always fails.')
+      sentences.push(
+        'The values at the ends of a safe range got the full test, which has many runs. So did your own value, unless it always fails.',
+      )
     sentences.push(`The full test uses ${fullTestCases.join(', and ')}.`)
   }
   sentences.push(...describeVariationOfCases(checks))
@@ -152,10 +154,12 @@ export function describeTests(sweep: Sweep): string[] {
     sentences.push(
       hasFullTestCases
         ? 'Most other values got only a few runs.'
-        : 'Each value was run with a few random seeds and fault times.',
+        : 'Each value was run a few times, with different random timing and with the faults at different moments.',
     )
   sentences.push(...describeUnfinishedWork(sweep))
-  sentences.push('This is a sample, not a proof: a run with another seed or fault time can still fail.')
+  sentences.push(
+    'These runs are not a proof. A value that passed them can still fail with other random timing, or when a fault starts at another moment.',
+  )
   if (hasAxis) sentences.push('A value between two tested values can fail too.')
   return sentences
 }
@@ -186,7 +190,8 @@ function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
 
   const phrases: string[] = []
   const largestStepMs = Math.max(...stepsMs)
-  if (seedCounts.some((seeds) => seeds > 1)) phrases.push(`${formatBetween(seedCounts)} random seeds`)
+  if (seedCounts.some((seeds) => seeds > 1))
+    phrases.push(`${formatBetween(seedCounts)} random seeds (each gives different random timing)`)
   if (largestStepMs === 1)
     phrases.push(`faults that start at each millisecond of a window of ${formatBetween(periodsMs)} ms`)
   if (driftingPeriodsMs.length > 0) {
@@ -213,7 +218,7 @@ function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
   // `hostTiming` is an input that depends on the real hosts, such as how far apart followers fetch.
   const { hasSeeds, hostTiming } = checks[0].cases
   if (hasSeeds && hostTiming)
-    sentences.push(`In some runs, the input ${hostTiming.id} is up to ${formatMillis(Math.max(...hostTiming.values))}.`)
+    sentences.push(`In some runs, ${hostTiming.label} is up to ${formatMillis(Math.max(...hostTiming.values))}.`)
   // An arrangement is another state of the cluster, such as another leader.
   const arrangements = new Set(checks.flatMap(({ cases }) => cases.arrangements.map(({ label }) => label)))
   if (arrangements.size > 0) sentences.push(`The runs were also repeated ${formatList([...arrangements])}.`)

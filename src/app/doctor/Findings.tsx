@@ -102,7 +102,9 @@ function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
           )}
           <p>{finding.rule}</p>
           <p className="doctor-note">
-            {fix && verifications[fix.verifiedBy]} {finding.source} · {nameOf(finding.id)} <LineLink line={line} />
+            {fix && verifications[fix.verifiedBy]} Source of the rule: {finding.source}. This check is named “
+            {nameOf(finding.id)}”. {line && 'In your text: '}
+            <LineLink line={line} />
           </p>
         </details>
       </div>

@@ -24,7 +24,7 @@ export function Overview({ address }: { readonly address: string }) {
         </ol>
       </section>
       <section>
-        <h2>KIPs and tickets, claim by claim</h2>
+        <h2>Compare what Kafka’s proposals (KIPs) and tickets say with the simulation</h2>
         <DocumentLinks />
       </section>
     </main>

@@ -84,7 +84,7 @@ export const model: LabModel = {
     callsEndAt: 'calls' in workload ? (workload.calls ?? []).map(lastTimeOf) : [],
     usualFaults: [
       {
-        label: 'if broker 1 is offline from the start',
+        label: 'if broker 1 is offline from the start and no other broker becomes the leader',
         fault: { kind: 'black hole', node: 0, at: 0, on: true },
         measure: 'slowest',
       },

@@ -32,8 +32,8 @@ test('a longer session is advised only where the session is a timer of the messa
 })
 
 test('only a request that can be a write may be in the log', () => {
-  expect(answerTo(`kafka reader failed: ${READ}`)).not.toContain('in the log')
-  expect(answerTo(`sarama failed to produce: ${READ}`)).toContain('may still be in the log')
+  expect(answerTo(`kafka reader failed: ${READ}`)).not.toMatch(/in the log|may still have written its/)
+  expect(answerTo(`sarama failed to produce: ${READ}`)).toContain('the broker may still have written its records')
 })
 
 test('a Java setting is named as a cause only if the text shows the Java client', () => {

@@ -65,7 +65,7 @@ test('a file without a finding is no all-clear if a row fails', async () => {
 test('a fix says if rows still fail with it', async () => {
   const text = 'delivery.timeout.ms=5000\nrequest.timeout.ms=2000'
   const { fix } = await fullReport(readInput(text), {}, runDirectly, async (edits) => rewrite(text, {}, edits))
-  expect(fix?.says).toMatch(/A review of the changed file still finds problems in at least \d of the failures/)
+  expect(fix?.says).toMatch(/With the changed file, at least \d of those failures can still cause problems/)
 })
 
 test('the review has the release of the check, and no row is known to fail with the defaults', async () => {

@@ -29,7 +29,7 @@ export const connectionCauses = {
     text: 'security.protocol does not match the listener',
     shownBy: '“SSL handshake failed” or “Unexpected Kafka request” in the broker’s log',
     confirm:
-      'Compare the client’s TLS and SASL settings with the listener’s entry in `listener.security.protocol.map`. `openssl s_client -connect HOST:PORT` shows whether the port uses TLS. If only one side uses TLS, the broker logs `SSL handshake failed` or `InvalidReceiveException`. If the listener requires SASL and the client does not use it, the broker logs `Unexpected Kafka request … during SASL handshake`.',
+      'Compare the client’s TLS and SASL settings with the listener’s entry in `listener.security.protocol.map`. `openssl s_client -connect HOST:PORT` shows whether the port uses TLS. If the client uses TLS and the port does not, or the other way around, the broker logs `SSL handshake failed` or `InvalidReceiveException`. If the listener requires SASL and the client does not use it, the broker logs `Unexpected Kafka request … during SASL handshake`.',
     inOtherClients: { text: 'The client’s use of TLS or SASL does not match the listener' },
     setups: () => ({ requests: [fault('tls mismatch')] }),
   },
@@ -51,7 +51,7 @@ export const connectionCauses = {
     text: 'A firewall or a failed host drops packets',
     shownBy: 'connection attempts that time out',
     confirm:
-      'While the error lasts, check whether `nc -vz HOST PORT` hangs on the client’s host. If only open connections lose their packets, `ss -ti` shows retransmissions on those connections.',
+      'While the error lasts, check whether `nc -vz HOST PORT` hangs on the client’s host. If `nc` connects, packets may still be dropped on connections that were already open. In that case, `ss -ti` shows retransmissions on them.',
     longer: 'A longer timeout helps only if the host is back in time.',
     setups: ({ at }) => ({ requests: [fault('black hole', { at })] }),
   },

@@ -8,7 +8,7 @@ export const requestEvents = {
     event: 'request-timeout',
     title: 'A request times out',
     meaning: 'No response arrived in time.',
-    noteOnWrite: 'If the request was a write, its records may still be in the log.',
+    noteOnWrite: 'If the request was a write, the broker may still have written its records.',
     causes: ['broker-paused', 'idle-dropped', 'follower', 'too-fast', 'firewall', 'blocked-process', 'frozen-process'],
     run: { situation: 'records', endsIn: requestTimesOut },
   },
@@ -65,7 +65,7 @@ export const requestEvents = {
     event: 'record-timeout',
     title: 'A record times out',
     meaning:
-      'The leader did not acknowledge the record in time. If the producer ever sent the record, it may still be in the log.',
+      'The leader did not acknowledge the record in time. If the producer ever sent the record, the broker may still have written it.',
     causes: [
       'advertised',
       'broker-down',
@@ -129,7 +129,7 @@ export const requestEvents = {
     event: 'not-enough-replicas',
     title: 'Too few replicas are in sync',
     meaning:
-      'A write with acks=all fails. If the error came after the leader appended the record, the record is in the log.',
+      'A write with acks=all fails. If the error came after the leader appended the record, the record is in the leader’s log.',
     isTimerOptional: true,
     causes: ['min-isr', 'few-replicas', 'broker-down', 'follower'],
     process: 'producer',

@@ -108,7 +108,8 @@ export const producerMessages: readonly JavaMessage[] = [
     source: 'Sender',
     settings: ['delivery.timeout.ms'],
     values: (ms) => ({ 'delivery.timeout.ms': estimateFromElapsed(ms, 120_000) }),
-    meaning: 'A batch was not acknowledged in time. If it was ever sent, its records may still be in the log.',
+    meaning:
+      'A batch was not acknowledged in time. If the producer ever sent the batch, the broker may still have written its records.',
     causes: [
       'advertised',
       'too-fast',
@@ -192,7 +193,8 @@ export const producerMessages: readonly JavaMessage[] = [
     title: 'TimeoutException: Disconnected from node … due to timeout',
     source: 'Sender',
     settings: [REQUEST],
-    meaning: 'No response arrived, so the producer closed the connection. The record may be in the log.',
+    meaning:
+      'No response arrived, so the producer closed the connection. The broker may still have written the record.',
     causes: ['idle-dropped', 'broker-paused', 'firewall', 'follower'],
   },
   {
@@ -234,7 +236,7 @@ export const producerMessages: readonly JavaMessage[] = [
       source: 'Partition',
       settings: [],
       meaning:
-        'A follower left the in-sync replicas after the leader had appended the record. The record is in the log, so a retry without idempotence writes a duplicate.',
+        'A follower left the in-sync replicas after the leader had appended the record. The record is in the leader’s log, so a retry without idempotence writes a duplicate.',
       causes: ['broker-down', 'follower'],
     }),
   ),
@@ -265,7 +267,7 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [REQUEST],
     isTimerOptional: true,
     meaning:
-      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, its records may be in the log.',
+      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, the broker may still have written its records.',
     causes: ['idle-dropped', 'broker-down', 'broker-paused', 'proxy-closed', 'too-large', 'idle-closed'],
     run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.7' },
   },
@@ -280,7 +282,7 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [REQUEST],
     isTimerOptional: true,
     meaning:
-      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, its records may be in the log.',
+      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, the broker may still have written its records.',
     causes: ['idle-dropped', 'broker-down', 'broker-paused', 'proxy-closed', 'too-large', 'idle-closed'],
     run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.8' },
   },

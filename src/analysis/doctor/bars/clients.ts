@@ -67,7 +67,8 @@ function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
   const lingerMs = usedNumber(config, 'linger.ms')
   const requestMs = usedNumber(config, REQUEST)
   const excessMs = lingerMs + requestMs - usedNumber(config, DELIVERY)
-  const conflict = excessMs > 0 ? `Linger + request is ${formatLimit(excessMs)} longer than delivery` : undefined
+  const conflict =
+    excessMs > 0 ? `The delivery timeout is ${formatLimit(excessMs)} too short for one attempt` : undefined
   // The longer of the two gets the conflict.
   const isLingerLonger = lingerMs > requestMs
   const totalMs = findLongestDeliveryMs(config)

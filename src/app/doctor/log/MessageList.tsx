@@ -16,7 +16,8 @@ export function MessageList({ matches }: { readonly matches: readonly Match[] })
             </p>
             <p className="log-note">
               {match.writer}. {describeCount(match)}.
-              {match.message.client === 'java' && ` From ${match.message.source}.`}
+              {match.message.client === 'java' &&
+                ` In the Java source code, the message comes from ${match.message.source}.`}
             </p>
           </li>
         ))}

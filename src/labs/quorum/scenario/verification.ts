@@ -41,7 +41,13 @@ export function verification(scenario: Scenario): Verification {
     // The faults are started at several points within this time.
     period: longestCycleMs,
     // Some runs give the input with this id one of these values.
-    ...(doFollowersStartTogether && { hostTiming: { id: 'followerOffset', values: FOLLOWER_OFFSETS_MS } }),
+    ...(doFollowersStartTogether && {
+      hostTiming: {
+        id: 'followerOffset',
+        label: 'the gap between the followers’ Fetch requests',
+        values: FOLLOWER_OFFSETS_MS,
+      },
+    }),
     // Until then, the run is not typical of a quorum that has been up for long.
     startupEndsAt,
     // Within this time, the followers pass through all their relative positions.
