@@ -69,8 +69,8 @@ test('the state machine follows the cursor, the variant and the selected lane, a
   act(() => changeView({ tab: undefined }))
   const machine = within(screen.getByRole('region', { name: 'State machine' }))
   const { height } = machine.getByRole('img').style
-  expect(machine.getByRole('heading')).toHaveTextContent('State machine · Kafka 2.6, broker 2')
-  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of broker 2: CONNECTING/)
+  expect(machine.getByRole('heading')).toHaveTextContent('Connection to broker 2 · Kafka 2.6')
+  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 2: CONNECTING/)
   act(() => seek(131_000))
   expect(machine.getByRole('img')).toHaveAccessibleName(/DISCONNECTED.*from CONNECTING: kernel timeout/)
   const { lanes } = allLanesOf(appState().run)[1]
@@ -80,8 +80,8 @@ test('the state machine follows the cursor, the variant and the selected lane, a
       lanes.find(({ id }) => id === 'broker 3'),
     ),
   )
-  expect(machine.getByRole('heading')).toHaveTextContent('State machine · Kafka 2.7, broker 3')
-  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of broker 3: READY/)
+  expect(machine.getByRole('heading')).toHaveTextContent('Connection to broker 3 · Kafka 2.7')
+  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 3: READY/)
   expect(machine.getByRole('img').style.height).toBe(height)
 })
 
@@ -89,7 +89,7 @@ test('the small state machine opens Cluster where the releases differ, and a lin
   act(() => changeView({ tab: undefined, playhead: undefined, selected: undefined }))
   const ofStory = cursorTime(appState())
   render(<StateMachine />)
-  fireEvent.click(screen.getByRole('button', { name: /^State machine ·/ }))
+  fireEvent.click(screen.getByRole('button', { name: /^Connection to broker \d ·/ }))
   expect([appState().view.chosen.tab, cursorTime(appState())]).toEqual(['cluster', 18_148])
   const linked = fromLink(linkOf(appState()))
   expect(linked.view.playhead).toBe(18_148)

@@ -87,7 +87,7 @@ test('a click on a lane’s name shows its state machine', async ({ page }) => {
   await openLab(page)
   await showEachNode(page)
   await page.locator('.timeline-group').last().getByText('Broker 1', { exact: true }).click()
-  await expect(page.locator('.state-machine')).toContainText(`${NEW}, broker 1`)
+  await expect(page.locator('.state-machine')).toContainText(`Connection to broker 1 · ${NEW}`)
 })
 
 test('the state machine folds to its title before it would cut Why off', async ({ page }) => {

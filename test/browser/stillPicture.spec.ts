@@ -71,7 +71,7 @@ test('a fix shows the earlier result, and the recipient of its link can reset it
   await openLab(page, 'c1.frozen.1')
   const unchanged = async () => [
     // The machine stays in its variant. Its node is that of the story.
-    (await page.locator('.state-machine h2').textContent()).split(',')[0],
+    (await page.locator('.state-machine h2').textContent()).split(' · ')[1],
     await result(page, 'a crash').textContent(),
   ]
   const before = await unchanged()

@@ -20,7 +20,7 @@ export type MachineStep = {
 }
 
 export type Machine = {
-  /** Whose it is: `broker 1`. */
+  /** Whose it is: `broker 1`, `connection to broker 1`. */
   readonly title: string
   /** The nodes and the ids of the lanes that select it. `writes` also stands for `writes 2`. */
   readonly names: readonly string[]

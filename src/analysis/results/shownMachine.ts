@@ -11,6 +11,7 @@
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
@@ -222,8 +223,14 @@ function findFailureAfter(trace: Trace, { steps }: Machine, expiryEvent: EventIn
 export const titleAt = ({ title, diagram }: Machine, { state }: MachineStep): string =>
   state in diagram ? title : `${title} (${state})`
 
+/** Returns the heading above a machine's picture: `State machine of n1`, or `Connection to broker 1`. */
+export const machineHeadingOf = ({ isConnection }: Machine, title: string): string =>
+  isConnection ? capitalize(title) : `State machine of ${title}`
+
 /** Returns the text alternative of a machine's picture. */
-export function describeMachine({ title, diagram }: Machine, { state, from, label }: MachineStep): string {
+export function describeMachine(machine: Machine, { state, from, label }: MachineStep): string {
+  const { title, diagram, isConnection } = machine
+  const subject = isConnection ? `the ${title}` : title
   const lastTransition = from === undefined ? '' : ` The last transition was from ${from}: ${label}.`
-  return `State of ${title}: ${state}.${lastTransition} The states are ${Object.keys(diagram).join(', ')}.`
+  return `State of ${subject}: ${state}.${lastTransition} The states are ${Object.keys(diagram).join(', ')}.`
 }

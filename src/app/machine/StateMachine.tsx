@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
+import type { Machine } from '../../analysis/results/machine.ts'
+import { describeMachine, machineHeadingOf, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
 import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
 import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
 import { rem } from '../controls/rem.ts'
@@ -32,15 +33,15 @@ export function StateMachine() {
 const variantIn = (run: StoredRun, state: AppState): number =>
   Math.min(selectedEvent(state)?.variant ?? 0, run.traces.length - 1)
 
-const headingOf = (run: StoredRun, variant: number, title: string): string =>
-  `${NAME} · ${variantName(run.scenario, variant)}, ${title}`
+const headingOf = (run: StoredRun, variant: number, machine: Machine, title: string): string =>
+  `${machineHeadingOf(machine, title)} · ${variantName(run.scenario, variant)}`
 
 /** The highest machine and the longest heading of a run. Their room is kept, so that nothing below them moves. */
 function roomFor(run: StoredRun): { height: number; longest: string } {
   const all = run.traces.flatMap((_, variant) => machinesIn(run, variant).map((machine) => ({ variant, machine })))
   const headings = all.map(({ variant, machine }) => {
     const outside = machine.steps.find((step) => !(step.state in machine.diagram) && stepAt(machine, step.at) === step)
-    return headingOf(run, variant, outside ? titleAt(machine, outside) : machine.title)
+    return headingOf(run, variant, machine, outside ? titleAt(machine, outside) : machine.title)
   })
   return {
     height: Math.max(...all.map(({ machine }) => machineHeight(machine))),
@@ -67,7 +68,7 @@ function Shown({ run }: { readonly run: StoredRun }) {
   const isAsked = usePanels((panels) => panels.isMachineAsked === true)
   const isPresenting = usePanels((panels) => panels.isPresenting === true)
   const opensCluster = hasMachinesInCluster(run) && !isPresenting
-  const title = headingOf(run, variant, titleAt(machine, step))
+  const title = headingOf(run, variant, machine, titleAt(machine, step))
   useLayoutEffect(() => {
     if (picture.current) joinShapes(picture.current, drawMachine(machine, step, { x: 0, y: 0, width, height }, palette))
   }, [machine, step, width, height])

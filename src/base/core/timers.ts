@@ -127,6 +127,8 @@ export type TimerPeriod = {
   readonly end: PeriodEnd
   /** Absent if it expires, still runs, or ends for another reason. */
   readonly stoppedBy?: PeriodStop | undefined
+  /** Whether the response that stops it reports an error. It has a meaning only if `stoppedBy` is `response`. */
+  readonly getsErrorResponse?: boolean | undefined
   /**
    * How much later its end becomes known, if an event dates it back. For example, a follower's fetch
    * shows that it had caught up at its previous fetch. A card has the period until then.

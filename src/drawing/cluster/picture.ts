@@ -1,7 +1,7 @@
 // The picture of one variant: its cards, links and messages. An image adds a state machine if no card has one.
 
 import type { Machine } from '../../analysis/results/machine.ts'
-import { describeMachine, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
+import { describeMachine, machineHeadingOf, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
 import { drawMachine, machineHeight } from '../machine/drawMachine.ts'
 import type { Palette } from '../svg/palette.ts'
 import { text } from '../svg/shapes.ts'
@@ -73,7 +73,7 @@ export function drawCluster(state: ClusterState, options: Options): Drawing {
 
 function drawTitledMachine(machine: Machine, at: number, { palette, ...box }: Frame): ClusterShape[] {
   const step = stepAt(machine, at)
-  const title = `State machine · ${titleAt(machine, step)}`
+  const title = machineHeadingOf(machine, titleAt(machine, step))
   const heading = text(
     'machine',
     title,

@@ -138,7 +138,7 @@ const MAX_SPOKEN_LABELS = 8
 function describeDrawing({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
   // A note says enough by itself. The lane of a node, which has no kind, is described by nothing else.
   if (note || !kind) return note
-  if (!captions) return placeholder ?? labels.slice(0, MAX_SPOKEN_LABELS).map(labelText).join(', ')
+  if (!captions) return placeholder ?? labels.slice(0, MAX_SPOKEN_LABELS).map(labelText).join('; ')
 
   // Each caption is a list of forms, from long to short. A screen reader gets the longest.
   const allCaptions = [...(timer?.periodCaptions ?? [captions])]

@@ -157,7 +157,7 @@ export function Timeline(props: TimelineProps) {
             style={{ top: layout.faults && nameTop(layout.faults.box, scale, faults), width: layout.left }}
           >
             <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
-            <span className="unseen">: {faults.labels.map(labelText).join(', ')}</span>
+            <span className="unseen">: {faults.labels.map(labelText).join('; ')}</span>
           </p>
         )}
         {groups.map(

@@ -99,9 +99,9 @@ test('reads that wait for 2 clients have one story, which names both', () =>
   ]))
 
 test.each([
-  ['offline', 'broker 1', 'kernel timeout'],
-  ['unanswered', 'broker 1', 'kernel timeout'],
-  ['frozen', 'producer to broker 1', 'request timeout'],
+  ['offline', 'connection to broker 1', 'kernel timeout'],
+  ['unanswered', 'connection to broker 1', 'kernel timeout'],
+  ['frozen', 'producer’s connection to broker 1', 'request timeout'],
   ['slow-poll', 'consumer 2', 'poll timeout'],
   ['cutoff', 'n2', 'fetch timeout'],
 ])('%s has the state machine of %s, at the %s', (link, title, label) =>

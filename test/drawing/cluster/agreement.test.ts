@@ -59,7 +59,12 @@ describe.each(['break-producer', 'break-cluster', 'break-quorum', 'break-group']
   test('the state machine is that of a party to the awaited timer', () => {
     for (const { timer, machine } of screensOf(id).filter(({ timer }) => timer?.peer || timer?.id === 'poll')) {
       const { node, peer } = timer
-      expect(/session|lag/.test(timer.id) ? [peer] : [node, peer, `${node} to ${peer}`], timer.id).toContain(machine)
+      expect(
+        /session|lag/.test(timer.id)
+          ? [peer]
+          : [node, peer, `connection to ${peer}`, `${node}’s connection to ${peer}`],
+        timer.id,
+      ).toContain(machine)
     }
   })
 })

@@ -79,7 +79,7 @@ describe.each(sampledInputs(allPresets()))('$id', ({ scenario }) => {
 })
 
 test.each([
-  ['two-dead-of-three', 'broker 1', 'DISCONNECTED', 'kernel timeout'],
+  ['two-dead-of-three', 'connection to broker 1', 'DISCONNECTED', 'kernel timeout'],
   ['consumer-crash', 'consumer 2', 'not in the group', 'session timeout'],
 ])('%s opens with %s, which is %s after a %s', (id, title, state, label) => {
   const run = runOf(latestScenario(id))
@@ -101,7 +101,7 @@ test('an attempt has the color of what ends it', () => {
 
 test.each([
   ['broker 1', /^broker 1$/, 'fenced'],
-  ['writes 2', /^producer to broker/, 'READY'],
+  ['writes 2', /^producer’s connection to broker/, 'READY'],
   ['reads', /^consumer/, 'polling'],
   ['group', /^the group$/, 'Stable'],
 ])('in a failover, the lane %s selects %s', (node, title, state) => {

@@ -141,8 +141,8 @@ test.each([
   ['break-quorum', 'stop', /^n[23]$/],
   ['break-quorum', 'pause', /^n[23]$/],
   ['break-group', 'crash', /^(the group|consumer [23])$/],
-  ['break-cluster', 'pause', /^producer to broker 1$/],
-  ['break-producer', 'black hole', /^broker 1$/],
+  ['break-cluster', 'pause', /^producer’s connection to broker 1$/],
+  ['break-producer', 'black hole', /^connection to broker 1$/],
 ])('%s, %s: without a timer, the state machine is one that a running node has', (id, kind, title) => {
   const { shownAt } = systemOf(presetOf(id).scenario, [{ kind, at: 8400 }], 60_000)
   for (const at of [8400, 10_500, 17_000, 55_000]) expect(shownAt(at).machines[0]).toMatch(title)

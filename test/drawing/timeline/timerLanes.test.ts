@@ -48,9 +48,29 @@ test('a lane draws the request that the result has waited for', () => {
 test('a lane counts its expiries, or says why there is no wait', () => {
   const picture = pictureAt('frozen', { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
   expect([0, 1].map((variant) => laneOf(picture, variant, 'request').captions[0])).toEqual([
-    'Limit of 5 s on broker 1 not reached: the connection was refused',
-    'Times out 4 times on broker 1, after 5 s each',
+    'Limit of 5 s for broker 1 not reached: the connection was refused',
+    'Times out 4 times for broker 1, after 5 s each',
   ])
+})
+
+test('a lane says if the response that stops its timer is an error', () => {
+  const { scenario } = presetAt('retries-add-up')
+  const captionWith = (faults): string =>
+    laneOf(
+      pictureIn(
+        { ...scenario, world: { ...scenario.world, faults } },
+        { question: presetAt('retries-add-up').picture },
+      ),
+      0,
+      'delivery',
+    ).captions[0]
+  const faults = scenario.world.faults.map((fault) => ({
+    ...fault,
+    kind: 'answer error',
+    error: 'NOT_LEADER_OR_FOLLOWER',
+  }))
+  expect(captionWith(faults)).toContain('an error response arrived')
+  expect(captionWith([])).toContain('the response arrived')
 })
 
 test('a refusal and the error of the application are on the lanes', () => {

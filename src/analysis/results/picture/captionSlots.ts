@@ -1,6 +1,6 @@
 // Prepares the numbers and names for the captions of a timer's lane. A caption is written as a template with slots, and
 // all templates share these values. For example, the lane of a setup timeout can have the limit `10 s ± 20%` and the
-// place ` on broker 1`. A period is one time that the timer runs.
+// place ` for broker 1`. A period is one time that the timer runs.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -23,7 +23,7 @@ export type CaptionSlots = {
   readonly nodes: readonly string[]
   /** Whether those nodes run the timer. Otherwise the timer waits for them. */
   readonly runsOnNodes: boolean
-  /** The place or the purpose of the periods: ` on broker 1`, or ` for metadata`. May be empty. */
+  /** The node that runs the periods (` on consumer 1`), or what they are for (` for broker 1`, ` for metadata`). May be empty. */
   readonly where: string
   /** Whether times are shown in milliseconds. */
   readonly isExact: boolean
@@ -53,7 +53,7 @@ export function slotsOf(shown: ShownTimer, { run }: CaptionContext, options: Cap
     formula: explainLimit(shown.timer, drawn),
     nodes: purpose ? [] : nodes,
     runsOnNodes,
-    where: purpose ? ` for ${purpose}` : describePlace(nodes),
+    where: purpose ? ` for ${purpose}` : describePlace(nodes, runsOnNodes),
     isExact: isExactIn(run.scenario),
   }
 }
@@ -111,8 +111,8 @@ function listNames(periods: readonly TimerPeriod[], field: 'node' | 'peer'): str
   return [...names].filter((name) => name !== undefined)
 }
 
-function describePlace(nodes: readonly string[]): string {
+function describePlace(nodes: readonly string[], runsOnNodes: boolean): string {
   if (nodes.length === 0) return ''
-  if (nodes.length > MAX_NAMED_NODES) return ` on ${formatCount(nodes.length, 'node')}`
-  return ` on ${formatList(nodes)}`
+  const names = nodes.length > MAX_NAMED_NODES ? formatCount(nodes.length, 'node') : formatList(nodes)
+  return runsOnNodes ? ` on ${names}` : ` for ${names}`
 }

@@ -81,7 +81,7 @@ export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: Legend
   const isLate = timers.some(({ periods }) =>
     periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
   )
-  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['noticed late'] : [])]
+  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['timeout noticed late'] : [])]
   const faults = [...new Set(lanes.flatMap((lane) => (lane.kind === 'state' ? faultStatesOf(lane) : [])))]
   const faultMeaning = faults.length > MAX_FAULT_STATES ? 'failed or stopped' : faults.join(', ')
   const entries: [LegendSample, string, boolean][] = [

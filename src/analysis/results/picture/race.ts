@@ -85,7 +85,7 @@ function listSteps(exchange: TimerExchange, peer: string, isExact: boolean): Rac
 
   addStep('trip', sentAt, arrivedAt, (time) => [`${request} to ${peer}: ${time}`, `${request}: ${time}`])
   addStep('hold', arrivedAt, respondedAt, (time) => [`${peer} holds it for ${time}`, `held for ${time}`])
-  addStep('trip', respondedAt, receivedAt, (time) => [`back: ${time}`])
+  addStep('trip', respondedAt, receivedAt, (time) => [`way back: ${time}`, `back: ${time}`])
   return steps
 }
 

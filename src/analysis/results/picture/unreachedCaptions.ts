@@ -65,6 +65,7 @@ function endOf(period: TimerPeriod, { isExact }: CaptionSlots): string | undefin
   const { end, stoppedBy, waitsFor } = period
   const used = formatUsedTime(period, isExact)
   if (end === 'reset') return `the timer restarted after ${used}`
+  if (stoppedBy === 'response' && period.getsErrorResponse) return `an error response arrived after ${used}`
   if (stoppedBy === 'response' && waitsFor === 'metadata') return `metadata arrived after ${used}`
   if (stoppedBy === 'response') return `the response arrived after ${used}`
   if (stoppedBy === 'connection') return `the client connected after ${used}`

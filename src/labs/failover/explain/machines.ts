@@ -67,7 +67,7 @@ export function failoverMachines(trace: Trace, isKRaft: boolean, protocol: strin
     ...connectionMachines(trace, { checksVersions: true, hasSetupTimeout: true, hasRequestTimeout: true }).map(
       (machine) => ({
         ...machine,
-        title: `producer to ${machine.title}`,
+        title: `producer’s ${machine.title}`,
         names: ['producer', 'writes', 'records'],
       }),
     ),

@@ -31,7 +31,7 @@ export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances })
   const joinsLater = rowsOfKind(trace, ADDED).some((row) => row > leave && hasRule(trace, row, NEW_MEMBER))
   if (!joinsLater)
     return {
-      text: 'A consumer tells the group that it leaves, so the group rebalances at once and no timeout is needed.',
+      text: 'A consumer tells the group that it is leaving, so the group rebalances at once and no timeout is needed.',
     }
   return {
     text: 'A dynamic member leaves the group when it closes, and joins as a new member when it starts. The group rebalances for both of these changes.',

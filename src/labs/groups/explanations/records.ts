@@ -59,7 +59,7 @@ export const recordsAreRepeated: GroupEntry = (run) => {
   if (row === undefined) return { text: 'No consumer takes over records that were processed but not committed.' }
   if (hasRule(trace, row, SINCE_AUTO_COMMIT))
     return {
-      text: `The next owner of a partition starts at the committed offset. Auto-commit runs every ${formatDuration(world.config.autoCommitInterval)}, and all records since the last commit are processed again.`,
+      text: `The next owner of a partition starts at the committed offset. Auto-commit runs every ${formatDuration(world.config.autoCommitInterval)}, so the records processed since the last commit are processed again.`,
       timers: ['auto-commit'],
     }
   if (hasRule(trace, row, SINCE_SYNC_COMMIT))

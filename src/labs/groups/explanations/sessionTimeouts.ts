@@ -46,10 +46,10 @@ const killedConsumerIsSilent: EventEntry = (facts) => {
   if (!crash) return undefined
   if (crash.until < atMs && !hasStaticMembers(facts))
     return aboutSession(
-      `${title} is killed, so it cannot tell the group that it leaves. It comes back as a new member, and the coordinator keeps the old one until the session timeout.`,
+      `${title} is killed, so it cannot tell the group that it is leaving. It comes back as a new member, and the coordinator keeps the old one until the session timeout.`,
     )
   return aboutSession(
-    `${title} is killed, so it cannot tell the group that it leaves. The coordinator removes it only when its heartbeats are missing for the session timeout of ${formatSession(facts)}.`,
+    `${title} is killed, so it cannot tell the group that it is leaving. The coordinator removes it only when its heartbeats are missing for the session timeout of ${formatSession(facts)}.`,
   )
 }
 

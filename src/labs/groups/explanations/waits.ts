@@ -48,7 +48,7 @@ const othersLearnWithHeartbeat: EventEntry = (facts) => {
       timers: ['heartbeat'],
     }
   return {
-    text: `${capitalize(nameAt(trace, leave))} tells the group that it leaves, so no timeout is needed. The other consumers learn of the rebalance with their next heartbeat.`,
+    text: `${capitalize(nameAt(trace, leave))} tells the group that it is leaving, so no timeout is needed. The other consumers learn of the rebalance with their next heartbeat.`,
     timers: ['heartbeat'],
   }
 }

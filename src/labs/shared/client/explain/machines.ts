@@ -135,7 +135,7 @@ export function connectionMachines(trace: Trace, features: Features): Machine[] 
   return trace.subjects.flatMap(({ kind, name, host }) =>
     kind === 'broker' && host !== undefined
       ? {
-          title: name,
+          title: `connection to ${name}`,
           names: [name, `broker ${host + 1}`],
           subjects: trace.subjects.flatMap((subject, n) => (subject.host === host ? n : [])),
           isConnection: true,

@@ -13,8 +13,9 @@ import {
 } from '../../../../base/core/trace/trace.ts'
 import { isError } from '../../../../base/kafka/vocabulary.ts'
 import { stops } from '../../../../simulation/client/trace/connectionEnds.ts'
-import { CONNECTED, RECEIVE, STALLED, STATE, UNBLOCKED } from '../../../../simulation/client/trace/events.ts'
+import { COMPLETED, CONNECTED, RECEIVE, STALLED, STATE, UNBLOCKED } from '../../../../simulation/client/trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../../../simulation/client/trace/producerEvents.ts'
+import { isErrorResponse } from '../explain/requests/recordSentences.ts'
 import { endOf } from '../results/connectionAttempts.ts'
 import type { OpenPeriod } from './periodList.ts'
 
@@ -23,10 +24,11 @@ const connectionTimers = new Set(['setup', 'syn-retries', 'tcp-retries', 'arp', 
 /** The timers whose expiry can fail a record or a call. */
 const timersThatCauseErrors = new Set([...connectionTimers, 'keepalive', 'delivery', 'max-block', 'api', 'close'])
 
-/** Sets `stoppedBy` and `outcome` of all periods of a run. */
+/** Sets `stoppedBy`, `getsErrorResponse` and `outcome` of all periods of a run. */
 export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void {
   for (const period of periods)
     if (period.end === 'stopped' && period.endRow >= 0) period.stoppedBy = stopOf(trace, period)
+  markErrorResponses(trace, periods)
   const expired = groupBy(
     periods.filter(({ end }) => end === 'expired'),
     ({ endRow }) => endRow,
@@ -50,6 +52,24 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
       break
     }
   }
+}
+
+function markErrorResponses(trace: Trace, periods: readonly OpenPeriod[]): void {
+  const failedRequests = rowsOfKind(trace, COMPLETED).filter((row) => isErrorResponse(trace, row))
+  if (failedRequests.length === 0) return
+  const errorResponses = new Set(failedRequests.map((row) => findResponse(trace, row)))
+  errorResponses.delete(undefined)
+  for (const period of periods)
+    if (period.stoppedBy === 'response' && errorResponses.has(findResponse(trace, period.endRow)))
+      period.getsErrorResponse = true
+}
+
+/** Returns the row of the response that an event is, or that causes it at the same instant. */
+function findResponse(trace: Trace, event: number): number | undefined {
+  const at = timeOfRow(trace, event)
+  for (let row = event; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row))
+    if (hasKind(trace, row, RECEIVE)) return row
+  return undefined
 }
 
 /** After max.block.ms, send() returns a future that has failed (KafkaProducer.doSend catches each ApiException). */

@@ -47,7 +47,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'left-group': {
     source: 'GroupMetadataManager',
     description:
-      'When a member says that it leaves, the coordinator removes it at once, and does not wait for the session timeout.',
+      'When a member says that it is leaving, the coordinator removes it at once, and does not wait for the session timeout.',
   },
   'members-changed': {
     source: 'GroupMetadataManager',

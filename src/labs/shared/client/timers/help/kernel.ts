@@ -23,7 +23,8 @@ export const kernelHelp = (
   'syn-retries': {
     starts: 'when the kernel sends the first SYN of a connection attempt.',
     stops: 'when the broker accepts or refuses the connection, or the client closes the socket.',
-    expiry: 'The connection attempt fails. The client tries again after the reconnect backoff.',
+    expiry:
+      'The connection attempt fails, and the client tries again after the reconnect backoff. The time limit depends on the kernel’s version. By default, it is 127 s in Linux 3.7 to 6.4, and 131 s since Linux 6.5.',
     relation: hasSetupTimeout
       ? 'It runs at the same time as the setup timeout, and the attempt fails when the first of the two expires. By default, the setup timeout expires first.'
       : 'Before Kafka 2.7, which adds the setup timeout, this is the only limit that applies to every connection attempt.',
