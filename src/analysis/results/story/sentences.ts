@@ -89,6 +89,7 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
     ]
   switch (stoppedBy) {
     case 'response':
+      if (timed.period.getsErrorResponse) return [`An error response arrives after ${elapsed}, within `, ...limit, '.']
       return [`The response arrives after ${elapsed}, within `, ...limit, '.']
     case 'connection':
       return [`The connection is ready after ${elapsed}, within `, ...limit, '.']
