@@ -2,7 +2,7 @@
 // which are the same run with today's settings and with the proposed ones. It gets three kinds of text:
 //
 //   the head of each band    Today, fails in 2 of 62 runs. Reads stop: 48 s
-//   which run is drawn       We start the failure when it hurts most with the proposed settings.
+//   which run is drawn       The failure starts at the moment that is worst for the proposed settings.
 //   the notes below it       the cause, why the row was not tested, and caveats.
 
 import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -102,8 +102,8 @@ export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): st
   }
   if (!worstOf) return 'Both runs start the failure at the same moment.'
   return worstOf.name === 'Today'
-    ? 'We start the failure when it hurts most with today’s settings.'
-    : 'We start the failure when it hurts most with the proposed settings.'
+    ? 'The failure starts at the moment that is worst for today’s settings.'
+    : 'The failure starts at the moment that is worst for the proposed settings.'
 }
 
 /** Returns the notes about what the bands do not show, problems first. */

@@ -116,7 +116,7 @@ test('the head marks a figure that does not count', () => {
 
 test.each([
   [undefined, 1, 'This is one run.'],
-  [{ name: 'Today' }, 2, 'We start the failure when it hurts most with today’s settings.'],
+  [{ name: 'Today' }, 2, 'The failure starts at the moment that is worst for today’s settings.'],
 ])('the worst case of %o in %i bands is described as: %s', (worstOf, bands, text) => {
   expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
 })

@@ -167,7 +167,11 @@ test('a band that is not tested says so, and why, and gives no all-clear', () =>
 
 test.each([
   [{ name: 'Today', row: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
-  [{ name: 'Proposed', row: { runs: 41 } }, 2, 'We start the failure when it hurts most with the proposed settings.'],
+  [
+    { name: 'Proposed', row: { runs: 41 } },
+    2,
+    'The failure starts at the moment that is worst for the proposed settings.',
+  ],
   [undefined, 2, 'Both runs start the failure at the same moment.'],
 ])('the title of %j says which case is drawn', (worstOf, bands, text) => {
   expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
