@@ -31,7 +31,7 @@ async function startIn(page: Page, lab: string): Promise<void> {
   await openExamples(page)
   await page.getByRole('searchbox').fill('empty')
   await page
-    .getByRole('button', { name: /Start with 1 variant/ })
+    .getByRole('button', { name: /Start with one variant/ })
     .first()
     .click()
   await expect(page).toHaveURL(/title=My/)
