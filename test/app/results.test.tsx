@@ -56,7 +56,7 @@ test('an edit updates the headline and marks the title', () => {
 test('the detailed result of a variant has its time and what the caller saw', () => {
   render(<Results />)
   expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*131 s kernel timeout/)
-  expect(screen.getByRole('table')).toHaveTextContent('fails after 60,000 ms')
+  expect(screen.getByRole('table')).toHaveTextContent('60,000 ms, then the Future fails')
   expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
 })
 

@@ -42,6 +42,8 @@ type BadOutcome = {
   readonly share: string
   /** For example, `a failure in 12 of 50 runs`. */
   readonly text: string
+  /** The same as a sentence. */
+  readonly sentence: string
 }
 
 /** The seed decides a result if the largest value is more than this many times the smallest. */
@@ -173,40 +175,48 @@ export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome |
   if (!worstRuns) return undefined
   const { id } = worstRuns
 
-  /** Returns the samples in which an outcome occurs, with their share. Undefined if all samples have it. */
-  function countOutcome(words: string, occursIn: (reading: Reading) => boolean | undefined): BadOutcome | undefined {
+  /**
+   * Returns the samples in which an outcome occurs, with their share. Undefined if all samples have it. `words` name the
+   * outcome briefly, and `noun` names it in a sentence.
+   */
+  function countOutcome(
+    words: string,
+    noun: string,
+    occursIn: (reading: Reading) => boolean | undefined,
+  ): BadOutcome | undefined {
     const runs = samples.filter(({ readings }) => {
       const reading = readings[id]
       return reading && occursIn(reading)
     })
     if (runs.length === samples.length) return undefined
     const share = describeShare(runs, samples)
-    return { id, runs, share, text: `${words} in ${share}` }
+    const sentence = `The simulation finds ${noun} in ${share} with different random timing.`
+    return { id, runs, share, text: `${words} in ${share}`, sentence }
   }
 
-  const { unit, column } = labOf(run.scenario).measures[id]
-  if (unit === 'count') return countOutcome(lowerFirst(column), ({ value }) => value > 0)
+  const { unit, column, label } = labOf(run.scenario).measures[id]
+  if (unit === 'count') return countOutcome(lowerFirst(column), lowerFirst(label), ({ value }) => value > 0)
   const example = worstRuns.runs[0].readings[id]
-  if (example?.fails) return countOutcome('a failure', ({ fails }) => fails)
+  if (example?.fails) return countOutcome('a failure', 'a failure', ({ fails }) => fails)
   // `atLeast` marks a wait that was still going on at the end of its run.
-  if (example?.atLeast) return countOutcome('unfinished', ({ atLeast }) => atLeast)
+  if (example?.atLeast) return countOutcome('unfinished', 'an unfinished wait', ({ atLeast }) => atLeast)
   const shortestBadWaitMs = spreadOf(worstRuns.runs, id)?.min ?? 0
-  return countOutcome('a long wait', ({ value }) => value >= shortestBadWaitMs)
+  return countOutcome('a long wait', 'a long wait', ({ value }) => value >= shortestBadWaitMs)
 }
 
-/** Returns words such as `a failure in 12 of 50 runs` if the run on the screen could mislead, and otherwise undefined. */
+/** Returns a sentence that says how many runs end badly if the run on the screen could mislead, and otherwise undefined. */
 export function badShareOf(run: Run, samples: readonly Sample[]): string | undefined {
   const badOutcome = badOutcomeOf(run, samples)
   if (!badOutcome) return undefined
-  const { id, runs, text } = badOutcome
+  const { id, runs, sentence } = badOutcome
   const isShownRunBad = runs.includes(samples[0])
   if (isShownRunBad) {
     const isTypical = runs.length >= TYPICAL_FRACTION * samples.length
-    return isTypical ? undefined : text
+    return isTypical ? undefined : sentence
   }
-  if (labOf(run.scenario).measures[id].unit === 'count') return text
+  if (labOf(run.scenario).measures[id].unit === 'count') return sentence
   // Other runs can have a wait that is only a little longer, and already counts as long. That needs no warning.
-  return findOccasionalProblem(run, samples) ? text : undefined
+  return findOccasionalProblem(run, samples) ? sentence : undefined
 }
 
 /** Returns a sentence about the part of chance in a gap between two variants. Undefined if the same one nearly always does better. */

@@ -1,6 +1,6 @@
 // The effects and the measured costs of a change, each as a before and an after from the same case.
 
-import { failureWords } from '../../base/core/measure.ts'
+import { describeFailedWait } from '../../base/core/measure.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -23,7 +23,7 @@ export function describeMove(scenario: Scenario, { id, was, is }: StatedMove): s
     if (unit === 'count' && isFlag) return value > 0 ? 'yes' : 'no'
     if (unit === 'count') return formatNumber(value)
     if (isEndless) return 'never ends'
-    if (fails) return `${failureWords(reading)} after ${formatMeasureAmount(results, id, side)}`
+    if (fails) return describeFailedWait(reading, formatMeasureAmount(results, id, side))
     if (value === 0) return '0'
     const noLongerFails = side === 1 && was.fails
     const amount = formatMeasureAmount(results, id, side)

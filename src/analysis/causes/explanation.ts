@@ -76,13 +76,17 @@ export function writeCauseExplanation(model: LabModel, subject: CauseSubject, fi
   }
 }
 
+const MISSING_TIMEOUT: DecidingInput = {
+  text: 'no timeout in this release',
+  because: 'this release has no timeout for the wait',
+}
+
 /** Returns the names of what decides the result: the behavior of the release, or else the inputs and the faults. */
 function listDecidingInputs(scenario: Scenario, finding: CauseFinding, lacksTimeout: boolean): DecidingInput[] {
-  if (finding.behavior) return [{ text: nameBehavior(scenario, finding.behavior) }]
+  if (finding.behavior) return [nameBehavior(scenario, finding.behavior)]
   const decidingInputs = finding.factors.map((factor) => toDecidingInput(scenario, factor))
   if (finding.cause.kind === 'fault') {
-    const text = lacksTimeout ? 'no timeout in this release' : nameFaults(scenario, finding.faults)
-    decidingInputs.push({ text })
+    decidingInputs.push(lacksTimeout ? MISSING_TIMEOUT : toFaultInput(scenario, finding.faults))
   }
   return decidingInputs
 }
@@ -261,10 +265,18 @@ function nameInput({ id, input }: Factor): string {
 }
 
 /** Returns the fixes that the variant's release lacks for a switch, or else the label of the switch. */
-function nameBehavior(scenario: Scenario, name: SwitchName): string {
+function nameBehavior(scenario: Scenario, name: SwitchName): DecidingInput {
   const references = fixesBetween(name, scenario.variants[0].kafka, latestReleaseOf(scenario))
-  if (references.length > 0) return `this release lacks ${formatList(references)}`
-  return `the behavior "${switchNamed(name).label}"`
+  if (references.length === 0) return { text: `the behavior "${switchNamed(name).label}"` }
+  const text = `this release lacks ${formatList(references)}`
+  return { text, because: text }
+}
+
+function toFaultInput(scenario: Scenario, indexes: readonly number[]): DecidingInput {
+  const text = nameFaults(scenario, indexes)
+  // A kind of fault without a noun is named by a clause.
+  const { noun } = faultKindOf(scenario, scenario.world.faults[indexes[0]].kind)
+  return noun ? { text } : { text, because: text }
 }
 
 /** Returns `the pause of broker 2 (75 s)`, `the stop of n1 and n2`, or `the crash of broker 1, with 2 more faults`. */

@@ -1,7 +1,8 @@
 // Names what a newer release of Kafka changes about a result.
 //
-// If two releases are compared, the row of the newer one gets a short note, such as "since KIP-601". If a single release has a
-// problem, `findFixedBehavior` tests whether one behavior of the latest release removes it. A switch is such a behavior.
+// If two releases are compared, the row of the newer one gets a short note, such as "KIP-601 introduced this behavior".
+// If a single release has a problem, `findFixedBehavior` tests whether one behavior of the latest release removes it.
+// A switch is such a behavior.
 
 import { code, countWords, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
@@ -28,7 +29,7 @@ const MAX_STATEMENT_WORDS = 10
 const MAX_NOTED_DIFFERENCES = 2
 
 /**
- * Returns short phrases for the row of the subject's variant, if it has a newer release than `otherVariant`. `differences`
+ * Returns short clauses for the row of the subject's variant, if it has a newer release than `otherVariant`. `differences`
  * explain the gap between their results, and `decidingKeys` are the settings that decide the subject's result.
  */
 export function releaseNoteOf(
@@ -54,7 +55,7 @@ export function releaseNoteOf(
     const hasNewDefault = releaseDifferences.some(({ id }) => id === key)
     if (!isNewSetting && !hasNewDefault) continue
     const fixes = listFixes(key)
-    if (fixes.length > 0) return [[`since ${fixes[0]}`]]
+    if (fixes.length > 0) return [[`${fixes[0]} introduced this behavior`]]
   }
 
   // A difference has the values of both variants, in the order of the scenario.
@@ -63,7 +64,7 @@ export function releaseNoteOf(
     const references = listFixes(difference.id).join(', ')
     if (difference.kind === 'switch') return describeNewBehavior(model, subject, difference, references)
     const setting = code(`${difference.id}=${difference.values?.[valueIndex]}`)
-    return ['new default ', setting, references ? ` (${references})` : '']
+    return ['this release has the new default ', setting, references ? ` (${references})` : '']
   })
 }
 
@@ -80,7 +81,7 @@ function describeNewBehavior(
     const lacksReferences = references !== '' && !toPlainText(statement.text).includes(references)
     return [...statement.text, lacksReferences ? ` (${references})` : '']
   }
-  return [references ? `changed by ${references}` : `changed: "${label}"`]
+  return [references ? `this behavior was changed by ${references}` : `this release changes the behavior "${label}"`]
 }
 
 /** Returns whether two variants use the same client, Java or librdkafka, in each role. */

@@ -68,7 +68,10 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const described = describeTriedChange({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
     const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
-    const result = was && is && was.value !== is.value ? describeMove(system, { id, was, is }) : `Meets ${requirement}`
+    const result =
+      was && is && was.value !== is.value
+        ? describeMove(system, { id, was, is })
+        : `With this change, the requirement “${requirement}” is met`
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =
       [isOnlyForOthers && 'This change is needed only because of the other changes.', writeRemedyNote(remedy, changed)]

@@ -84,7 +84,7 @@ function variantAnswerOf(
     return {
       explanations: {},
       spreads: {},
-      notes: [['no result to test']],
+      notes: [['there is no result to test']],
     }
   const side = compared.indexOf(index)
   const own = side < 0 ? undefined : gap
@@ -118,7 +118,7 @@ function differenceNoteOf(
   { id, kind, isDefault }: GapDifference,
   keys: readonly string[],
 ): RichText[] {
-  if (kind === 'client') return [['the different client library causes the difference']]
+  if (kind === 'client') return [['the different client library causes the difference between the variants']]
   if (kind !== 'setting') return []
   const [own, others] = [variant, other].map((each) => settingValue(scenario, each, id))
   const isSameClient = hasSameClients(scenario.variants[variant], scenario.variants[other])
@@ -133,8 +133,8 @@ function differenceNoteOf(
       : [['the clients’ defaults of ', name, ' differ']]
   }
   if (keys.includes(id) || keys.includes(own?.key ?? id)) return []
-  if (own || !others) return [[name, ' causes the difference']]
-  return [['no ', code(nameIn(other, others.key)), ` in this ${isSameClient ? 'release' : 'client'}`]]
+  if (own || !others) return [[name, ' causes the difference between the variants']]
+  return [[`this ${isSameClient ? 'release' : 'client'} does not have `, code(nameIn(other, others.key))]]
 }
 
 /** Empty if the budget allowed nearly all runs. */

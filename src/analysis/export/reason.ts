@@ -3,15 +3,15 @@
 //
 //   1. The faults, unless the cause already describes them.
 //   2. The cause of the main result, as trials have found it. If the variants differ, each has its own after its name.
-//   3. What decides each other problem, such as `decided by retries=0`.
+//   3. What decides each other problem, such as `The value of “Failed” depends on retries=0`.
 //   4. The caveats.
 //
 // The causes come from `run.analysis`, which is absent if no trials were made. For each variant, it has an answer with
 // the explanations of its measures. A caveat is a note such as a warning that a fault has no effect.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
-import { asSentence, toPlainText } from '../../base/core/text/richText.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { type Explanation, nameOf } from '../results/analysis.ts'
@@ -22,7 +22,7 @@ import { notesOf } from '../results/notes/notes.ts'
 import { isIdleIn } from '../results/notes/untested.ts'
 import type { Compared, ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { problemCausesOf } from '../results/text/decidedBy.ts'
+import { problemCausesOf, stateCause } from '../results/text/decidedBy.ts'
 
 /** The sentences about a variant's main cause, and about its other causes and remarks. Each can be empty. */
 type CauseTexts = { readonly main: string; readonly rest: string }
@@ -80,30 +80,28 @@ function describeCauses(run: Run, variant: number): CauseTexts {
 
   const answer = run.analysis?.answers[variant]
   const notes = answer?.notes ?? []
-  const phrases = [...listOtherCauses(run, variant), ...notes.map(toPlainText)]
-  // `badShare` reads like `a failure in 12 of 50 runs`.
-  if (answer?.badShare) phrases.push(`chance: ${answer.badShare}`)
-  const rest = phrases.length > 0 ? toPlainText(asSentence([phrases.join('; ')])) : ''
+  const sentences = [...listOtherCauses(run, variant), ...notes].map((clause) => toPlainText(asSentence(clause)))
+  if (answer?.badShare) sentences.push(answer.badShare)
+  const rest = sentences.join(' ')
   return { main, rest }
 }
 
-/** Returns a phrase for each further cause. A cause is named only once: in the main sentence, or for its first problem. */
-function listOtherCauses(run: Run, variant: number): string[] {
+/** Returns a clause for each further cause. A cause is named only once: in the main sentence, or for its first problem. */
+function listOtherCauses(run: Run, variant: number): RichText[] {
   const explanations = run.analysis?.answers[variant]?.explanations ?? {}
   const mainExplanation = findMainExplanation(run, variant)
   // The decider of a problem is the setting, fault or other input that causes it.
   const problemsByCause = groupBy(problemCausesOf(run, variant), ({ decider }) => toPlainText(nameOf(decider)))
 
-  const phrases: string[] = []
-  for (const [causeName, problems] of problemsByCause) {
+  const clauses: RichText[] = []
+  for (const problems of problemsByCause.values()) {
     const { id: measureId, decider, problem } = problems[0]
     if (explanations[measureId] === mainExplanation) continue
     if (mainExplanation && namesSetting(mainExplanation, decider.key)) continue
-    phrases.push(
-      measureId === chooseMainMeasure(run) ? `decided by ${causeName}` : `${lowerFirst(problem)}: ${causeName}`,
-    )
+    const namedProblems = measureId === chooseMainMeasure(run) ? [] : [problem]
+    clauses.push(stateCause(namedProblems, decider, nameOf(decider)))
   }
-  return phrases
+  return clauses
 }
 
 /** Returns the explanation of a variant's main result, which the analysis lists first. */

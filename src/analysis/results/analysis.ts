@@ -53,6 +53,8 @@ export type DecidingInput = {
   readonly isKernel?: boolean
   /** `value` is in ms. */
   readonly isTime?: boolean
+  /** A clause that can follow "because", if `text` cannot follow "depends on": `broker 1 stops responding`. */
+  readonly because?: string
 }
 
 /** Returns `retries=0`, `the kernel (tcp_syn_retries=6)` or `the pause of broker 2 (75 s)`. */
@@ -90,9 +92,9 @@ export type VariantAnswer = {
   readonly spreads: {
     readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
   }
-  /** Short phrases about the release, and about the setting in which the compared variants differ. */
+  /** Short clauses about the release, and about the setting in which the compared variants differ. */
   readonly notes: readonly RichText[]
-  /** `a failure in 12 of 50 runs`, if the run that is shown could mislead. */
+  /** A sentence that says how many runs end badly, if the run that is shown could mislead. */
   readonly badShare?: string | undefined
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]

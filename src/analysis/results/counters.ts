@@ -5,7 +5,7 @@
 // that it ends in an error. A tone is the color of the text.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
-import { failureWords, type Reading } from '../../base/core/measure.ts'
+import { describeFailedWait, type Reading } from '../../base/core/measure.ts'
 import { type Range, totalLengthOf } from '../../base/core/range.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
@@ -84,7 +84,7 @@ function describeWaitAt({ run, variant, measureId, reading, extent }: Counter, a
   const hasEnded = at >= extent.to && !reading.atLeast
   if (hasEnded) {
     const amount = formatMeasureAmount(run, measureId, variant)
-    return reading.fails ? `${failureWords(reading, 'failed')} after ${amount}` : amount
+    return reading.fails ? describeFailedWait(reading, amount, 'failed') : amount
   }
 
   // A measure can have several waits, as in a rolling restart. Each consists of parts, which are stretches of time.

@@ -4,10 +4,10 @@
 //
 // The causes and the ranges of chance come from the analysis, which repeats the run many times. Without it, they are empty.
 
-import { failureWords, type Measure, type Reading } from '../../base/core/measure.ts'
+import { describeFailedWait, type Measure, type Reading } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
+import { asSentence, type RichText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Spread } from './analysis.ts'
 import { chooseResultTone } from './headline/resultTone.ts'
@@ -31,7 +31,7 @@ import { formatRunLength, growsWithRun } from './notes/runLength.ts'
 import { isOpenCount, isTested } from './notes/untested.ts'
 import type { ResultTone } from './result.ts'
 import { isStopped, type Run } from './run.ts'
-import { type ProblemCause, problemCausesOf } from './text/decidedBy.ts'
+import { type ProblemCause, problemCausesOf, writeCauseSentences } from './text/decidedBy.ts'
 import { formatStop } from './text/instants.ts'
 
 export type Cell = {
@@ -48,8 +48,10 @@ export type TableRow = {
   readonly name: string
   readonly cells: readonly Cell[]
   /** Empty without an analysis. */
-  readonly decidedBy: readonly Pick<ProblemCause, 'problem' | 'cause'>[]
-  /** Short phrases about the difference to the other compared variant. */
+  readonly decidedBy: readonly ProblemCause[]
+  /** The text of the column "Decided by". Without a cause, it has a note, or says why there is no result. */
+  readonly causeSentences: readonly RichText[]
+  /** Short sentences about the difference to the other compared variant. */
   readonly notes: readonly RichText[]
 }
 
@@ -143,7 +145,7 @@ export function cellOf(run: Run, variant: number, measureId: string): Cell {
 function writeTime(run: Run, variant: number, measureId: string, reading: Reading): string {
   if (reading.isEndless) return 'never ends'
   const amount = formatMeasureAmount(run, measureId, variant)
-  if (reading.fails) return `${failureWords(reading)} after ${amount}`
+  if (reading.fails) return describeFailedWait(reading, amount)
   return reading.value === 0 ? '0' : amount
 }
 
@@ -186,14 +188,14 @@ export function formatRange(
   return `${least} to ${most}`.replace(REPEATED_UNIT, '')
 }
 
-function findCausesAndNotes(run: Run, variant: number): Pick<TableRow, 'decidedBy' | 'notes'> {
+function findCausesAndNotes(run: Run, variant: number): Pick<TableRow, 'decidedBy' | 'causeSentences' | 'notes'> {
   if (isStopped(run, variant)) {
-    const cause = [`the run stops at ${formatStop(run.traces[variant])}`]
-    return { decidedBy: [{ problem: '', cause }], notes: [] }
+    const sentence = [`The run stops at ${formatStop(run.traces[variant])}.`]
+    return { decidedBy: [], causeSentences: [sentence], notes: [] }
   }
-  const notes = run.analysis?.answers[variant]?.notes ?? []
-  const causes = problemCausesOf(run, variant)
-  if (causes.length > 0 || notes.length === 0) return { decidedBy: causes, notes }
+  const notes = run.analysis?.answers[variant]?.notes.map(asSentence) ?? []
+  const decidedBy = problemCausesOf(run, variant)
+  if (decidedBy.length > 0) return { decidedBy, causeSentences: writeCauseSentences(decidedBy), notes }
   // Without a problem, what decides is the first note, such as the fix that prevents it.
-  return { decidedBy: [{ problem: '', cause: notes[0] }], notes: notes.slice(1) }
+  return { decidedBy, causeSentences: notes.slice(0, 1), notes: notes.slice(1) }
 }

@@ -2,7 +2,6 @@ import { useMemo } from 'react'
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { chooseMainMeasure } from '../../analysis/results/measures.ts'
 import { tableOf } from '../../analysis/results/table.ts'
-import { withProblem } from '../../analysis/results/text/decidedBy.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -27,18 +26,18 @@ export function AnswerTable({ run }: { readonly run: StoredRun }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, cells, decidedBy, notes }, variant) => (
+          {rows.map(({ name, cells, causeSentences, notes }, variant) => (
             <tr key={variant}>
               <th scope="row">{asHeading(name)}</th>
               {cells.map(({ id, value, range }) => (
                 <td key={id} className={id === main ? 'main' : undefined}>
                   <span>{value}</span>
-                  {range && <small> (other runs: {range})</small>}
+                  {range && <small> ({range} with other random timing)</small>}
                 </td>
               ))}
               <td className="decided">
-                {decidedBy.map(withProblem).map(toPlainText).join('; ') || '–'}
-                {notes.length > 0 && <small>; {notes.map(toPlainText).join('; ')}</small>}
+                {causeSentences.map(toPlainText).join(' ') || '–'}
+                {notes.length > 0 && <small> {notes.map(toPlainText).join(' ')}</small>}
               </td>
             </tr>
           ))}

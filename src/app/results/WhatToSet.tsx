@@ -49,9 +49,10 @@ function Entries({ run, variant }: Props) {
   const error = useAnalysis((state) => state.error)
   const runs = useRunCount()
   if (error) return <p className="complaint">The changes could not be tested: {error}</p>
-  if (isTesting && isPlaying) return <p className="quiet">The changes are tested when playback is paused.</p>
+  if (isTesting && isPlaying) return <p className="quiet">Pause the playback to see which settings to change.</p>
   if (isTesting) return <p className="quiet">{runs > 0 ? `Testing… ${formatCount(runs, 'run')}` : 'Testing…'}</p>
-  if (!isCurrent || !changes) return <p className="quiet">The changes are tested when the scenario has run.</p>
+  if (!isCurrent || !changes)
+    return <p className="quiet">Recommended settings appear here after the scenario has run.</p>
   if (changes.length === 0) return <p className="quiet">There is no change to recommend.</p>
   return (
     <ul>

@@ -1,7 +1,7 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
-import { failureWords, type Measure, type Reading } from '../../base/core/measure.ts'
+import { describeFailedWait, type Measure, type Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
@@ -84,6 +84,6 @@ function formatReading(measure: Measure, reading: Reading | undefined): string {
   if (!reading) return '–'
   const amount = formatMeasured(measure, reading.value)
   if (reading.atLeast) return `at least ${amount}`
-  if (reading.fails) return `${failureWords(reading)} after ${amount}`
+  if (reading.fails) return describeFailedWait(reading, amount)
   return amount
 }

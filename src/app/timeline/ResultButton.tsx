@@ -23,7 +23,7 @@ export function ResultButton({ variant }: { readonly variant: number }) {
     <button
       type="button"
       className="result-button"
-      title={`${measure.label}: ${exact}${range && `\nOther runs: ${range}`}`}
+      title={`${measure.label}: ${exact}${range && `\nWith other random timing: ${range}`}`}
       ref={stopPointerPropagation}
       onClick={() => explainCell(run, variant, id)}
     >

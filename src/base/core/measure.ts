@@ -150,8 +150,15 @@ export const countReading = <const WordingId extends string>(
 })
 
 /** How a wait that ends in an error is said to end: `fails`, or `future fails`. */
-export const failureWords = ({ isInFuture }: Pick<Reading, 'isInFuture'>, verb = 'fails'): string =>
-  isInFuture ? `future ${verb}` : verb
+export const failureWords = ({ isInFuture }: Pick<Reading, 'isInFuture'>): string =>
+  isInFuture ? 'future fails' : 'fails'
+
+/** Returns the value of such a wait, which can follow the name of its measure: `fails after 60 s`. */
+export const describeFailedWait = (
+  { isInFuture }: Pick<Reading, 'isInFuture'>,
+  amount: string,
+  verb = 'fails',
+): string => (isInFuture ? `${amount}, then the Future ${verb}` : `${verb} after ${amount}`)
 
 /** The true value of a rough count can be this many times smaller or larger. */
 export const ROUGH_FACTOR = 10

@@ -24,7 +24,7 @@ export const groupMeasures = {
   rebalances: { ...measureNames.rebalances, isDisruption: true, place: 4, unit: 'count', better: 'less' },
   stopped: {
     label: 'Time that other consumers stop',
-    column: 'Others stop',
+    column: 'Other consumers stop',
     startsAtEvent: true,
     unit: 'ms',
     better: 'less',

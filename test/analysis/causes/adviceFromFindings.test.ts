@@ -126,8 +126,8 @@ describe('sentences', () => {
 
   test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
     const text = textOf(read('scale-out'))
-    expect(text).toContain('KIP-848: about equal (Others stop: 79 s → 0')
-    expect(text).not.toMatch(/due to chance|Better in|Others stop: decided by/)
+    expect(text).toContain('KIP-848: about equal (Other consumers stop: 79 s → 0')
+    expect(text).not.toMatch(/due to chance|Better in|Other consumers stop: decided by/)
     const reasons = text.match(/Why: .*? Cause/g)
     expect(reasons.map((each) => each.match(/needs 90 s for one batch/g).length)).toEqual([1, 1])
   })

@@ -41,7 +41,7 @@ test.each([
   ['idle-consumers', /3 of the 6 consumers have no partition/],
   ['healthy-quorum', /^The quorum is stable, and its fetch timeout has a margin of 1400 ms \|/],
   ['zookeeper-and-kraft', /16 s.*9.6 s.*zookeeper.session.timeout.ms=18000.*broker.session.timeout.ms=9000/],
-  ['regions', /Chance: elections in \d+ of 100 runs/],
+  ['regions', /The simulation finds elections in \d+ of 100 runs with different random timing/],
 ])('the answer for %s matches %s', (name, facts) => {
   const { headline, reason } = reportOf(withTable(runOf(name)))
   expect(`${headline} | ${reason}`).toMatch(facts)

@@ -25,7 +25,7 @@ test('a card has the headline, results, differences, link, version and date', ()
   )
   expect(tableOf(snapshot)).toEqual([
     ['Variant', 'Metadata wait', 'send() blocks', 'Failed attempts'],
-    ['Kafka 2.6', '131 s', 'future fails after 60 s', '1'],
+    ['Kafka 2.6', '131 s', '60 s, then the Future fails', '1'],
     ['Kafka 2.7', '20 s', '20 s', '2'],
     ['Differences', 'Kafka 2.6', 'Kafka 2.7'],
     ['Release', 'Kafka 2.6', 'Kafka 2.7'],

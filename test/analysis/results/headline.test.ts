@@ -103,9 +103,9 @@ describe('"Decided by"', () => {
     return rows.map((row) => row[header.indexOf('Decided by')])
   }
 
-  test('has 1 cause next to each problem, with the key that Kafka knows', () =>
+  test('names each cause once, with its problems and with the key that Kafka knows', () =>
     expect(causesOf('consumers-frozen-leader')[0]).toBe(
-      'Reads stop: request.timeout.ms 30 s; Writes stop: request.timeout.ms 15 s; Unread: request.timeout.ms 30 s',
+      'The values of “Reads stop” and “Unread” depend on request.timeout.ms (30 s). The value of “Writes stop” depends on request.timeout.ms (15 s).',
     ))
 })
 

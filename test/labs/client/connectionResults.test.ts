@@ -167,7 +167,7 @@ describe('the result for a leader is when the first attempt fails', () => {
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
       expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
-        `"Broker 1 is killed at 1 s and restarts at 5 s. The result depends on the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms causes the difference."`,
+        `"Broker 1 is killed at 1 s and restarts at 5 s. The result depends on the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms causes the difference between the variants."`,
       )
     })
   })
@@ -188,7 +188,7 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 is offline. The same happens to broker 2. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). Chance: a failure in 36 of 50 runs. Kafka 2.7: The client gives up on 2 attempts after socket.connection.setup.timeout.ms=10000. Since KIP-601; chance: a long wait in 69 of 100 runs. The difference between the variants is due to chance.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 is offline. The same happens to broker 2. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). The simulation finds a failure in 36 of 50 runs with different random timing. Kafka 2.7: The client gives up on 2 attempts after socket.connection.setup.timeout.ms=10000. KIP-601 introduced this behavior. The simulation finds a long wait in 69 of 100 runs with different random timing. The difference between the variants is due to chance.'],
   ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'still going on in both when the run ends | Broker 1 is offline.'],
   ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'still going on in both when the run ends | Broker 1 is offline. The same happens to broker 2 and broker 3.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 is offline. The kernel gives up on the attempt to connect (tcp_syn_retries=6).'],
@@ -196,7 +196,7 @@ test.each<[string, Scenario, number, string]>([
   ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'still going on in both when the run ends | Broker 1 stalls the handshake.'],
   ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'still going on in both when the run ends | Broker 1 is offline.'],
   ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'still going on in both when the run ends | Broker 1 is offline. 2.7: The client checks its timeout late, because its network poll waits for request.timeout.ms=30000. This happens only in a longer run. 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run.'],
-  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'still going on in both when the run ends | 2.6: The client has no timeout for this wait. send() blocks: the outage of broker 1. 2.7: Broker 1 is offline.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'still going on in both when the run ends | 2.6: The client has no timeout for this wait. The value of “send() blocks” depends on the outage of broker 1. 2.7: Broker 1 is offline.'],
   ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 

@@ -165,7 +165,7 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      '0.8.2: The client has no timeout for this wait. send() blocks: broker 1 stops responding. 0.9: Broker 1 stops responding. Since KIP-19.',
+      '0.8.2: The client has no timeout for this wait. “send() blocks” has this value because broker 1 stops responding. 0.9: Broker 1 stops responding. KIP-19 introduced this behavior.',
     ],
     [
       'the kernel ends the attempt in both',

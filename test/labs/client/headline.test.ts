@@ -33,25 +33,25 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 is offline. Linux before 3.1: The kernel gives up on the attempt to connect (tcp_syn_retries=5). Chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel gives up on the attempt to connect (tcp_syn_retries=6). Chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
+    'Broker 1 is offline. Linux before 3.1: The kernel gives up on the attempt to connect (tcp_syn_retries=5). The simulation finds a failure in 22 of 50 runs with different random timing. Linux 3.7 to 6.4: The kernel gives up on the attempt to connect (tcp_syn_retries=6). The simulation finds a failure in 22 of 50 runs with different random timing. The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. The difference is due to chance, because the variants have different random seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. The difference is due to chance, because the variants have different random seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Backoff up to 10 s: reconnect.backoff.max.ms causes the difference.',
+    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Backoff up to 10 s: reconnect.backoff.max.ms causes the difference between the variants.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). Since KIP-1102; reconnect.backoff.max.ms causes the difference.',
+    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). KIP-1102 introduced this behavior. reconnect.backoff.max.ms causes the difference between the variants.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -114,7 +114,7 @@ describe('edited scenarios', () => {
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and the client detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. Since KIP-601.',
+      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. KIP-601 introduced this behavior.',
     ],
     [
       'a leader that never returns',
@@ -126,7 +126,7 @@ describe('edited scenarios', () => {
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): The run stops at 0 ms, before there is a result',
-      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, 2 more differences: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
+      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): There is no result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, 2 more differences: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

@@ -60,7 +60,7 @@ export function describeOdds(
 
   const share = { text: odds.share, tone: 'bad' } as const
   if (followsOneClause) return { joint: ', but ', words: ['in ', share, ` ${problem}`] }
-  return { joint: '. ', words: ['In ', share, `, ${problem}`] }
+  return { joint: '. ', words: ['With other random timing, in ', share, `, ${problem}`] }
 }
 
 /** Returns the sentence about a measure in the one or two variants that it harms. */

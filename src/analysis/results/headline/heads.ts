@@ -95,12 +95,7 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
   const cellAtCursor = at === undefined ? undefined : describeMeasureAt(run, variant, measureId, at)
   const { value, tone } = cellAtCursor ?? cellOf(run, variant, measureId)
   const measureName = columnNameOf(run, measureId)
-  const hasEnded = at === undefined || at >= (extentOf(run, variant, measureId)?.to ?? 0)
-  // With `isInFuture`, the call returns normally, and only its future has the error. "future fails after 60 s" has its
-  // own subject, so it cannot continue the name of the measure.
-  const hasOwnSubject = hasEnded && run.readings[variant][measureId]?.isInFuture
-  const separator = hasOwnSubject ? ': ' : ' '
-  return { id: measureId, words: [measureName + separator, value, ''], isFailure: tone === 'bad' }
+  return { id: measureId, words: [`${measureName} `, value, ''], isFailure: tone === 'bad' }
 }
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
@@ -117,8 +112,9 @@ function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions):
   // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
   // from the table of results.
   if (!isStepBased(run.scenario)) return ''
-  const [firstCause] = tableOf(run).rows[variant].decidedBy
-  if (!firstCause) return ''
+  const { decidedBy, causeSentences } = tableOf(run).rows[variant]
+  const [firstCause] = decidedBy
+  if (!firstCause) return toPlainText(causeSentences[0] ?? [])
   const isAboutOtherProblem = firstCause.problem && firstCause.problem !== measureName
   const label = isAboutOtherProblem ? firstCause.problem : 'Decided by'
   return `${label}: ${toPlainText(firstCause.cause)}`

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
 import { isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
@@ -58,7 +58,7 @@ export function notesOf(run: Run, compared: Compared): Note[] {
     ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
     ...byVariant(chance, all, (variant) => {
       const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare
-      return asNotes([share && `${capitalize(share)}.`])
+      return asNotes([share])
     }),
     ...shared(lengthKindOf(run), all, [runLengthNote(run, compared)]),
     ...joinNotes(ofLab.map((notes) => notes.filter(isMethod))).map(

@@ -31,8 +31,8 @@ export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
   const odds = findHeadlineOdds(run, headlineVariantsOf(run, compared))
   if (!odds) return []
   const label = compared.length > 1 ? formatVariantPrefix(odds) : ''
-  const share = odds.isShown ? `only ${odds.share}` : odds.share
-  const text = `${label}In ${share}, ${stateOdds(run, odds)}.`
+  const start = odds.isShown ? `In only ${odds.share}` : `With other random timing, in ${odds.share}`
+  const text = `${label}${start}, ${stateOdds(run, odds)}.`
   return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: toOtherRunAction(odds) }]
 }
 

@@ -1,7 +1,7 @@
 // Writes the note that a run ends before its outcome is known, and what a longer run shows. Without it, a run of 60 s
 // would seem fine although the delivery timeout fails a record after 120 s:
 //
-//   The run ends at 60 s, before the outcome is known. A run of 150 s shows the outcome. The record fails after 120 s.
+//   The run ends at 60 s, so its results are not final. A run of 150 s shows the outcome. The record fails after 120 s.
 //
 // A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
 // already lasts as long as is worth trying.
@@ -10,6 +10,7 @@
 // after which a longer run is not worth trying, and can have a clause about what is still `ongoing`. `until` is the
 // length of a run in ms.
 
+import { formatList } from '../../../base/core/text/grammar.ts'
 import type { Measured } from '../../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../../base/runs/outcome.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -63,7 +64,7 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
   }
 
   const laterProblemId = findLaterProblem(run)
-  // The headline already says that a wait never ends, so "before the outcome is known" would contradict it. The note
+  // The headline already says that a wait never ends, so "its results are not final" would contradict it. The note
   // only adds the later problem, which it states by making that the chosen `measure`.
   if (laterProblemId && isKnownToNeverEnd(run)) {
     const laterProblem = stateLaterResult({ ...scenario, measure: laterProblemId })
@@ -72,10 +73,10 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
 
   const start = endsBeforeFaultsAreOver(run)
     ? `The run ends at ${length}, before the faults are over.`
-    : `The run ends at ${length}, before the outcome is known.`
+    : `The run ends at ${length}, so its results are not final.`
   const ongoing = describeOngoing(scenario, longerRun)
   if (!ongoing) return `${start} A run of ${longerLength} shows the outcome. ${stateLaterResult(scenario)}.`
-  const text = `${start} Even after ${longerLength}, the result is not final: ${ongoing}.`
+  const text = `${start} We also simulated ${longerLength}, and even then ${ongoing}.`
   return laterProblemId ? `${text} ${stateLaterResult(scenario)}.` : text
 }
 
@@ -98,9 +99,9 @@ function describeOngoing(scenario: Scenario, measuredRun: Measured): string | un
   const clause = clauseByVariant.find(Boolean)
   if (!clause) return undefined
 
-  // If it goes on in only some variants, their names follow. Parentheses are not nested.
+  // If it goes on in only some variants, their names follow.
   const names = variantNamesOf(scenario).filter((_, variant) => clauseByVariant[variant] === clause)
   if (names.length === clauseByVariant.length) return clause
-  const list = names.join('; ')
-  return list.includes('(') ? `${clause} in ${list}` : `${clause} (${list})`
+  const list = formatList(names.map((name) => `“${name}”`))
+  return names.length === 1 ? `${clause} in the variant ${list}` : `${clause} in the variants ${list}`
 }

@@ -1,7 +1,9 @@
 // Writes the column "Decided by" of the result table, which names one cause for each problem of a variant. For example,
-// it says "Writes stop: broker.session.timeout.ms 9 s". The causes come from the analysis, which repeats the run with
-// changed inputs to find the ones that decide a result.
+// it says "The value of “Writes stop” depends on broker.session.timeout.ms (9 s)." The causes come from the analysis,
+// which repeats the run with changed inputs to find the ones that decide a result.
 
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { code, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { type DecidingInput, nameOf } from '../analysis.ts'
@@ -16,7 +18,9 @@ export type ProblemCause = {
   readonly problem: string
   /** The setting, fault or other input that decides the measure. */
   readonly decider: DecidingInput
-  /** That input in words. */
+  /** The timeout at which the wait fails, if that is not the decider itself. */
+  readonly limit: DecidingInput | undefined
+  /** Both in a few words. */
   readonly cause: RichText
 }
 
@@ -43,7 +47,7 @@ function listCauses(run: Run, variant: number): ProblemCause[] {
     if (isBesideOccasionalProblem && !isProblem(measures[id], run.readings[variant][id])) continue
     if (decidingInputs.length === 0) continue
     const decider = withKafkaKey(decidingInputs[0])
-    causes.push({ id, problem: columnNameOf(run, id), decider, cause: writeCause(decider, limit) })
+    causes.push({ id, problem: columnNameOf(run, id), decider, limit, cause: writeCause(decider, limit) })
   }
   return causes
 }
@@ -55,9 +59,32 @@ function writeCause(decider: DecidingInput, limit: DecidingInput | undefined): R
   return [...cause, ', limited by ', ...describeDecidingInput(limit)]
 }
 
-/** Returns a cause after the name of its problem: `Writes stop: broker.session.timeout.ms 9 s`. */
-export const withProblem = ({ problem, cause }: Pick<ProblemCause, 'problem' | 'cause'>): RichText =>
-  problem ? [`${problem}: `, ...cause] : cause
+/** Returns one sentence for each distinct cause, which names all problems that have it. */
+export function writeCauseSentences(causes: readonly ProblemCause[]): RichText[] {
+  const groups = groupBy(causes, ({ cause }) => toPlainText(cause))
+  return [...groups.values()].map((group) => {
+    const [{ decider, limit }] = group
+    const problems = group.map(({ problem }) => problem).filter(Boolean)
+    const clause = stateCause(problems, decider, nameInSentence(decider))
+    return limit ? [...clause, ', and the time limit is ', ...nameInSentence(limit), '.'] : [...clause, '.']
+  })
+}
+
+/** Returns a clause that says what decides these measures, or else the main result. `name` is the decider in words. */
+export function stateCause(problems: readonly string[], { because }: DecidingInput, name: RichText): RichText {
+  if (problems.length === 0) return because ? [`This happens because ${because}`] : ['The result depends on ', ...name]
+  const list = formatList(problems.map((problem) => `“${problem}”`))
+  if (problems.length === 1)
+    return because ? [`${list} has this value because ${because}`] : [`The value of ${list} depends on `, ...name]
+  return because ? [`${list} have these values because ${because}`] : [`The values of ${list} depend on `, ...name]
+}
+
+/** Returns `request.timeout.ms (30 s)`, or `acks=1`. */
+function nameInSentence(input: DecidingInput): RichText {
+  const { key, text, isKernel } = input
+  const isTimeSetting = key && text && !isKernel
+  return isTimeSetting ? [code(key), ` (${text})`] : nameOf(input)
+}
 
 /** Returns an input with the key that Kafka knows. A scenario tells the consumers' key from the producer's by a prefix. */
 export function withKafkaKey(decider: DecidingInput): DecidingInput {

@@ -3,20 +3,19 @@
 import { joinRichText, type RichText } from '../../../base/core/text/richText.ts'
 import type { Run } from '../run.ts'
 import { tableOf } from '../table.ts'
-import { withProblem } from './decidedBy.ts'
 
 /** The header and the rows, for an output that has only text. Causes and notes need an analysis. */
 export function tableTextOf(run: Run): RichText[][] {
   const { columns, rows } = tableOf(run)
   const notes = rows.map((row) => row.notes)
-  const phrases = (texts: readonly RichText[]): RichText => (texts.length > 0 ? joinRichText(texts, '; ') : ['–'])
+  const sentences = (texts: readonly RichText[]): RichText => (texts.length > 0 ? joinRichText(texts, ' ') : ['–'])
   const all = [
     ['Variant', ...columns.map(({ column }) => column), 'Decided by', 'Notes'].map((text) => [text]),
-    ...rows.map(({ name, cells, decidedBy }, variant) => [
+    ...rows.map(({ name, cells, causeSentences }, variant) => [
       [name],
       ...cells.map(({ value, range }) => [range ? `${value} (${range})` : value]),
-      phrases(decidedBy.map(withProblem)),
-      phrases(notes[variant]),
+      sentences(causeSentences),
+      sentences(notes[variant]),
     ]),
   ]
   if (!run.analysis) return all.map((row) => row.slice(0, -2))

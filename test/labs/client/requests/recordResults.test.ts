@@ -77,17 +77,17 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. 0.8.2: This release has no setting that limits how long a record waits. Pending: broker 1 stops responding; no request.timeout.ms in this release. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Since KIP-19.'],
+      'Broker 1 stops responding from 50 ms. 0.8.2: This release has no setting that limits how long a record waits. “Pending” has this value because broker 1 stops responding. This release does not have request.timeout.ms. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. KIP-19 introduced this behavior.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
       'Broker 1 is offline. kip-19-draft: This release has no setting that limits how long an unsent record waits. 0.9: The record cannot be sent within request.timeout.ms=1000, so it fails.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
       'Broker 1 stops responding from 50 ms. kip-19-draft: The request times out after request.timeout.ms=1000. The producer has no retry left (retries=1), so the record fails. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'Broker 1 is offline. 2.0: The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: The record is never sent, and fails when delivery.timeout.ms=3500 expires. Since KIP-91.'],
+      'Broker 1 is offline. 2.0: The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: The record is never sent, and fails when delivery.timeout.ms=3500 expires. KIP-91 introduced this behavior.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: This behavior was changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'Broker 1 stops responding from 50 ms to 2.5 s. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: This behavior was changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
       'The client tries broker 1 first, which responds.'],
   ])('%s', (_, scenario, description) => {
