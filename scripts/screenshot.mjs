@@ -29,6 +29,7 @@ async function openShareMenu(page) {
 /** Follows the steps of docs/sweep.md. */
 async function findSafeLatency(page) {
   await page.getByRole('tab', { name: 'Sweep' }).click()
+  await click(page, 'More options')
   await page.getByRole('combobox', { name: 'Input 1' }).selectOption('latency')
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
   await enter(page, 'Values of input 1', '10 to 300')
@@ -64,6 +65,7 @@ await withBuiltPage(async (open) => {
     const page = await open(link)
     await prepare?.(page)
     await page.locator(complete).first().waitFor({ timeout: 900_000 })
+    await page.evaluate(() => scrollTo(0, 0))
     await page.waitForTimeout(SETTLE_MS)
     const picture = name === 'first-screen' ? await recordDrags(page) : reduceColors(await page.screenshot())
     writeFileSync(join(root, `docs/${name}.png`), picture)
