@@ -128,7 +128,7 @@ test.each([
   ['KIP-1236', 4, /at 100 ms.* at 1100 ms/],
   ['KIP-1236', 5, /Kafka 4.2.* at 500 ms.* at 1000 ms.* until 1100 ms/],
   ['KIP-1236', 8, /times out at 1500 ms/],
-  ['KIP-601', 9, /10 s.* 20 s.* 30 s.* 60 s.* future/],
+  ['KIP-601', 9, /10 s.* 20 s.* \(30 s\).* 60 s.* future/],
   ['KIP-1236', 7, /at 800 ms/],
   ['KIP-1236', 6, /below 250 ms.* latency of 249 ms, the response arrives 2 ms before the timeout/],
   ['KAFKA-1555', 1, /acks=all loses 2/],

@@ -93,7 +93,7 @@ describe('group.instance.id', () => {
   ])('%j is shared: %s', (text, isShared) => {
     const { system } = read(text, 'pasted', { consumers: 2 })
     expect(system.unsimulated?.filter((each) => each.startsWith('group.instance.id')) ?? []).toEqual(isShared ? ['group.instance.id that the consumers share'] : [])
-    expect(scenarioCaveatsOf(system).some((each) => each.startsWith('Where group.instance.id is set'))).toBe(!isShared)
+    expect(scenarioCaveatsOf(system).some((each) => each.startsWith('The simulation gives each consumer its own group.instance.id'))).toBe(!isShared)
   })
 })
 
