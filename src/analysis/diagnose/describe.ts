@@ -173,8 +173,8 @@ export function describeAttempt(attempt: ReproductionAttempt): string {
     return 'Our simulation of this cause does not give this error, but the cause is still possible in a real system.'
   const time = formatPreciseDuration(attempt.at)
   if (attempt.isStandIn)
-    return `We simulated this cause with the Java client instead of yours. This happens ${time} after the simulation starts: ${attempt.sentence}`
-  return `We simulated this cause. This happens ${time} after the simulation starts: ${attempt.sentence}`
+    return `We simulated this cause with the Java client instead of yours. The error occurs ${time} into that run. ${attempt.sentence}`
+  return `We simulated this cause. The error occurs ${time} into that run. ${attempt.sentence}`
 }
 
 /** Returns the note that explains the file CLIENT.properties, or undefined if no command that confirms a cause uses it. */

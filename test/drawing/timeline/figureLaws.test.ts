@@ -124,7 +124,7 @@ test('the lanes of a record whose broker goes offline say what ends each timer',
     'linger.ms | Waits 5 ms',
     'request.timeout.ms | Times out after 30 s for the record | Times out after 30 s for metadata',
     'socket.connection.setup.timeout.ms | Times out after 10 s | Times out after 20 s | Limit of 30 s, the maximum',
-    'retries, retry.backoff.ms | Unlimited retries, but the first retry is never sent after its backoff of 100 ms',
+    'retries, retry.backoff.ms | Unlimited retries, but the first retry waits for 100 ms and then cannot be sent',
     'tcp_retries2 | Limit of 927 s not reached: the request timeout came first',
     'tcp_syn_retries | Limit of 127 s not reached: the setup timeout came first',
   ])

@@ -25,12 +25,12 @@ test('each timer says how it ends, or that the release lacks it', () =>
       '254 s, spent on 2 kernel timeouts',
       'Times out after 60 s: the record fails with TimeoutException',
       'Kafka 2.6 does not have this timeout',
-      'Times out after 127 s on broker 1, and again on broker 2',
+      'Times out after 127 s for broker 1, and again for broker 2',
     ],
     [
       '20 s, spent on 2 setup timeouts',
       'Limit of 60 s not reached: metadata arrived after 20 s',
-      'Times out after 10 s on broker 1, and again on broker 2',
+      'Times out after 10 s for broker 1, and again for broker 2',
       'Limit of 127 s not reached: the setup timeout came first',
     ],
   ]))

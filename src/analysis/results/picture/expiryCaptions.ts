@@ -1,4 +1,4 @@
-// The captions of a timer that expires, from long to short: "Times out after 10 s on broker 1, and again on broker 2".
+// The captions of a timer that expires, from long to short: "Times out after 10 s for broker 1, and again for broker 2".
 
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatTimes } from '../../../base/core/text/grammar.ts'
@@ -43,11 +43,14 @@ function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: Time
   return [`${node} times out after ${limit}${formula}`, `${node} times out after ${limit}`, ...shortest]
 }
 
-function captionsOfSeveral({ limit, formula, nodes, where }: CaptionSlots, count: number): string[] {
+function captionsOfSeveral({ limit, formula, nodes, runsOnNodes, where }: CaptionSlots, count: number): string[] {
   const times = formatTimes(count)
   const shorter = [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`, `${limit} each`, limit]
-  if (count === 2 && nodes.length === 2)
+  const isOnceEachOfTwo = count === 2 && nodes.length === 2
+  if (isOnceEachOfTwo && runsOnNodes)
     return [`Times out after ${limit}${formula} on ${nodes[0]}, and again on ${nodes[1]}`, ...shorter]
+  if (isOnceEachOfTwo)
+    return [`Times out after ${limit}${formula} for ${nodes[0]}, and again for ${nodes[1]}`, ...shorter]
   if (count === nodes.length) return [`Times out after ${limit}${formula} on each of ${count} nodes`, ...shorter]
   if (nodes.length > 1) return [`Times out ${times} in all${where}, after ${limit} each${formula}`, ...shorter]
   return [

@@ -72,7 +72,7 @@ function retryCaptionsOf(count: string, length: string, backoff: TimerPeriod, co
   const retries = capitalize(count)
   const forms = [`${retries}, with a backoff of ${length}`, retries, `${length} backoff`]
   if (!isNeverRetried(backoff, context)) return forms
-  return [`${retries}, but the first retry is never sent after its backoff of ${length}`, ...forms]
+  return [`${retries}, but the first retry waits for ${length} and then cannot be sent`, ...forms]
 }
 
 /** Whether a backoff expires, but its retry is never sent. A retry has the same `purpose` as its backoff. */
