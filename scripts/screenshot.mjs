@@ -63,6 +63,7 @@ await withBuiltPage(async (open) => {
   for (const [name, link, complete, prepare] of pictures) {
     if (askedNames.length > 0 && !askedNames.includes(name)) continue
     const page = await open(link)
+    await page.setViewportSize({ width: 1440, height: 900 })
     await prepare?.(page)
     await page.locator(complete).first().waitFor({ timeout: 900_000 })
     await page.evaluate(() => scrollTo(0, 0))
