@@ -58,6 +58,8 @@ const askedNames = process.argv.slice(2)
 
 /** The time for the last runs and transitions. */
 const SETTLE_MS = 8000
+/** The part of the window that has the Share menu. */
+const TOP_RIGHT = { x: 840, y: 0, width: 600, height: 400 }
 
 await withBuiltPage(async (open) => {
   for (const [name, link, complete, prepare] of pictures) {
@@ -68,7 +70,8 @@ await withBuiltPage(async (open) => {
     await page.locator(complete).first().waitFor({ timeout: 900_000 })
     await page.evaluate(() => scrollTo(0, 0))
     await page.waitForTimeout(SETTLE_MS)
-    const picture = name === 'first-screen' ? await recordDrags(page) : reduceColors(await page.screenshot())
+    const clip = name === 'share' ? TOP_RIGHT : undefined
+    const picture = name === 'first-screen' ? await recordDrags(page) : reduceColors(await page.screenshot({ clip }))
     writeFileSync(join(root, `docs/${name}.png`), picture)
     await page.close()
     console.log(`Wrote docs/${name}.png`)

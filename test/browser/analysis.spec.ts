@@ -7,7 +7,7 @@ import { test } from './sharedTab.ts'
 test('the start page names its cause, and its worst run opens with a click', async ({ page }) => {
   await openLab(page)
   await expect(await tested(page)).toContainText(
-    /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s10\ss.*KIP-601/,
+    /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s\(10\ss\).*KIP-601/,
   )
   await page.getByRole('button', { name: 'How this was simulated' }).click()
   await page.getByRole('button', { name: 'Show the worst run' }).click()

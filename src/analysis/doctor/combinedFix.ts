@@ -263,7 +263,8 @@ function describeRecheck(reportAfter: Report, separateFixes: number): string {
   // The review simulates a system with the file's settings, and has a row for each situation that it tests.
   const failingRows = reportAfter.review?.failing.length ?? 0
   const sentences = ['We applied the diff to a copy of the file, and checked it again.']
-  if (remainingFindings) sentences.push(`Nothing got worse, and the changed file has ${remainingFindings}.`)
+  if (remainingFindings)
+    sentences.push(`The changes cause no new problem, but the changed file still has ${remainingFindings}.`)
   else if (failingRows > 0) sentences.push('The changed file has no findings.')
   else sentences.push('No finding remains, but we checked only the known values and a few failures.')
 

@@ -11,7 +11,7 @@ const stoppedWrites = {
   waitChanges: (failure, now, before) => `if ${failure}, writes now stop for ${now} instead of ${before}`,
   neverRecovers: (failure) => `If ${failure}, writes do not resume in this system, whatever the timeout is.`,
   rareRace: (wait) =>
-    `In rare cases, the producer reconnects to the silent leader just before it hears of the new one. Writes then stop for ${wait}. No value of this timeout rules that out, so this answer ignores it.`,
+    `In rare cases, the producer reconnects to the failed leader just before it learns that there is a new leader. Writes then stop for ${wait}. That can happen with any value of this timeout, so the safe range does not take it into account.`,
 } satisfies Partial<TradeOffWords>
 
 export const brokerSessionWords: TradeOffWords = {
@@ -39,7 +39,7 @@ export const frozenLeaderWords: TradeOffWords = {
   ...requestDelayWords,
   failure: 'the leader freezes and does not come back',
   whyWaitExceedsValue:
-    'The producer can notice an expired request several seconds late, or try the old leader once more before it turns to the new one. That is why writes can stop for much longer than this timeout.',
+    'Sometimes the producer notices the timeout several seconds late, or tries the old leader again before it switches to the new one. That is why writes can stop for much longer than this timeout.',
 }
 
 export const replicaLagWords: TradeOffWords = {

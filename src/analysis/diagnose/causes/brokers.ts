@@ -117,14 +117,14 @@ export const brokerCauses = {
     text: 'The partition has no leader',
     shownBy: 'offline partitions in the controller’s log',
     confirm: `Check whether ${topics('--unavailable-partitions')} lists the partition, and whether the controller’s metric \`OfflinePartitionsCount\` is above 0.`,
-    longer: 'A longer timeout helps only if a replica is back in time.',
+    longer: 'A longer timeout helps only if a replica returns before the timeout expires.',
     setups: ({ after }) => ({ requests: [{ ...fault('no leader', { until: after() }), sendAt: 0 }] }),
   },
   'min-isr': {
     text: 'Fewer replicas are in sync than min.insync.replicas requires',
     shownBy: '“NotEnoughReplicasException” in the leader’s log',
     confirm: `Check whether ${topics('--under-min-isr-partitions')} lists the partition.`,
-    longer: 'A longer timeout helps only if a replica is back in time.',
+    longer: 'A longer timeout helps only if a replica returns before the timeout expires.',
     setups: ({ at }) => ({ requests: [fault('answer error', { at: Math.max(at - 1000, 0) })] }),
   },
   'few-replicas': {

@@ -52,7 +52,7 @@ export const connectionCauses = {
     shownBy: 'connection attempts that time out',
     confirm:
       'While the error lasts, check whether `nc -vz HOST PORT` hangs on the client’s host. If `nc` connects, packets may still be dropped on connections that were already open. In that case, `ss -ti` shows retransmissions on them.',
-    longer: 'A longer timeout helps only if the host is back in time.',
+    longer: 'A longer timeout helps only if the host returns before the timeout expires.',
     setups: ({ at }) => ({ requests: [fault('black hole', { at })] }),
   },
   backlog: {
@@ -98,7 +98,7 @@ export const connectionCauses = {
     text: 'A proxy accepts the connection, but has no broker behind it',
     shownBy: 'the log of the proxy',
     confirm: `Check whether \`nc -vz HOST PORT\` succeeds while ${API_VERSIONS} fails. A published Docker port behaves like this if the broker listens only on localhost inside its container.`,
-    longer: 'A longer timeout helps only if a broker is back in time.',
+    longer: 'A longer timeout helps only if a broker returns before the timeout expires.',
   },
   'proxy-closed': {
     text: 'A proxy, a load balancer or a service mesh closed the connection',
@@ -162,7 +162,7 @@ export const connectionCauses = {
     shownBy: '“Rebootstrapping with” in the client’s log',
     confirm:
       'Look for `Rebootstrapping with` in the client’s log, after its connections fail. Since Kafka 4.0, the client goes back to its bootstrap servers like this by default. If the brokers were running, check their advertised addresses. With `metadata.recovery.strategy=none`, the producer keeps its metadata, and send() buffers the records of known topics. But then the client cannot recover if all brokers get new addresses.',
-    longer: 'A longer timeout helps only if a broker is back in time.',
+    longer: 'A longer timeout helps only if a broker returns before the timeout expires.',
     setups: ({ after }) => ({
       requests: [
         {

@@ -9,7 +9,7 @@ export const controllerCauses = {
     text: 'A majority of the controllers is not available',
     shownBy: 'the controllers’ lines about elections at that time',
     confirm: `Check whether ${quorum('--status')} fails, and whether the metric \`ActiveControllerCount\` is 0 on all controllers.`,
-    longer: 'A longer timeout helps only if a majority is back in time.',
+    longer: 'A longer timeout helps only if a majority returns before the timeout expires.',
     setups: ({ at, after }) => ({
       quorum: [0, 2].map((other) => ({ faults: [1, other].map((node) => ({ kind: 'stop', node, at })) })),
       failover: [

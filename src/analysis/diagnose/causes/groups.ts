@@ -144,14 +144,14 @@ export const groupCauses = {
     text: 'The offsets topic is missing or lacks a leader, so the group has no coordinator',
     shownBy: 'errors about __consumer_offsets in the brokers’ logs',
     confirm: `Check whether ${topics('--topic __consumer_offsets')} finds the topic, and whether each partition has a leader. If the topic is missing, compare \`offsets.topic.replication.factor\` with the number of brokers.`,
-    longer: 'A longer timeout helps only if the coordinator is back in time.',
+    longer: 'A longer timeout helps only if the coordinator returns before the timeout expires.',
     setups: () => ({ requests: [ofAll('no coordinator')] }),
   },
   'offsets-min-isr': {
     text: 'The offsets topic has fewer replicas in sync than min.insync.replicas',
     shownBy: 'errors about __consumer_offsets in the brokers’ logs',
     confirm: `Check whether ${topics('--under-min-isr-partitions')} lists \`__consumer_offsets\`.`,
-    longer: 'A longer timeout helps only if a replica is back in time.',
+    longer: 'A longer timeout helps only if a replica returns before the timeout expires.',
     setups: ({ at, after }) => ({
       consumers: [
         {

@@ -24,7 +24,7 @@ const sending = (times: readonly number[], fault: object): object => ({
 const SENT_AT = 5000
 const afterConnecting = (fault: object): Omit<Situation, 'id' | 'label'> => ({
   measure: 'slowest',
-  note: 'The record is sent at 5 s. The connection is already open, because of an earlier record. The Java client can also ask for metadata on its open bootstrap connection.',
+  note: 'The record is sent at 5 s. The connection is already open, because of an earlier record. The Java client also keeps its first connection to the bootstrap server open, and can send a metadata request there.',
   world: sending([0, SENT_AT], { at: '2 s', ...fault }),
 })
 

@@ -119,7 +119,7 @@ export function setupTimeoutIsTooShort({ setback, attempts }: ConnectionFacts): 
     ({ readyAt, setupTimeout }) => readyAt !== undefined && setupTimeout > 1.5 * first.setupTimeout,
   )
   const text = hasGrown
-    ? 'The connection needs longer to open than the setup timeout allows. The client doubles that timeout after each failure, until it is long enough.'
+    ? 'The connection needs longer to open than the setup timeout allows. The client doubles that timeout after each failure, up to a maximum.'
     : 'The connection needs longer to open than the setup timeout allows, so the client gives up on a broker that would answer.'
   return { text, timers: ['setup'] }
 }

@@ -80,7 +80,7 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
       `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter than the timeout.`,
     )
   return aboutSession(
-    `A frozen consumer cannot send heartbeats, so to the coordinator it looks like a crashed one. It removes ${name} after the session timeout of ${formatSession(facts)}.`,
+    `A frozen consumer cannot send heartbeats, so it looks like a crashed one. The coordinator removes ${name} after the session timeout of ${formatSession(facts)}.`,
   )
 }
 

@@ -15,7 +15,7 @@ export const acksCheck: Check = {
   id: 'M14',
   title: 'acks and a leader crash',
   problem: 'If the leader crashes, records that the producer counts as sent are lost',
-  rule: 'The leader checks min.insync.replicas and waits for its followers only if the producer uses acks=all.',
+  rule: 'Before it acknowledges a write, the leader checks min.insync.replicas and waits for its followers only if the producer uses acks=all.',
   source: 'Partition.appendRecordsToLeader; KAFKA-1555',
   components: ['producer'],
   async examine(config, run) {

@@ -28,7 +28,8 @@ export const setupWords: TradeOffWords = {
 
 /** The request timeout must outlast the same delay in each lab, but it detects another failure. */
 export const requestDelayWords = {
-  purpose: 'The producer gives up on a request that has no response after this long, and sends its records again.',
+  purpose:
+    'If a request gets no response within this timeout, the producer gives up on it, and sends the records again.',
   delay: {
     ask: ['A healthy broker can freeze for ', ', as in a garbage collection.'],
     condition: (length) => `a broker can freeze for ${length}`,
