@@ -1,8 +1,6 @@
 // The effects and the measured costs of a change, each as a before and an after from the same case.
 
-import { describeFailedWait } from '../../base/core/measure.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
-import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
@@ -14,27 +12,9 @@ import type { MeasuredCost } from '../trials/fix.ts'
 
 type StatedMove = Pick<Move, 'id' | 'was' | 'is'>
 
-/** `Failed: 801 → 0`. The values are written as in the answer's table. */
-export function describeMove(scenario: Scenario, { id, was, is }: StatedMove): string {
-  const { column, unit, isFlag } = labOf(scenario).measures[id]
-  const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
-  const values = [was, is].map((reading, side) => {
-    const { value, fails, isEndless } = reading
-    if (unit === 'count' && isFlag) return value > 0 ? 'yes' : 'no'
-    if (unit === 'count') return formatNumber(value)
-    if (isEndless) return 'never ends'
-    if (fails) return describeFailedWait(reading, formatMeasureAmount(results, id, side))
-    if (value === 0) return '0'
-    const noLongerFails = side === 1 && was.fails
-    const amount = formatMeasureAmount(results, id, side)
-    return noLongerFails ? `succeeds after ${amount}` : amount
-  })
-  return `${column}: ${values.join(' → ')}`
-}
-
 /** Returns `Benefit: writes stop for 7.6 s instead of 10 s`, without a period. `scope` says in which run, or is empty. */
 export function describeBenefit(scenario: Scenario, moves: readonly StatedMove[], scope: string): string {
-  const clauses = moves.map((move) => compareInWords(scenario, move)).join(', and ')
+  const clauses = moves.map((move) => describeMove(scenario, move)).join(', and ')
   return scope ? `Benefit: ${scope}, ${clauses}` : `Benefit: ${clauses}`
 }
 
@@ -51,13 +31,20 @@ export function costOf({ condition, moves, countedUntil, scenario }: MeasuredCos
 function describeWorseMove(scenario: Scenario, move: Move): string {
   const { id, measure, was, is } = move
   if (measure.drawback) return lowerFirst(measure.drawback)
-  if (was.value > 0) return compareInWords(scenario, move)
+  if (was.value > 0) return describeMove(scenario, move)
   // A drawback is new by definition, so the 0 before the change needs no words.
   return stateReading(scenario, is, formatMeasureAmount({ scenario, readings: [{ [id]: is }] }, id, 0))
 }
 
-/** Returns the lab's clause about the result with the change, and then the result without it. */
-function compareInWords(scenario: Scenario, move: StatedMove): string {
+/**
+ * Returns the lab's clause about the result with the change, and then the result without it: `writes stop for 7.6 s instead
+ * of 10 s`, or `no records fail (today, 21 records fail)`. `before` introduces the earlier result.
+ */
+export function describeMove(
+  scenario: Scenario,
+  move: StatedMove,
+  before: 'without the change' | 'today' = 'without the change',
+): string {
   const { id, was } = move
   // "No write succeeds" is true, but the point of the change is that no acknowledged record is lost.
   const is = move.is.hasNothingToCount ? { ...was, value: 0 } : move.is
@@ -67,5 +54,5 @@ function compareInWords(scenario: Scenario, move: StatedMove): string {
   const endsAlike = wordingIdOf(was) === wordingIdOf(is) && was.value > 0 && is.value > 0
   if (isTime && endsAlike && hasAmount(scenario, is))
     return stateReading(scenario, is, `${amountAfter} instead of ${amountBefore}`)
-  return `${stateReading(scenario, is, amountAfter)} (without the change, ${stateReading(scenario, was, amountBefore)})`
+  return `${stateReading(scenario, is, amountAfter)} (${before}, ${stateReading(scenario, was, amountBefore)})`
 }

@@ -21,7 +21,12 @@ import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
 const COST_CASES = 2
 const MAX_ROUNDS = 3
 
-export type SearchedAdvice = Advice & { readonly need: RowRequirement; readonly chosen: Chosen }
+export type SearchedAdvice = Advice & {
+  readonly need: RowRequirement
+  readonly chosen: Chosen
+  /** The clause of `result` that says what improves. */
+  readonly gain: string
+}
 
 /** What a caller with several rows knows from its full tests. */
 type TestedRows = {
@@ -68,10 +73,11 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const described = describeTriedChange({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
     const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
-    const result =
+    const gain =
       was && is && was.value !== is.value
-        ? describeMove(system, { id, was, is })
-        : `With this change, the requirement “${requirement}” is met`
+        ? describeMove(system, { id, was, is }, today.isMet ? 'without the change' : 'today')
+        : `the requirement “${requirement}” is met`
+    const result = `Benefit: ${gain}`
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =
       [isOnlyForOthers && 'This change is needed only because of the other changes.', writeRemedyNote(remedy, changed)]
@@ -83,6 +89,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
         costs: [...ofRow, ...described.costs],
         need,
         chosen,
+        gain,
         measure: id,
         requirement,
         result,
@@ -132,13 +139,14 @@ export function* adviceForRequirements(
   return []
 }
 
-function asOneAdvice({ changed, chosen }: ValueSearch, parts: readonly Advice[]): Advice[] {
+function asOneAdvice({ changed, chosen }: ValueSearch, parts: readonly SearchedAdvice[]): Advice[] {
   const settings = stepsOf(chosen)
   const apply = (scenario: Scenario, variant: number): Scenario => applyValueChanges(scenario, variant, settings)
+  const gains = new Set(parts.map(({ gain }) => gain))
   return parts.slice(0, 1).map(({ measure, requirement, shortResult }) => ({
     ...describeTriedChange({ scenario: changed, settings, apply, costs: [] }),
     ...{ measure, requirement, shortResult, verified: 'It meets the requirements in the full test.' },
-    result: [...new Set(parts.map(({ result }) => result))].join(', '),
+    result: `Benefit: ${[...gains].join(', and ')}`,
     note: parts.flatMap(({ note }) => note ?? []).join(' ') || undefined,
     costs: parts.flatMap(({ costs }) => costs),
   }))

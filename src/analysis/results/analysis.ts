@@ -31,7 +31,7 @@ export type Advice = {
   /** The id of the measure that improves, and a requirement for a sweep. */
   readonly measure: string
   readonly requirement: string
-  /** What improves: `Failed: 801 → 0`. */
+  /** What improves: `Benefit: writes stop for 7.6 s instead of 10 s`. */
   readonly result: string
   /** The same with only its first measure, for where there is little room. */
   readonly shortResult: string

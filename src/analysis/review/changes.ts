@@ -1,5 +1,6 @@
 // Explains the changes that a review proposes: what each one gains, what it costs, and whether an upgrade would do too.
-// For example, a longer delivery timeout gets the result "Failed: 801 → 0 if a follower stalls".
+// For example, a longer delivery timeout gets the result
+// "Benefit: if a follower stalls, no records fail (today, 21 records fail)".
 //
 // The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`. These terms are used
 // below:
@@ -13,7 +14,7 @@
 // A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
 // in the same order. The system has one variant, with index 0.
 
-import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -47,20 +48,20 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
   const warning = describeNewlyUntested(listedRows)
 
   return drafts.map((draft): Advice => {
-    const { need: draftedNeed, chosen, ...draftedAdvice } = draft
+    const { need: draftedNeed, chosen, gain: draftedGain, ...draftedAdvice } = draft
     // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
     // so the largest one can be shown.
     const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
     const { before, after } = rows[need.row]
-    const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draft.result
+    const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draftedGain
     const heldToday = before.statusAt(need.index) === 'holds'
     const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
     const causedCosts = costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
     const isVerified = !warning && after.statusAt(need.index) === 'holds'
     return {
       ...draftedAdvice,
-      result: `${gain} ${describeAsCondition(before.failure)}${describeBasis(draft, drafts, heldToday)}`,
-      shortResult: gain,
+      result: `Benefit: ${describeAsCondition(before.failure)}, ${gain}${describeBasis(draft, drafts, heldToday)}`,
+      shortResult: `Benefit: ${gain}`,
       note: notes.join(' ') || undefined,
       ...(isVerified && {
         verified: 'This change was tested in every failure, together with any other proposed changes.',
@@ -95,7 +96,7 @@ function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experim
   })
 }
 
-/** Returns `Failed: 801 → 0` or `No records fail`. Returns undefined unless the need fails today and has a gain to show. */
+/** Returns a clause about what improves. Returns undefined unless the need fails today and has a gain to show. */
 function describeGainOverToday(
   system: Scenario,
   { requirement, index }: RowRequirement,
@@ -108,17 +109,17 @@ function describeGainOverToday(
   // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
   // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
   const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
-  if (lacksUsefulFigure) return capitalize(describeRequirement(requirement))
+  if (lacksUsefulFigure) return describeRequirement(requirement)
   if (!was || !is || was.value === is.value) return undefined
-  return describeMove(system, { id, was, is })
+  return describeMove(system, { id, was, is }, 'today')
 }
 
-/** Returns words to add to a result whose gain is not simply that of this one change over today, or an empty string. */
+/** Returns a sentence to add to a result whose gain is not simply that of this one change over today, or an empty string. */
 function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
-  // The need holds today, and only the other changes would break it. So the figure before the arrow is not today's.
-  if (heldToday) return ', compared with making only the other changes'
+  // The need holds today, and only the other changes would break it. So the earlier figure is not today's.
+  if (heldToday) return '. This comparison assumes that you make the other changes'
   const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
-  return sharesNeed ? ', together with another change' : ''
+  return sharesNeed ? '. This result also needs another of the proposed changes' : ''
 }
 
 /**

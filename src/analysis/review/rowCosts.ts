@@ -1,11 +1,11 @@
 // Finds what the proposed changes make worse in the rows of a review. A row is one failure, tested `before` and `after`
-// the changes. A cost is a sentence such as "Writes stop: 32 s → 44 s if a follower stalls."
+// the changes. A cost is a sentence such as "If a follower stalls, writes stop for 44 s instead of 32 s."
 //
 // The review also lists all rows, with an arrow wherever a value changes. A cost uses the same values and the same
 // threshold as that list, so each arrow to a worse value has its cost.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { formatList } from '../../base/core/text/grammar.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { describeMove } from '../causes/effects.ts'
 import type { Cost } from '../results/analysis.ts'
@@ -25,7 +25,7 @@ export type RowCost = {
   readonly worst: WorstRun
 }
 
-/** A row in which a measure gets worse. `figures` is a text such as `Writes stop: 32 s → 44 s`. */
+/** A row in which a measure gets worse. `figures` is a clause such as `writes stop for 44 s instead of 32 s`. */
 type WorseRow = { readonly test: RowTest; readonly worst: WorstRun; readonly figures: string }
 
 /** Returns the costs in one measure, the worst first. Rows with the same figures are named together. */
@@ -39,8 +39,9 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
   return [...rowsByFigures].map(([figures, group]) => {
     const conditions = formatList(group.map((row) => describeAsCondition(row.test.failure)))
     const { test, worst } = group[0]
+    const text = `${capitalize(conditions)}, ${figures}.`
     // The scenario lets the user open the worst run. `where` is its case: a seed and a start of the faults.
-    const cost = { text: `${figures} ${conditions}.`, measures: [measureId], scenario: test.cases.shown(worst.where) }
+    const cost = { text, measures: [measureId], scenario: test.cases.shown(worst.where) }
     return { id: measureId, test, worst, cost }
   })
 }
@@ -60,7 +61,7 @@ function findWorsening({ before, after }: ComparedRow, measureId: string): Worse
   const crossesLimit = requirements.some((requirement) => holds(requirement, was) && !holds(requirement, is))
   const measure = labOf(after.scenario).measures[measureId]
   if (!crossesLimit && compareWorst(measure, was, is) !== 'worse') return undefined
-  return { test: after, worst, figures: describeMove(after.scenario, { id: measureId, was, is }) }
+  return { test: after, worst, figures: describeMove(after.scenario, { id: measureId, was, is }, 'today') }
 }
 
 /** Returns whether a row is in the review's list. Some rows are listed only if they fail, today or with the changes. */

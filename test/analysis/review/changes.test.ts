@@ -124,7 +124,7 @@ fullBudgetTest('a backlog that can overrun the poll interval gets smaller batche
   const [{ changes }] = review.variants
   expect(rowIn(review, 'consumer-crashes').status).toBe('fails')
   expect(linesOf(changes).join()).toContain('max.poll.records=')
-  expect(changes.advice[0].result).toMatch(/^Reads stop for at most 90\ss/)
+  expect(changes.advice[0].result).toMatch(/^Benefit: if .*, reads stop for at most 90\ss/)
   expect(JSON.stringify(reasonsOf(review.variants[0]))).toContain('One poll can return a backlog')
   expect(changes.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
 })
@@ -170,5 +170,7 @@ test('a change that only the others make necessary states the worst value of its
   }).variants
   const { result, note } = changes.advice.at(-1)
   expect(note).toBe('This change is needed only because of the other changes.')
-  expect(result).toContain(`→ ${formatResultDuration(changes.rows.at(-1).outcomes.outage.reading.value)} if`)
+  expect(result).toContain(
+    `writes stop for ${formatResultDuration(changes.rows.at(-1).outcomes.outage.reading.value)} instead of`,
+  )
 })

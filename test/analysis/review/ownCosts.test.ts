@@ -9,6 +9,7 @@ import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { ReviewWork, reviewOf } from '../../../src/analysis/review/review.ts'
 import { differsIn } from '../../../src/analysis/review/shownRows.ts'
 import { describeAsCondition } from '../../../src/analysis/review/words.ts'
+import { lowerFirst } from '../../../src/base/core/text/grammar.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -41,8 +42,8 @@ test('each value that the list shows as worse is a cost, with its row', () => {
         if (!differsIn(review, id, row, changes.rows[n]) || is.value < was.value) continue
         const cost = changes.advice[0].costs.find(
           ({ text }) =>
-            text.includes(describeAsCondition(row.failure)) &&
-            text.includes(describeMove(review.system, { id, was, is })),
+            lowerFirst(text).includes(describeAsCondition(row.failure)) &&
+            text.includes(describeMove(review.system, { id, was, is }, 'today')),
         )
         expect(cost?.measures, `${id} ${describeAsCondition(row.failure)}`).toEqual([id])
         named++

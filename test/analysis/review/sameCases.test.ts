@@ -163,7 +163,10 @@ test('a cost about a row has that row’s figures, and stands under the change t
   const [{ rows, changes }] = review.variants
   const [was, is] = [rows, changes.rows].map((all) => all.at(-1).outcomes.outage.reading)
   const costs = changes.advice.map((each) =>
-    each.costs.map(({ text }) => text).filter((text) => /^Writes stop.*stalls/.test(text)),
+    each.costs.map(({ text }) => text).filter((text) => /stalls.*, writes stop/.test(text)),
   )
-  expect(costs).toEqual([[`${describeMove(review.system, { id: 'outage', was, is })} if a follower stalls.`], []])
+  expect(costs).toEqual([
+    [`If a follower stalls, ${describeMove(review.system, { id: 'outage', was, is }, 'today')}.`],
+    [],
+  ])
 })

@@ -1,6 +1,6 @@
 // Turns confirmed changes into the entries of "What to set", and rates each so that they can be ordered.
 //
-// An entry states an effect, such as "Failed: 801 → 0". The 801 should be the figure that the user sees in the table. The
+// An entry states an effect, such as "7.6 s instead of 10 s". The 10 s should be the figure in the user's table. The
 // trials that confirmed the change can have another figure, because they can be reduced to a smaller system, or end at
 // another time. So each change is run once more, in the same way as the run on the screen.
 //

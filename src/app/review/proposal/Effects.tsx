@@ -1,5 +1,5 @@
 // Says what the changed settings of a review gain and cost: first a warning if they are worse than today's, then the gains,
-// such as `Failed: 801 → 0`, and then the drawbacks.
+// and then the drawbacks.
 //
 // The changes are the result of the review's search, a draft that the search can still replace, or the user's own
 // proposal. The review has these texts only for the values on screen.
