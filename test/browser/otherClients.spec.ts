@@ -13,7 +13,7 @@ test('a compressed log that fits 2 clients gets the run of the chosen one, which
     .locator('input[type=file]')
     .setInputFiles({ name: 'app.log.gz', mimeType: 'application/gzip', buffer })
   const result = page.locator('.doctor-result[aria-busy=false]')
-  await expect(result).toContainText('fits Java and KafkaJS')
+  await expect(result).toContainText('can come from Java or KafkaJS')
   await page.getByRole('combobox', { name: 'Log of' }).selectOption('kafkajs')
   await expect(result).toContainText('it is sessionTimeout')
   await result.getByText('Show it in the lab').first().click()

@@ -151,7 +151,9 @@ test('validated settings without a recording are accepted, or are called removed
 
 test('an upgrade names the release that changes a finding, and omits a default that the file overrides', async () => {
   const { upgrade } = await check('acks=1', { kafka: '2.8', to: '4.4' })
-  expect(toPlainText(upgrade[0].sentence)).toContain('From Kafka 3.0 (rated notable in older releases): Idempotence is off')
+  expect(toPlainText(upgrade[0].sentence)).toContain(
+    'From Kafka 3.0 (rated notable in older releases): Idempotence is off',
+  )
   expect(JSON.stringify(upgrade)).not.toContain('KIP-679')
 })
 
