@@ -184,7 +184,7 @@ function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap 
   // then be wrong, so there is none if the leader has links to a majority.
   const linkedVoters = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
   if (2 * linkedVoters.length > world.voters.length) return undefined
-  return `The followers notice that the leader ${name} is cut off only after their fetch timeout of ${timeout}.`
+  return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`
 }
 
 /** Returns the sentence on how the election goes. */
@@ -204,7 +204,7 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
   if (waitsForTimeout)
     return {
-      text: 'At first, several candidates split the votes, so they must wait for the election timeout and try again.',
+      text: 'A split vote then delays them by an election timeout.',
       timers: ['election'],
     }
   return { text: `At first, several candidates split the votes, so ${winner} wins only the second election.` }
