@@ -32,7 +32,7 @@ export const presetTexts: PresetTexts = {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'bootstrap.servers', 'firewall'],
     background:
-      'A client tries one bootstrap server at a time. If that broker is offline, the kernel repeats the SYN (the packet that opens a connection) until tcp_syn_retries is used up. Since Kafka 2.7, the client gives up after socket.connection.setup.timeout.ms and tries another broker (KIP-601).',
+      'A client tries one bootstrap server at a time. If that broker is offline and its packets are dropped, the kernel repeats the SYN (the packet that opens a connection) until tcp_syn_retries is used up. Since Kafka 2.7, the client gives up after socket.connection.setup.timeout.ms and tries another broker (KIP-601).',
   },
   'offline-servers': {
     problem: problems.bootstrap,
