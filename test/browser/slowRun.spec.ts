@@ -43,7 +43,7 @@ test('a slow run shows how far it is', async ({ page }) => {
     route.fulfill({ contentType: 'text/javascript', body: `${builtFileAt(route.request().url())}\n{${slow}}` }),
   )
   await page.goto('/#c1.two-dead.3')
-  await expect(page.locator('.computing')).toContainText(/Simulation [2-9] is at [1-9]/)
+  await expect(page.locator('.computing')).toContainText(/Simulation [2-9] has reached [1-9]/)
 })
 
 for (const [link, result] of [

@@ -65,7 +65,7 @@ test('a cost that keeps growing states the length of its run', () => {
   const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
   const [counted] = perform(findFirstFix(baseline, [upgraded], {})).costs
   expect(costOf(counted).text).toMatch(
-    /^In a run of \d+ s, the quorum has \d+ expired fetch timers? \(without the change, the quorum has \d+ expired fetch timers?\)\.$/,
+    /^In a run of \d+ s, a follower’s fetch timeout expires \d+ times \(without the change, a follower’s fetch timeout expires (twice|\d+ times)\)\.$/,
   )
 })
 

@@ -106,7 +106,7 @@ describe('advice', () => {
     const [{ measures, changes }] = analyze({ lab: 'quorum', until: '40 s', world: { faults } }).variants
     expect(measures.elections.value).toBe(0)
     expect(changes[0].result).toMatch(
-      /^Benefit: .*no fetch timer expires \(without the change, the quorum has \d+ expired fetch timers?/,
+      /^Benefit: .*the fetch timeout never expires \(without the change, a follower’s fetch timeout expires \d+ times/,
     )
   })
 

@@ -78,6 +78,6 @@ test('a kafkaJS block has its own defaults, unless an option replaces them', () 
 
 test.for(['delivery.timeout.ms', 'message.timeout.ms'])('a finding states no value for an unknown %s', async (key) => {
   const said = JSON.stringify(await command('doctor -', `bootstrap.servers=a:9092,b:9092\nretries=0\n${key}=\${T}`))
-  expect(said).toContain('retries=0 does not outlast')
+  expect(said).toContain('retries=0 is not enough')
   expect(said).not.toMatch(new RegExp(`${key}=\\d`))
 })

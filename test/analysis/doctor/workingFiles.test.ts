@@ -115,7 +115,7 @@ test.each([
 
 test('a record that is lost in any case is no trade-off of min.insync.replicas', async () => {
   const { stdout } = await command('doctor - --brokers 3 --kafka 2.8', 'default.replication.factor=3')
-  expect(stdout).toMatch(/min\.insync\.replicas=2.*Trade-off: the partition fails/)
+  expect(stdout).toMatch(/min\.insync\.replicas=2.*Trade-off: the producer gets an error/)
 })
 
 const compose = (image: string, variable: string): string =>

@@ -43,7 +43,7 @@ test('each step adds at most one lane and highlights it, from the kernel to the 
 test('it starts with the 927 s of tcp_retries2 in Kafka 0.8.2', () => {
   const { source, texts } = pictureOf(built[0])
   const parts = partsOf(built[0].text, source).map(({ text }) => text)
-  expect(parts.join('')).toMatch(/0\.8\.2.*tcp_retries2.*927\ss/)
+  expect(parts.join('')).toMatch(/0\.8\.2.*927\ss.*tcp_retries2/)
   expect(texts).toContain('927 s')
 })
 

@@ -25,7 +25,7 @@ test.each([
   ],
   ['twice', /^Broker 1 freezes/, /request .* times out/, /for the 2nd time/],
   ['killed', /^Broker 1 is killed/, /fences broker 1/, /makes broker 2 the leader/],
-  ['pause', /^n1 freezes/, /no successful Fetch/, /holds 1 unnecessary election/],
+  ['pause', /^n1 freezes/, /not had a successful Fetch/, /holds 1 unnecessary election/],
   ['two-fail', /^A loses m0/, /becomes the leader/, /m0 is lost/],
   ['my-crash', /^Consumer 1 is killed/, /without a heartbeat/, /^Reading stops/],
 ])('%s shows its fault, its timer and the effect', (link, ...texts) =>

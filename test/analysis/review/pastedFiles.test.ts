@@ -91,5 +91,5 @@ test.each([
 ])('with %s, the concurrency is named as not used', (_, concurrency, given) => {
   const { system, notes } = paste(spring(concurrency), given)
   expect(system.world).toEqual(paste('spring.kafka.consumer.max-poll-records=50', given).system.world)
-  expect(notes.join(' ')).toMatch(/concurrency\S* is not used/)
+  expect(notes.join(' ')).toMatch(/does not use \S*concurrency/)
 })

@@ -100,7 +100,7 @@ describe('a case that only the other side’s test has', () => {
     const { before, after, warning } = compared(0)
     expect([before.statusFor(), after.statusFor()]).toEqual(['holds', 'fails'])
     expect(before.worst.get('outage').reading).toEqual(after.worst.get('outage').reading)
-    expect(warning).toMatch(/miss outage <= 40\ss/)
+    expect(warning).toMatch(/do not meet outage <= 40\ss/)
   })
 
   test('makes the proposal fail', () => {

@@ -34,7 +34,7 @@ describe('Kafka versions', () => {
     ['client', '3.10', 'Kafka 3.10 is not known. Use a version from 0.8.2 to 4.4'],
     ['client', '0.8.1', 'Kafka 0.8.1 is too old for this lab.'],
     ['client', 'newest', '"newest" is not known.'],
-    ['quorum', '3.6.1', 'no check-quorum'],
+    ['quorum', '3.6.1', 'does not check whether it still has a majority'],
     ['replication', '2.0.1', 'Kafka 2.0.1 is not supported.'],
   ])('the %s lab refuses %s', (lab, input, says) => expect(parsed(lab, input)).toContain(says))
 
@@ -44,17 +44,17 @@ describe('Kafka versions', () => {
   })
 
   test.each([
-    ['client', '0.10', 'recordings of 0.10.2.2.'],
-    ['client', '0.10.1.0', 'recordings of 0.10.1.1.'],
-    ['client', '2.4.0', 'recordings of 2.4.0.'],
-    ['client', '2.4', 'recordings of 2.6.0.'],
-    ['client', '3.1.0', 'recordings of 3.1.2, except for “Start of CHECKING_API_VERSIONS”.'],
-    ['requests', '4.0.1', 'recordings of 4.4.0, except for “Memory of a batch that expires in flight”.'],
-    ['quorum', '3.9.0', 'recordings of 3.9.0.'],
-    ['quorum', '3.9', 'recordings of 3.9.1.'],
+    ['client', '0.10', 'recorded behavior of 0.10.2.2.'],
+    ['client', '0.10.1.0', 'recorded behavior of 0.10.1.1.'],
+    ['client', '2.4.0', 'recorded behavior of 2.4.0.'],
+    ['client', '2.4', 'recorded behavior of 2.6.0.'],
+    ['client', '3.1.0', 'recorded behavior of 3.1.2, except for “Start of CHECKING_API_VERSIONS”.'],
+    ['requests', '4.0.1', 'recorded behavior of 4.4.0, except for “Memory of a batch that expires in flight”.'],
+    ['quorum', '3.9.0', 'recorded behavior of 3.9.0.'],
+    ['quorum', '3.9', 'recorded behavior of 3.9.1.'],
     ['replication', '1.1.0', 'rules of 1.1.'],
-  ])('in the %s lab, %s follows the %s', (lab, kafka, basis) =>
-    expect(describeReleaseBasis(labOf({ lab }), kafka)).toBe(`Kafka ${kafka} follows the ${basis}`),
+  ])('in the %s lab, %s is simulated with the %s', (lab, kafka, basis) =>
+    expect(describeReleaseBasis(labOf({ lab }), kafka)).toBe(`Kafka ${kafka} is simulated with the ${basis}`),
   )
 
   test.each(['send', 'produce', 'consumer', 'admin', 'quorum', 'replication'])(

@@ -57,7 +57,7 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
   let offer = 'nothing'
   if (lab) offer = partOf(lab, 'convert')?.(run.scenario) ? 'offered' : 'said'
   expect(offer).toBe(expected)
-  expect(reasonOf(run, comparedOf(run)).includes('No other broker takes over')).toBe(lab !== undefined)
+  expect(reasonOf(run, comparedOf(run)).includes('no other broker takes over')).toBe(lab !== undefined)
 })
 
 test('the conversion keeps the brokers, faults, variants and the rate of records', () => {

@@ -69,7 +69,7 @@ test('the failed commits of a cooperative rebalance are a lower bound', () => {
 
 test('a controller without a majority can still fence a broker', () => {
   const { world } = twoControllers
-  expect(caveatsOf(twoControllers)).toContain('without a majority')
+  expect(caveatsOf(twoControllers)).toContain('has lost its majority')
   expect(caveatsOf({ ...twoControllers, world: { ...world, faults: world.faults.slice(0, 1) } })).not.toContain(
     'majority',
   )

@@ -21,7 +21,7 @@ test('the results say whether send() blocks, fails immediately or fails after a 
   expect(result('Kafka 0.8.2')).toHaveTextContent('behind the records that fill the buffer')
   for (const name of ['Kafka 0.8.2, non-blocking', 'Kafka 3.9'])
     expect(result(name)).toHaveTextContent('BufferExhaustedException')
-  expect(screen.getByRole('table')).toHaveTextContent(/fails after 0 ms.*fails after 2000 ms/)
+  expect(screen.getByRole('table')).toHaveTextContent(/fails after 0 ms.*2000 ms, then the Future fails/)
 })
 
 test('the difference is a lower bound while a call blocks', () => {
