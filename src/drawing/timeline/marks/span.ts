@@ -119,7 +119,13 @@ function requestZoomLabel(
       align: 'start',
       texts: [`↑ ${name} ${formatDuration(length)}`],
     },
-    { ...style, from: 0, to: left + END_INSET, align: 'end', texts: [`${name} ${formatDuration(length)} ↑`] },
+    {
+      ...style,
+      from: 0,
+      to: Math.min(left + END_INSET, axis.width),
+      align: 'end',
+      texts: [`${name} ${formatDuration(length)} ↑`],
+    },
   ])
 }
 
