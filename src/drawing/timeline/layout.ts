@@ -197,7 +197,10 @@ function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
   const rows = layOutLaneRows(lane, top + Math.round((above + spacing.padding) * scale), options)
   const { states, words, bottom } = rows
   // The label row is mostly empty, so it also separates two lanes unless it holds messages.
-  const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : spacing.padding * scale
+  const isSeparatedByLabels = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message')
+  // A node's unfolded lane has its timers below it, and their red ticks must not touch the labels.
+  const gapBelowLabels = lane.isUnfolded ? 1 : 0
+  const padding = (isSeparatedByLabels ? gapBelowLabels : spacing.padding) * scale
   const space = hasArrows(lane) && !isLast ? arrowSpace : 0
   const nameBottom = lane.about && above === 0 ? states.top + (NAME_WITH_SUBTITLE + spacing.padding / 2) * scale : 0
   const height = Math.ceil(Math.max(bottom + padding + space, nameBottom) - top)
