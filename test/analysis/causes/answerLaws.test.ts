@@ -1,8 +1,8 @@
 // Further runs must not contradict the causes, the ranges and the advice of an answer.
 
 import { expect } from 'vitest'
+import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
 import { inputOf, releaseInput } from '../../../src/base/scenario/inputs/inputs.ts'
-import { labOf } from '../../../src/base/scenario/labs.ts'
 import { analyze, run } from '../../../src/entry/library/index.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
 
@@ -59,5 +59,5 @@ function checkVariant(scenario, { measure: id, variants }, variant, applies) {
     (each) => after[each]?.value < measures[each]?.value,
   )
   expect(avoided, 'the first change lengthens the wait only to avoid a disruption').not.toEqual([])
-  expect(changes[0].cost, 'the longer wait is a stated cost').toContain(`${labOf(scenario).measures[id].column}: `)
+  expect(changes[0].cost, 'the longer wait is a stated cost').toContain(formatResultDuration(after[id].value))
 }
