@@ -14,7 +14,13 @@ type StatedMove = Pick<Move, 'id' | 'was' | 'is'>
 
 /** Returns `Benefit: writes stop for 7.6 s instead of 10 s`, without a period. `scope` says in which run, or is empty. */
 export function describeBenefit(scenario: Scenario, moves: readonly StatedMove[], scope: string): string {
-  const clauses = moves.map((move) => describeMove(scenario, move)).join(', and ')
+  const gains = moves.map((move) => describeMove(scenario, move))
+  return writeBenefit(gains, scope)
+}
+
+/** Joins clauses about what improves into one sentence, without a period. */
+export function writeBenefit(gains: readonly string[], scope = ''): string {
+  const clauses = gains.join(', and ')
   return scope ? `Benefit: ${scope}, ${clauses}` : `Benefit: ${clauses}`
 }
 

@@ -13,7 +13,7 @@ import { findFirstFix } from '../trials/fix.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { describeTriedChange, toFixGoal, writeRemedyNote } from './change.ts'
-import { describeMove } from './effects.ts'
+import { describeMove, writeBenefit } from './effects.ts'
 import { Probes, type RowRequirement } from './probes.ts'
 import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
 
@@ -77,7 +77,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
       was && is && was.value !== is.value
         ? describeMove(system, { id, was, is }, today.isMet ? 'without the change' : 'today')
         : `the requirement “${requirement}” is met`
-    const result = `Benefit: ${gain}`
+    const result = writeBenefit([gain])
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =
       [isOnlyForOthers && 'This change is needed only because of the other changes.', writeRemedyNote(remedy, changed)]
@@ -146,7 +146,7 @@ function asOneAdvice({ changed, chosen }: ValueSearch, parts: readonly SearchedA
   return parts.slice(0, 1).map(({ measure, requirement, shortResult }) => ({
     ...describeTriedChange({ scenario: changed, settings, apply, costs: [] }),
     ...{ measure, requirement, shortResult, verified: 'It meets the requirements in the full test.' },
-    result: `Benefit: ${[...gains].join(', and ')}`,
+    result: writeBenefit([...gains]),
     note: parts.flatMap(({ note }) => note ?? []).join(' ') || undefined,
     costs: parts.flatMap(({ costs }) => costs),
   }))

@@ -19,7 +19,7 @@ import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
-import { describeMove } from '../causes/effects.ts'
+import { describeMove, writeBenefit } from '../causes/effects.ts'
 import type { Probes, RowRequirement } from '../causes/probes.ts'
 import { adviceOfSearch, type SearchedAdvice } from '../causes/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.ts'
@@ -54,14 +54,15 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
     const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
     const { before, after } = rows[need.row]
     const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draftedGain
+    const benefit = writeBenefit([gain], describeAsCondition(before.failure))
     const heldToday = before.statusAt(need.index) === 'holds'
     const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
     const causedCosts = costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
     const isVerified = !warning && after.statusAt(need.index) === 'holds'
     return {
       ...draftedAdvice,
-      result: `Benefit: ${describeAsCondition(before.failure)}, ${gain}${describeBasis(draft, drafts, heldToday)}`,
-      shortResult: `Benefit: ${gain}`,
+      result: `${benefit}${describeBasis(draft, drafts, heldToday)}`,
+      shortResult: writeBenefit([gain]),
       note: notes.join(' ') || undefined,
       ...(isVerified && {
         verified: 'This change was tested in every failure, together with any other proposed changes.',
