@@ -57,10 +57,17 @@ const withShorterFaults = (scenario) =>
     ),
   })
 
+/** In these elections, the timer that ends the wait has expired before. */
+const repeatedExpiries = [
+  'c1.e.churn.1&until=40000&latency=40&faults=2&f1=cut-link,1,3000-23000&f2=cut-link,3,6000-14000&variants=2&v1.kafka=4.3&v1.controller.quorum.fetch.timeout.ms=4000&v2.controller.quorum.fetch.timeout.ms=60&title=.21eb895f',
+  'c1.e.far-apart.1&until=40000&latency=1&faults=2&f1=shut-down,3,3000&f2=cut-link,1,6000-10000&v1.kafka=3.8&v1.controller.quorum.election.timeout.ms=500&title=.09f6eab0',
+].map((link) => decode(link).scenario)
+
 test('each timer in the sentence or on the bar is drawn, and the expiry that ends a wait has its own line in Why', () => {
   const generated = Array.from({ length: sampledRuns(200) }, (_, n) => ordinaryScenario(n))
   let expiries = 0
-  for (const scenario of [...examples.map(([each]) => each), ...generated, ...generated.map(withShorterFaults)]) {
+  const fixed = [...examples.map(([each]) => each), ...repeatedExpiries]
+  for (const scenario of [...fixed, ...generated, ...generated.map(withShorterFaults)]) {
     const { run, question, variants, groups, all } = pictureIn(scenario)
     for (const variant of variants) {
       const where = `${encode(scenario)}, variant ${variant}`

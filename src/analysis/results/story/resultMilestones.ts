@@ -148,10 +148,15 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
   // The lab's last step is the outcome, unless nothing has happened, or the run ends during the wait (`atLeast`).
   const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
 
-  const faults = findRelevantFaults(subject, [], outcome?.at ?? Infinity)
-  const all = [...new Set([...faults, ...steps])].sort(inOrder)
   // Timeouts are not marked as needed, so that their repeats can be counted in one step.
   const needed = new Set(steps.filter((step, index) => step === outcome || (!step.timed && !outline[index].isMinor)))
+  // The exception is the timeout that ends the wait, unless the lab has its own sentence for that event.
+  const endingExpiry = findEndingExpiry(subject)
+  const isToldByLab = steps.some((step) => step !== endingExpiry && step.row === endingExpiry?.row)
+  if (endingExpiry && !isToldByLab) needed.add(endingExpiry)
+
+  const faults = findRelevantFaults(subject, [], outcome?.at ?? Infinity)
+  const all = [...new Set([...faults, ...steps, ...needed])].sort(inOrder)
   const explained = steps.find(({ role }) => role === 'election') ?? outcome
   return { all, outcome, explained, needed, parts }
 }
