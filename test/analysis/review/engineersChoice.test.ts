@@ -14,6 +14,7 @@ import '../../support/propertySeed.ts'
 import { expect, test } from 'vitest'
 
 const [DELIVERY, REQUEST] = ['delivery.timeout.ms', 'request.timeout.ms']
+const RECORD_INTERVAL_MS = 1000
 
 const fullReviewOf = (question) => perform(reviewOf({ ...question, budget: FULL_BUDGET }))
 
@@ -25,9 +26,18 @@ fullBudgetTest('a deadline that we propose has a fifth of its length to spare in
     const review = fullReviewOf(smallQuestion(['follower-stalls'], config, { seed, client }))
     const [, row] = review.variants[0].changes.rows
     expect(row.status).toBe('holds')
-    expect(row.outcomes.outage.reading.value).toBeLessThanOrEqual(0.8 * proposedValuesOf(review)[DELIVERY])
+
+    const proposed = proposedValuesOf(review)
+    const tighter = { ...proposed, [DELIVERY]: 0.8 * proposed[DELIVERY] }
+    // The outage counts from the last acknowledgment, and the first record that waits is sent up to one interval later.
+    expect(row.outcomes.outage.reading.value - RECORD_INTERVAL_MS).toBeLessThanOrEqual(tighter[DELIVERY])
+    const proposals = [{ set: Object.entries(tighter).map(([key, value]) => `${key}=${value}`) }]
+    const tighterReview = fullReviewOf(smallQuestion(['follower-stalls'], config, { seed, client, proposals }))
+    expect(tighterReview.variants[0].changes.rows[1].status).toBe('holds')
   })
-  fc.assert(law, { numRuns: 21, examples: [[30, 'java', 1]], endOnFailure: true })
+  // biome-ignore format: one line a case.
+  const examples = [[30, 'java', 1], [11, 'librdkafka', 27]]
+  fc.assert(law, { numRuns: 22, examples, endOnFailure: true })
 })
 
 const native = (timeout) => ({ 'message.timeout.ms': timeout, 'enable.idempotence': true })
