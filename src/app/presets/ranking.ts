@@ -139,12 +139,17 @@ const fieldsOf = memoize((entry: Searchable) => {
   ]
 })
 
-/** 0 unless the entry has every term. The terms count again if they occur as a phrase, and most as a whole title or keyword. */
+/**
+ * Returns 0 unless the entry has every term that is not vague. Otherwise, "consumers rebalance all the time" would find
+ * only the entries that happen to have "all" and "time". The terms count again if they occur as a phrase, and most as a
+ * whole title or keyword.
+ */
 function typedScore(entry: Searchable, terms: readonly string[]): number {
   const fields = fieldsOf(entry)
   const scoreOf = (term: string): number => combine(fields.map(({ weight, text }) => weight * fit(text, term)))
   const scores = terms.map(scoreOf)
-  if (terms.length === 0 || scores.includes(0)) return 0
+  const lacksTerm = terms.some((term, index) => scores[index] === 0 && !VAGUE.test(term))
+  if (lacksTerm || sum(scores) === 0) return 0
   const phrase = terms.join(' ')
   const isKeyword =
     terms.length > 1 &&

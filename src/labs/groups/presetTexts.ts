@@ -92,14 +92,7 @@ export const presetTexts: PresetTexts = {
   },
   'endless-rebalances': {
     problem: SLOW_PROCESSING,
-    keywords: [
-      ...pollTimeoutLogs,
-      ...rebalanceLogs,
-      'rebalance loop',
-      'rebalance storm',
-      'consumers rebalance all the time',
-      'consumer lag',
-    ],
+    keywords: [...pollTimeoutLogs, ...rebalanceLogs, 'rebalance loop', 'rebalance storm', 'consumer lag'],
     background:
       'With a backlog, each poll() returns max.poll.records records. If they take longer than max.poll.interval.ms, the consumer leaves the group and its commit fails. The next owner gets the same records and fails in the same way. To end this loop, lower max.poll.records or raise max.poll.interval.ms.',
   },
