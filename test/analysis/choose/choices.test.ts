@@ -49,16 +49,12 @@ test.each(forms)('%s with %s opens without faults, with defaults, and has a read
 
 const quickForms = forms.filter(([key]) => key === SESSION)
 
-test.each(isSampled ? quickForms : forms)(
-  '%s with %s opens with a range around its default',
-  (key, client) => {
-    const scenario = opened(key, client)
-    const [answer] = sidesAnswersOf(perform(sweepOf(readSweepQuestion(partOf(scenario.lab, 'model'), scenario))))
-    const { defaultValue, variant } = answer
-    expect(variant.safe.filter(({ from, to }) => from < defaultValue && defaultValue < to)).toHaveLength(1)
-  },
-  120_000,
-)
+test.each(isSampled ? quickForms : forms)('%s with %s opens with a range around its default', (key, client) => {
+  const scenario = opened(key, client)
+  const [answer] = sidesAnswersOf(perform(sweepOf(readSweepQuestion(partOf(scenario.lab, 'model'), scenario))))
+  const { defaultValue, variant } = answer
+  expect(variant.safe.filter(({ from, to }) => from < defaultValue && defaultValue < to)).toHaveLength(1)
+})
 
 test('a system stays that of the list with another client or value of its timeout, but not after another edit', () => {
   const choice = choiceWithKey('socket.timeout.ms')

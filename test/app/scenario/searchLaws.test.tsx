@@ -72,32 +72,28 @@ function otherValueOf(input: Input, scenario: Scenario, variant: number) {
 
 const edited = labs.map(({ name, presets }) => [name, presets[0].scenario] as const)
 
-test.each(sampledInputs(edited))(
-  '%s: the field that the search shows edits the input',
-  (_, scenario) => {
-    openLab(scenario)
-    // The edits need no runs.
-    startWorker(() => ({ send: () => undefined, close: () => undefined }))
-    const start = appState()
-    useSettingsSearch.setState('seed')
-    render(<SettingsForm />)
-    const inputs = inputsOf(scenario)
-    let count = 0
-    for (const input of inputs) {
-      const variant = variantsWith(input, scenario).at(-1)
-      const value = otherValueOf(input, scenario, variant)
-      if (value === undefined) continue
-      fireEvent.change(screen.getByPlaceholderText(/^Search/), { target: { value: input.id } })
-      const field = document.querySelector(`[data-paths~="${input.path(scenario, variant)}"] :is(input, select)`)
-      if (field.matches('[type=checkbox]')) fireEvent.click(field)
-      else enter(field, input.bounds ? readableValue(input, value) : String(value))
-      const expected = input.set(scenario, [variant], value)
-      const valueIn = (of: Scenario) => inputOf(of, input.id)?.get(of, variant)
-      expect(valueIn(currentScenario()), input.id).toBe(valueIn(expected))
-      count += Number(valueIn(currentScenario()) !== valueIn(scenario))
-      act(() => setAppState(start))
-    }
-    expect(count).toBeGreaterThan(inputs.length * 0.7)
-  },
-  60_000,
-)
+test.each(sampledInputs(edited))('%s: the field that the search shows edits the input', (_, scenario) => {
+  openLab(scenario)
+  // The edits need no runs.
+  startWorker(() => ({ send: () => undefined, close: () => undefined }))
+  const start = appState()
+  useSettingsSearch.setState('seed')
+  render(<SettingsForm />)
+  const inputs = inputsOf(scenario)
+  let count = 0
+  for (const input of inputs) {
+    const variant = variantsWith(input, scenario).at(-1)
+    const value = otherValueOf(input, scenario, variant)
+    if (value === undefined) continue
+    fireEvent.change(screen.getByPlaceholderText(/^Search/), { target: { value: input.id } })
+    const field = document.querySelector(`[data-paths~="${input.path(scenario, variant)}"] :is(input, select)`)
+    if (field.matches('[type=checkbox]')) fireEvent.click(field)
+    else enter(field, input.bounds ? readableValue(input, value) : String(value))
+    const expected = input.set(scenario, [variant], value)
+    const valueIn = (of: Scenario) => inputOf(of, input.id)?.get(of, variant)
+    expect(valueIn(currentScenario()), input.id).toBe(valueIn(expected))
+    count += Number(valueIn(currentScenario()) !== valueIn(scenario))
+    act(() => setAppState(start))
+  }
+  expect(count).toBeGreaterThan(inputs.length * 0.7)
+})
