@@ -78,6 +78,7 @@ const rows: readonly (readonly string[])[] = [
   'update 3ydr',
   'spin squu',
   'k1555-1 kwtx i5cn u3hq m1r0 qu9n',
+  'k1555-1 odkc',
   'k1555-2 qw7k 61mt gvf2 qu9n',
   'k1555-31 sx73 tole e6x5',
   'k1555-32 4od6 tisc nyzg 6ibm 7wte',

@@ -66,7 +66,7 @@ export const partitionPresets: readonly Preset[] = [
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
-    title: 'KAFKA-1555 case 1: acks=0 and 1 lose, and acks=3 blocks',
+    title: 'KAFKA-1555 case 1: acks=1 loses a record, acks=3 blocks writes',
     question: 'With which acks value does the partition survive a crash of its leader?',
     link: 'k1555-1',
     revision: 2,
