@@ -24,7 +24,12 @@ test.each(seeds(sampledRuns(30)))(
       ['4.4', true],
     ])
     const [newProducer, topicKnown, recordsPerBatch] = [pick([true, false]), pick([true, false]), 1 + below(20)]
-    const calls = [{ what: 'partitionsFor' }, { what: 'send', at: 2000, count: recordsPerBatch * (3 + below(8)) }]
+    const batches = 3 + below(8)
+    // The broker reads a request every 100 ms, so three arrive during the fault. For an unknown topic, the first of them
+    // asks for metadata. Only a later batch can overtake the rejected ones.
+    const rejectedBatches = topicKnown ? 3 : 2
+    const isOvertaken = batches > rejectedBatches
+    const calls = [{ what: 'partitionsFor' }, { what: 'send', at: 2000, count: recordsPerBatch * batches }]
     const { failed, duplicated, pending } = run({
       ...burst,
       seed,
@@ -42,7 +47,7 @@ test.each(seeds(sampledRuns(30)))(
         },
       ],
     }).variants[0].measures
-    expect(failed.value > 0).toBe(isLenient && (newProducer || !topicKnown))
+    expect(failed.value > 0).toBe(isOvertaken && isLenient && (newProducer || !topicKnown))
     expect([duplicated.value, pending.value]).toEqual([0, 0])
   },
 )
