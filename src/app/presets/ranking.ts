@@ -15,8 +15,8 @@ export type Searchable = {
 }
 
 /**
- * The matches, best first. Entries with every word come first. Otherwise the query is read as a pasted message, and
- * failing that, entries with most of its words are the nearest.
+ * Returns the matches, best first. These are the entries with every word that is not vague. If there are none, the query
+ * is read as a pasted message. If that finds nothing either, the entries with most of its words are the nearest.
  */
 export function rank<Entry extends Searchable>(entries: readonly Entry[], query: string): readonly Entry[] {
   const terms = termsIn(query)
