@@ -46,6 +46,24 @@ test('1.6.0: each address opens its example, both sides of a timeout, or its rev
   await expect(page.locator('.review')).not.toContainText('Two brokers fail in turn')
 })
 
+test('1.7.0: each address opens its revision, the timeout of one variant, or all messages', async ({ page }) => {
+  const { surface } = packagedReleases.find(({ name }) => name.startsWith('1.7.0'))
+  const [shortFetch, halfFetch, oneVariant, allMessages] = surface.page.addresses.map((address) => address.slice(1))
+  await holdTrials({ page })
+  for (const example of [shortFetch, halfFetch]) {
+    await openLab(page, example)
+    await expect(page.locator('.timeline').first()).toBeVisible()
+  }
+
+  await openLab(page, allMessages)
+  await expect(page.getByRole('button', { name: 'Show only the story' }).first()).toBeVisible()
+
+  await page.goto(`/#${oneVariant}`)
+  await expect(page.getByRole('textbox', { name: 'Limit of the wait' })).toHaveValue(/^30\b/)
+  await expect(page.getByRole('textbox', { name: 'Length of the delay' })).toHaveValue(/^8\b/)
+  await expect(page.getByRole('main')).toContainText('librdkafka')
+})
+
 for (const { name, folder, surface } of packagedReleases) {
   for (const call of surface.calls.filter(needsBuiltPage))
     test(`${name}: ${call.args.join(' ')}`, async () => {

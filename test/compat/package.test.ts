@@ -21,7 +21,7 @@ describe.each(packagedReleases)('$name', (release) => {
   /** A call names a file of its own release, or one of an earlier release as `../COMMIT/FILE`. */
   function inFolder(argument) {
     const [, commit, file] =
-      /^(?:\.\.\/(\w+)\/)?([\w-]+\.(?:jsonl?|csv|properties|yaml|conf|log))$/.exec(argument) ?? []
+      /^(?:\.\.\/(\w+)\/)?([\w-]+\.(?:jsonl?|csv|properties|yaml|conf|ini|log))$/.exec(argument) ?? []
     if (!file) return argument
     return (commit ? packagedReleases.find(({ name }) => name.endsWith(commit)).folder : folder) + file
   }

@@ -36,6 +36,7 @@ export const packagedReleases = [
   '1.4.0-10661230',
   '1.5.0-e98eadd6',
   '1.6.0-18011d79',
+  '1.7.0-f280ff20',
 ]
   .map(releaseOf)
   .map((release) => ({
