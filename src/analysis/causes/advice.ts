@@ -1,14 +1,8 @@
 // Finds the entries of "What to set": the changes that runs confirm, each with its effect and its cost.
 //
-// A remedy is a change that a lab suggests, with several values to try. For example, records fail while a broker is paused.
-// The remedy of a longer delivery timeout is tried with one value after another, and the first that works gives an entry
-// such as "Delivery timeout 60 s" with the result that no records fail.
-//
-// A change is tested in several cases. A case is a seed and a start time for the faults, and it is run once without the
-// change and once with it. A move says how one measure differs: its reading `was` 801 and `is` 0.
-//
-// A function that returns an `Experiment` is a generator: it yields the trials that it needs, and gets their results
-// back.
+// For example, records fail while a broker is paused, and the lab suggests a longer delivery timeout. That remedy is
+// tried with one value after another, and the first that works gives an entry such as "Delivery timeout 60 s" with the
+// result that no records fail.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'

@@ -1,16 +1,9 @@
 // Reads from one run which inputs could be the cause of a result. Trials with changed inputs decide among them later.
 //
-// A lab divides a wait into parts. Each part has a `rule`, which is what ends it, and `rule.setting` is the key of the
-// setting behind that rule. Parts of the same kind add up to a share, whose length is its `total`. For example, a
-// client waits 262 s for metadata. That is 2 parts, each a connection attempt of 131 s, and together they are 1 share.
-// The kernel ends them after `tcp_syn_retries=6`, so that input is the first candidate. In `Candidates`, "the largest
-// part" means the largest share.
-//
-// A lab also makes statements about a run. Each is a sentence with the inputs that act in it, which are called
-// suspects.
-//
-// An input is anything that the user can set. It is configurable if it is a setting of Kafka or of the kernel, or the
-// timeout argument of a call. `input.get(scenario, 0)` is its value in the only variant of the scenario.
+// The parts of a wait that are of the same kind add up to a share. For example, a client waits 262 s for metadata. That
+// is 2 parts, each a connection attempt of 131 s, and together they are 1 share. The kernel ends them after
+// `tcp_syn_retries=6`, so that input is the first candidate. In `Candidates`, "the largest part" means the largest
+// share.
 
 import { isTimeoutKey, type Timer } from '../../base/core/timers.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'

@@ -5,10 +5,6 @@
 // half of that value, it waits 38 s, so that input is the cause.
 //
 // The rules in causeRules.ts say which trials to run. They are applied in their order, and the first that picks something decides.
-//
-// An effect is a change together with the result of its trial, and its gain is the fraction by which the result
-// improves. A factor is an input that can be a cause. The tester runs the trials within a budget, so a search can stay
-// incomplete.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'

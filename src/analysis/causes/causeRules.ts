@@ -1,16 +1,8 @@
 // The rules that choose the cause of a result. They go from strong evidence to weak, and the first one that picks something decides.
 //
-// Each rule takes inputs that the trace proposes, and runs trials with other values. An effect is such a change with
-// its gain, which is the fraction by which the result improves. For example, the rule "a timer ends the wait" halves
-// the timer. If a wait of 10 s then takes 5 s, the gain is 0.5, and the timer is the cause. README.md has a table of
-// the rules.
-//
-// `search.tryScaled` multiplies inputs, and `search.tryValues` sets them to given values. Both return the effects. Of
-// those, `search.firstReal` returns the first that has a minimum gain which is no accident, and `search.firstActing`
-// the first that makes any difference. `search.isComplete` turns false when the budget does not allow a trial.
-//
-// The trace proposes `timers`, which end a large part of the wait, and `suspects`, which the lab names or which expire
-// during the wait. The suspects that are `acting` are seen to end a part of the wait, or to lead to the measured event.
+// Each rule takes inputs that the trace proposes, and runs trials with other values. For example, the rule "a timer
+// ends the wait" halves the timer. If a wait of 10 s then takes 5 s, the gain is 0.5, and the timer is the cause.
+// README.md has a table of the rules.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { isTimeoutKey } from '../../base/core/timers.ts'

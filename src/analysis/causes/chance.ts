@@ -3,10 +3,6 @@
 // A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
 // the screen. The sentences here give the range of the headline's measure, and shares such as "a failure in 12 of 50 runs".
 // If chance hardly matters, they say that instead: "50 random seeds give the same result for the …".
-//
-// A spread is the smallest and largest value of a measure in the samples. A gap is the difference between the results
-// of two variants. It `holds` `always` if the same variant nearly always does better, by `chance` if other seeds
-// reverse it, and `sometimes` if many seeds show no difference.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'

@@ -1,11 +1,7 @@
 // Turns the values of a remedy into a change of a scenario, and that change into the words of an advice.
 //
-// A remedy is what a lab suggests against a problem, and one of its options is a set of values such as
-// `{ 'request.timeout.ms': 10000 }`. Not each option fits each scenario: the release can lack the setting, the user can
-// want to keep it, or Kafka can refuse to start with the new value. All scenarios in this file have one variant.
-//
-// An input is anything that the user can set. In calls such as `input.get(scenario, 0)`, the 0 is the index of that
-// variant.
+// Not each option of a remedy fits each scenario: the release can lack the setting, the user can want to keep it, or
+// Kafka can refuse to start with the new value. All scenarios in this file have one variant.
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'

@@ -1,14 +1,8 @@
 // Puts a tested cause into words. It decides nothing itself.
 //
-// A lab makes statements about a run. Each is a clause, with the inputs that act in it, which are called its suspects. The
-// first sentence is the statement about the cause. Without one, it describes the faults or names the input.
-// Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes a
-// batch for 20 s. The result depends on max.poll.records=500. This happens only in a longer run."
-//
-// The finding is the result of the tests. Its `factors` are the inputs that are the cause, and `faults` are the indexes
-// of the faults that the result needs. Its `behavior` is a switch whose value in the latest release avoids the problem,
-// and its `limit` is the timeout at which the wait fails. The subject is the explained measure, and `subject.base` is
-// its run.
+// The first sentence is the lab's statement about the cause. Without one, it describes the faults or names the input.
+// Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes
+// a batch for 20 s. The result depends on max.poll.records=500. This happens only in a longer run."
 
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'

@@ -17,7 +17,7 @@ import { statusOfTally } from '../trials/tally.ts'
 /** One failure of a system, and what is required in it. */
 export type ProbedRow = { readonly required: readonly Requirement[]; scenarioOf(system: Scenario): Scenario }
 
-/** A requirement in a row. `row` and `index` are their positions. */
+/** A need: one requirement in one failure. `row` is the index of the failure, and `index` that of the requirement in it. */
 export type RowRequirement = { readonly row: number; readonly index: number; readonly requirement: Requirement }
 
 /** The worst probe of a need. `reading` is undefined if a run reaches a limit. */

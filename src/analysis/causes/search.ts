@@ -3,9 +3,6 @@
 // The subject is the result to explain, such as a wait of 10 s. If half of a timeout shortens it to 5 s, that change has a
 // gain of 0.5. But a gain does not prove that the timeout is the cause. The change can be harmful, it can get the work done
 // just before the fault starts, or it can be lucky with this seed. `firstReal` runs further trials to rule those out.
-//
-// The subject has the id of its `measure`, and the unchanged run as `base`. The tester runs the trials within a budget.
-// The methods are generators, so `yield*` continues when their trials have run.
 
 import { NO_EVENT, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'

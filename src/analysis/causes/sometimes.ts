@@ -3,9 +3,6 @@
 // A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
 // the screen. That run can mislead in two ways. It can be lucky: it loses nothing, but 12 of 50 runs lose records. Or it can
 // be unlucky: it fails, but most runs succeed.
-//
-// A reading has a severity. A problem is something that the system recovers from. A failure is worse: work is lost, or
-// a wait does not end. `isBad` is true for both.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'

@@ -32,6 +32,7 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { holds } from '../trials/requirement.ts'
 import { type Length, trialOf } from '../trials/tester.ts'
 
+/** The result whose cause is searched for: one measure of one variant, with the run that trials are compared with. */
 export type CauseSubject = {
   /** The index of the variant in the user's scenario. */
   readonly index: number

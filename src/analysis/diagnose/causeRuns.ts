@@ -3,10 +3,6 @@
 // A client often logs one incident in several messages. For example, a producer reports request timeouts, and then that a
 // batch has expired. One run for each cause serves both messages. It has all values that the log has for this client, and
 // its target is the error that the application gets.
-//
-// An occurrence stands for all lines of the log with the same known message, and a match is an occurrence with its
-// timers. Its `settings` are those that the client logged at its start, and its `values` follow from the numbers in the
-// message.
 
 import { type CauseId, causes } from './causes.ts'
 import { isSameWriter, type Occurrence } from './log/log.ts'

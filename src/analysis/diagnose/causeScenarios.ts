@@ -4,10 +4,8 @@
 // - A setup adds the cause to a stage, such as a fault that pauses a broker for longer than the message's timeout.
 // - The only variant has the release and the settings that the log shows.
 //
-// A message names its situation in `message.run.situation`, which is what the application is doing. A situation can
-// have several stages, and a cause several setups for each. An occurrence is a known message with all of its lines, and
-// its `process` is the kind of process that logged it. Times are in ms. A stage's `runningAt` is the time from which
-// its application is running, or 0 if the message is about its start.
+// A situation can have several stages, and a cause several setups for each. A stage's `runningAt` is the time from
+// which its application is running, or 0 if the message is about its start.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'

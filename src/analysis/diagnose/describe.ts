@@ -1,12 +1,5 @@
 // Writes the sentences about one known message of a log: who wrote it, which timer expired, and what a run has shown.
 // An example is "The timer is request.timeout.ms (by default 30 s). The text does not show its value for certain."
-//
-// An occurrence stands for all lines with the same message. Several clients can use the same words. The text is then read
-// as the message of the first one, and `alternatives` has the same line as each of the others would mean it.
-//
-// The `settings` of a message are the keys of the timers that can have expired, the most likely one first. The `role`
-// of an occurrence is the kind of process, such as a producer. `isRoleShown` and `isWriterShown` say whether the text
-// really shows the role and the client library, or whether those are guesses.
 
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'

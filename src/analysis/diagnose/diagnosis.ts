@@ -3,11 +3,6 @@
 // This takes two steps. `diagnosisOf` uses only the text, so the page can show its result at once. `withRuns` then
 // simulates each cause with the log's numbers. The runs can change the headline. If a log has a request timeout of 10 ms,
 // and a run without any fault has the same error, then the cause `too-short` comes first.
-//
-// An occurrence stands for all lines of the log with the same known message, and a match is an occurrence with its
-// timer and its ranked causes. If other clients use the same words, `alternatives` has the message as each of them
-// would mean it. The `settings` of a message are the keys of the timers that can have expired. `BROKER_IDLE` is the key
-// of the broker's idle timeout, which is not the client's to change.
 
 import { code, type RichText } from '../../base/core/text/richText.ts'
 import { CauseRuns } from './causeRuns.ts'

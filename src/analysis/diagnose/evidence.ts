@@ -11,13 +11,6 @@
 // 3. Supported: it explains several kinds of errors, or a sign speaks for it, which is a few words next to a message.
 // 4. All others keep the usual order of their message.
 // 5. Unlikely: the text speaks against it, for example because the client has already worked.
-//
-// An occurrence stands for all lines of the log that have the same message. order/clues.ts collects these kinds of
-// clues:
-//
-// A mention is a line that names a cause, and it is decisive if it also explains another such line. An inference is a
-// conclusion from several lines, which `supports` some causes and `excludes` others. A printed finding is what the
-// configuration check says about the settings that a client has logged. The progress says how far a client has come.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'

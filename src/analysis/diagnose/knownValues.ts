@@ -2,10 +2,6 @@
 //
 // A message often has only an elapsed time, such as 30,012 ms, which gives a range for its timeout. If the same client has
 // logged `request.timeout.ms = 30000` at its start, or another of its messages has the exact value, that replaces the range.
-//
-// An occurrence stands for all lines with the same known message. `occurrence.message.settings` has the keys of its
-// timers, `occurrence.values` the ranges that its numbers imply, and `occurrence.settings` what its client logged at
-// its start.
 
 import { isSameWriter, type Log, type LoggedSettings, type Occurrence } from './log/log.ts'
 import { clientOf } from './messages.ts'

@@ -6,10 +6,6 @@
 //
 // The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
 // condition, such as "If these settings reach Kafka", keeps the command's headline.
-//
-// The verdict is whether Kafka's own validation accepts the settings. A finding is the result of one of our checks, and
-// is broken, risky, notable or fine. It has a `scenario` if a simulated run shows it. `upgrade` has what changes with a
-// newer release.
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Headline } from '../results/result.ts'

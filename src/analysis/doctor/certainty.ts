@@ -1,17 +1,13 @@
 // Keeps the findings about a configuration file from claiming more than the check knows about that file.
 //
-// A finding is broken, risky, notable or fine. "Broken" says that Kafka rejects the settings or cannot work with them, so
-// it must be certain. There are three reasons why it may not be:
+// A finding with the status "broken" says that Kafka rejects the settings or cannot work with them, so it must be
+// certain. There are three reasons why it may not be:
 //
 // - A doubt: the finding rests on something that is not known, such as the release. It is then at most risky, and ends
 //   with a sentence such as "This finding depends on our guess that the release is 3.9."
 // - A guessed section: a section has the settings of one client or broker. It is guessed if its keys only look like Kafka's,
 //   as `app.lingerMs` does. They may never reach Kafka, so its findings are at most risky too.
 // - An unresolved key: its value is not in the file, as with `acks=${ACKS}`. A finding that depends on it is left out.
-//
-// A finding has the `keys` of the settings that it is about, the main one first. A rejection is an error of Kafka's own
-// validation, and `involved[0]` is its main setting. The `entries` of a section are its settings in the file, and the
-// `ignored` ones never reach Kafka. A component is a kind of configuration, such as a producer, a broker or a topic.
 
 import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { type ConfigComponent, configComponents, type GivenConfig } from '../../base/kafka/verdicts/types.ts'

@@ -28,6 +28,7 @@ export const MAX_ASSUMED_MS = 86_400_000
 
 export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idleLimit: 240_000, timePerRecord: 100 }
 
+/** What the checks know about one client, broker or topic of a file. */
 export type Configuration = GivenConfig & {
   readonly assumed: Assumptions
   /** Present if the client is librdkafka: the file's name for each id in `given` (librdkafka/configuration.ts). */
@@ -79,6 +80,7 @@ export type Fix = {
   readonly tradeOffs?: readonly string[]
 }
 
+/** What a check has found: the settings are broken, risky, notable or fine. */
 export type CheckResult = {
   readonly severity: FindingSeverity
   /** What goes wrong, if the problem of its check does not say it. */
@@ -92,6 +94,7 @@ export type CheckResult = {
   readonly sentence: RichText
   /** The part of the sentence that says when the finding may not hold. The page shows it beside the picture. */
   readonly doubt?: string
+  /** A scenario whose run shows the result. */
   readonly scenario?: Scenario | undefined
   /** Why no run shows it. */
   readonly noRun?: string
@@ -119,8 +122,10 @@ export type CheckTexts = {
   readonly source: string
 }
 
+/** The result of a check, together with the texts of that check. */
 export type Finding = CheckTexts & CheckResult
 
+/** One question about a configuration, such as whether the delivery timeout leaves time for a retry. */
 export type Check = CheckTexts & {
   readonly components: readonly ConfigComponent[]
   /** Why it is not run for a producer or a consumer of librdkafka, as a sentence. Without it, both libraries get the check. */

@@ -3,12 +3,6 @@
 // Each check has verified only its own fix, but fixes can disturb each other. For example, one can raise request.timeout.ms
 // so far that delivery.timeout.ms no longer covers it. So this file applies all fixes to the text, and checks the changed
 // text again. If something has become worse, it adds the fixes one at a time, and leaves out those that do harm.
-//
-// A section has the settings of one client or broker in the file. A finding is broken, risky, notable or fine.
-//
-// An offer is the fix of one finding, which is a list of changes to settings. A rejection is an error of Kafka's own
-// validation, and its repair is the fix for it. `involved[0]` is the main setting of a rejection, as `keys[0]` is that
-// of a finding.
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'

@@ -12,9 +12,6 @@
 //
 // A scenario identifies a setting by the id of its input, which is the name that the Java client has for it. A file for
 // librdkafka has other names, such as socket.timeout.ms for request.timeout.ms.
-//
-// A check names its variants `GIVEN` for the file as it is, `CORRECTED` for a fix that runs alone, and `INTENDED` for
-// the value that the user probably meant. The question of a picture is the measure and the timers that it shows.
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'

@@ -1,12 +1,7 @@
 // Runs the checks on the settings of one client or broker, and ranks their findings.
 //
-// Each lab has a doctor, which provides its checks. A check asks one question, such as whether the delivery timeout leaves
-// time for a retry, and may run scenarios to answer it. Its result is broken, risky, notable or fine. A finding is that
-// result together with the texts of its check.
-//
-// A result has the `keys` of the settings that it is about, the main one first. It can have a `fix`, which is a list of
-// changes to settings, and a `scenario` whose run shows it. A component is a kind of configuration, such as a producer
-// or a broker.
+// Each lab has a doctor, which provides its checks. A check asks one question, such as whether the delivery timeout
+// leaves time for a retry, and may run scenarios to answer it.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import {

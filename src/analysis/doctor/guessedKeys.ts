@@ -1,11 +1,8 @@
 // Limits what a fix may do to settings that only look like Kafka's, which the check calls a guessed section.
 //
 // A file can have `app.lingerMs: 500`, which an application or a Helm chart reads and then passes on to Kafka. The
-// application may fail without that key, and would ignore a new one. So a fix may only change the values of existing keys.
-// A change without a value is one that removes its key.
-//
-// A `Configuration` is what the checks know about one client, broker or topic. Its `given` has the values by key: those
-// of the file, and the defaults of its framework that the file does not override.
+// application may fail without that key, and would ignore a new one. So a fix may only change the values of existing
+// keys.
 
 import { definitionOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { Configuration, SettingChange } from './check.ts'

@@ -1,13 +1,9 @@
 // Decides whether a fix for a configuration file can do harm. Every fix of a check has to pass this test.
 //
-// A check sees only its own run. For example, acks=1 ends the wait for a stalled follower, but it can lose records. So a
-// fix is not offered if it touches security or an identity, works against the file's framework, makes writes less durable,
-// or needs more brokers than the cluster is known to have. Each `find…Harm` function returns its reason as a sentence for
-// the user, or undefined if it sees no harm. A change without a value is one that removes its key.
-//
-// `config` is one client, broker or topic before the fix, and `fixed` is the same after it. Their `given` has the
-// values by key. `verdictOf` applies Kafka's own validation, and each rejection in its result names the keys that are
-// `involved`.
+// A check sees only its own run. For example, acks=1 ends the wait for a stalled follower, but it can lose records. So
+// a fix is not offered if it touches security or an identity, works against the file's framework, makes writes less
+// durable, or needs more brokers than the cluster is known to have. Each `find…Harm` function returns its reason as a
+// sentence for the user, or undefined if it sees no harm.
 
 import { numberIn, valueIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'

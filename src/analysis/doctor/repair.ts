@@ -4,10 +4,6 @@
 // change that removes it, and ask again. For example, Kafka rejects request.timeout.ms=60s, so the first step makes it
 // 60000. That can uncover a conflict with delivery.timeout.ms=40000, which a second step repairs. Each step becomes a
 // finding. It offers its changes as a fix, unless there is an objection: a sentence on why they may not be right.
-//
-// A rejection lists the settings that take part in it as `involved`, the one to change first. It is either about one
-// value that is invalid by itself (`isAboutOneValue`), or about something else, such as a conflict between settings.
-// `config.given` has the values of the file, together with the defaults of its framework.
 
 import { code, type RichText, type TextPiece } from '../../base/core/text/richText.ts'
 import { PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'

@@ -10,9 +10,7 @@
 // configuration.
 //
 // "Trial" has two meanings here. `runTrial` is the whole test of a configuration. `runner.trials` and `trialOf` are
-// about single simulations, of which usually only the readings are kept. The search is written as generators: one
-// yields the simulations that it needs, and continues with their results. `performWith` runs such a generator to its
-// end.
+// about single simulations, of which usually only the readings are kept.
 
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'

@@ -2,17 +2,9 @@
 // For example, a longer delivery timeout gets the result
 // "Benefit: if a follower stalls, no records fail (today, 21 records fail)".
 //
-// The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`. These terms are used
-// below:
+// The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`.
 //
-//   row     one failure, such as "A follower stalls". It has a test `before` the changes ("today") and one `after` them.
-//   need    one requirement in one row (`RowRequirement`). `need.row` is the row's index, and `need.index` is the
-//           requirement's index in that row. `requirement.id` is the id of its measure.
-//   test    all runs of a row with one set of values. `worst` has its worst run for each measure.
-//   probe   a quick check of a need, which repeats only the worst runs that are known.
-//
-// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
-// in the same order. The system has one variant, with index 0.
+// The system has one variant, with index 0.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'

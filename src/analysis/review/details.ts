@@ -1,18 +1,10 @@
-// Adds three details to a row of a review, once the row has its verdict. A row is one failure, such as "A broker crashes".
+// Adds three details to a failure of a review, once the failure has its verdict.
 //
 //   notes       what else a reader must know about the worst run, such as records that fail although no requirement says so.
 //   cause       why a requirement fails, and what decides the result, such as `request.timeout.ms 30 s`.
 //   near miss   for a row that holds, the limit that it comes closest to.
 //
-// A row's test (`RowTest`) has many runs, one for each case. A case is one timing: a seed, and a start of the faults.
-// `test.worst` has the worst run for each measure, with its case in `where`. `test.main` is the id of the measure that the
-// row is about, such as its most serious failure or its longest wait. `test.statusFor(id)` is the verdict on one measure,
-// and `test.statusFor()` that on the row. A verdict can also come from a rule about the settings: `acks=1` can lose
-// records, even if no run does.
-//
-// The test keeps only readings, so each detail repeats a worst run with its trace. The result is a `CauseSubject`, whose
-// `base` has the readings and whose `cost` is its number of events. A function that returns an `Experiment` is a generator.
-// It yields the trials that it needs, and gets back their results in the same order.
+// The test of a failure keeps only readings, so each detail repeats a worst run with its trace.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'

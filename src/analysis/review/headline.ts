@@ -2,12 +2,9 @@
 //
 //   Orders meets its requirements in 5 of 8 failures, and in all 8 with 2 changes. Today, records fail
 //
-// "Today" is the system without the proposed changes. This file also writes the notes that must stand next to a headline,
-// because a row, which is one failure with its verdict, can hold although its runs do harm. "Two brokers fail in turn"
-// only tests that no records are lost. If records fail there, the row holds "only in part", and a note says so.
-//
-// A row's `outcomes` have the worst reading and the status of each measure, by its id. A variant has an unmet premise if it
-// lacks something that the simulation takes for granted. None of its rows has a verdict then.
+// "Today" is the system without the proposed changes. This file also writes the notes that must stand next to a
+// headline, because a failure can have the verdict "holds" although its runs do harm. "Two brokers fail in turn" only
+// tests that no records are lost. If records fail there, it holds "only in part", and a note says so.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'

@@ -2,14 +2,9 @@
 // For example, a shorter lag time ends a stall after 14.9 s, and records fail after 15 s. Each run passes, but a slightly
 // longer stall would not.
 //
-// A need (`RowRequirement`) is one requirement in one row, which is one failure of the review. `need.row` is the index of
-// the row, and `need.index` that of the requirement. A deadline is a setting that lets records wait for longer, such as
-// `delivery.timeout.ms`. A probe checks a need quickly, by repeating only the worst known cases (timings) of its row.
+// A deadline is a setting that lets records wait for longer, such as `delivery.timeout.ms`.
 //
-// A `Candidate` is a remedy that the lab proposes, such as a longer delivery timeout, with all values to try in `changes`.
-// A `Chosen` is a candidate at one of those values. The first entry of a change's `settings` is the one that it is about,
-// with its old value in `from` and its new one in `to`. `MARGIN` is 1.25: a deadline should be that many times the wait,
-// which leaves a fifth of it to spare. In each function, `tests` has the tests with the changes by row, and can lack some.
+// In each function, `tests` has the tests with the changes by the index of their failure, and can lack some.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'

@@ -3,12 +3,6 @@
 //
 //   Records fail in 2 of 12 failures. 1 change fixes both
 //   Reads stop for up to 48 s if a consumer crashes.
-//
-// A row is one failure with its verdict. `variant.rows` are today's, and the rows with the proposed changes have the
-// same order. A row holds "only in part" if its runs miss a requirement that it does not count.
-//
-// A measure has its words in `column` (`Writes stop`) and in `harm` (`records fail`). `isClause` says that a time can
-// follow its column, and `isLoss` that it counts records that fail or are lost.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'

@@ -1,11 +1,8 @@
 // Tests one set of changes in all rows of a review, and says what it fixes and what it breaks. The changes can be the
-// user's proposal, a draft, or a result of the search. A row is one failure, which is tested `before` and `after` them.
+// user's proposal, a draft, or a result of the search.
 //
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
 // do with that value, the advice says "The system now meets the requirements if a follower stalls".
-//
-// `statusFor()` returns the verdict of a row's test: `holds`, `fails` or `not tested`. The generators yield the trials that
-// they need, and `together` runs several of them side by side.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'

@@ -1,5 +1,5 @@
-// Finds what the proposed changes make worse in the rows of a review. A row is one failure, tested `before` and `after`
-// the changes. A cost is a sentence such as "If a follower stalls, writes stop for 44 s instead of 32 s."
+// Finds what the proposed changes make worse in the failures of a review. A cost is a sentence such as "If a follower
+// stalls, writes stop for 44 s instead of 32 s."
 //
 // The review also lists all rows, with an arrow wherever a value changes. A cost uses the same values and the same
 // threshold as that list, so each arrow to a worse value has its cost.

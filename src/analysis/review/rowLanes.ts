@@ -9,11 +9,6 @@
 //
 // A run can start its faults later than the row declares them. Its lanes are moved back by that `delay`, so that they
 // line up with the lane of the faults. Times are in ms.
-//
-// Each band has a scenario with one variant, which is the index 0 in `readings[0]` and `variants[0]`. A lane draws its
-// marks in tracks, and `tracks[0].from` and `.to` have the start and the end of each mark. The lane of a measure has a
-// `result`, and that of a timer has a `timer`. A grip is the handle at the end of a timeout, by which the user drags its
-// value.
 
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'

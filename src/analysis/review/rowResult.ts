@@ -1,14 +1,11 @@
 // Turns the test of a review's row, as far as it has run, into the plain result that the page and the documents show.
 //
-// A row is one failure, such as "A follower stalls". Its `RowTest` changes while runs arrive, and keeps a tally for each
-// requirement: how many runs missed it, and which run was the worst. The result has the verdict, the worst value of each
-// measure with a scenario that shows it, and sentences such as "The producer fails to send 18,000 records in the worst run."
+// Its `RowTest` changes while runs arrive, and keeps a tally for each requirement: how many runs missed it, and which
+// run was the worst. The result has the verdict, the worst value of each measure with a scenario that shows it, and
+// sentences such as "The producer fails to send 18,000 records in the worst run."
 //
-// A doubt is a reason why a run cannot decide a requirement by its readings, such as a setting that is not simulated. A
-// doubt with the effect `fails` is a rule about the settings: `acks=1` can lose records, even if no run does.
-//
-// A comparison with proposed changes works on copies of the tests. A copy can lack notes and a cause, and then uses those
-// of its `original`. `withLocksOf` copies the list of settings that the user does not want changed into a scenario.
+// A comparison with proposed changes works on copies of the tests. A copy can lack notes and a cause, and then uses
+// those of its `original`.
 
 import { memoize } from '../../base/core/memoize.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

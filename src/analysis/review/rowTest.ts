@@ -56,8 +56,9 @@ const endlessWaitIn = (scenario: Scenario, readings: Readings): string | undefin
 
 const failuresIn = (tally: Tally | undefined): number => (tally ? tally.failed - tally.untested : 0)
 
+/** All runs of one failure with one set of values. It has one run for each case, and keeps only their readings. */
 export class RowTest extends CaseCheck {
-  /** By the id of the measure. */
+  /** The worst run for each measure, by the id of the measure. */
   readonly worst = new Map<string, WorstRun>()
   /** The runs that miss a requirement, and the same by the id of its measure. A rule does not count. */
   failedRuns = 0

@@ -4,9 +4,7 @@
 // timers, so that a reader can compare them. A timer is drawn if it decides the result, if it limits a wait, or if the
 // proposal changes it. For example, the request timeout ends a wait of 30 s, and the delivery timeout limits that wait.
 //
-// A timer's `limits` are the measures whose waits fail when it expires, and its `input` is the setting that decides its
-// length. A wait consists of parts, such as a request timeout and then a backoff. Each band has only one variant, which is
-// the 0 in the calls below.
+// Each band has only one variant, which is the 0 in the calls below.
 
 import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { type Timer, timerWithKey } from '../../base/core/timers.ts'

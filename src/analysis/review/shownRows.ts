@@ -1,12 +1,8 @@
 // Decides how the rows of a review are listed, so that the page and the documents agree: their order, their harms, the
 // bars of their waits, and where a value gets an arrow.
 //
-// A row is one failure with its verdict and its `outcomes`, which are the worst values of its runs by measure. For example,
-// "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes shorten its wait.
-//
-// A measure has its words in `column` (`Writes stop`) and in `harm` (`records fail`). `isClause` says that a time can
-// follow its column, `isLoss` that it counts failed or lost records, and `place` that the table always shows it. A reading
-// is `atLeast` if its run ends during the wait, and `isEndless` if the wait has also outlasted all timers.
+// For example, "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes
+// shorten its wait.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'

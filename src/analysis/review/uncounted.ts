@@ -1,4 +1,4 @@
-// Says what a row of a review misses although it holds. A row is one failure with its results.
+// Says what a row of a review misses although it holds.
 //
 // Some rows test only a few measures, which `failure.measures` names. For example, writes must stop while 2 of 3 replicas
 // are down, so "Two brokers fail in turn" tests only that no records are lost. If 300 records fail there, the row holds

@@ -3,13 +3,6 @@
 // It gets up to three statements: that the search found no safe values, how close it came ("The shortest wait that
 // the review could reach is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
 // configuration file has it.
-//
-// A need is one requirement in one row of the review, such as `failed = 0` if a broker crashes. A probe checks a need
-// quickly, by repeating only the worst runs that are known. `search.chosen` has the changes that the review proposes, and
-// `search.changed` is the system with them. That system has one variant, with index 0.
-//
-// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
-// in the same order.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'

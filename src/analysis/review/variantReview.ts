@@ -1,13 +1,9 @@
 // Turns the work on one variant of a review, as far as it has come, into the plain result that the page and the documents
 // show. It is called again and again while runs arrive, so each part must also make sense when it is incomplete.
 //
-// A row is one failure, such as "A broker crashes". It has two sides: its test with today's settings (`before`), and its
-// test with the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other.
-// The result has the rows of both sides in the same order, and says what the review assumed and what it left out.
-//
-// `VariantWork` has the state of all that. `today.tests` has today's test of each row, `shown` is the test of the changes
-// that the page shows, `found` describes those changes, and `rows` has each row's comparison, which gets its `result` when
-// it ends. `today.rejection` is set if Kafka would not start with today's settings, which are then not run.
+// A failure, such as "A broker crashes", has two sides: its test with today's settings (`before`), and its test with
+// the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other. The
+// result has the rows of both sides in the same order, and says what the review assumed and what it left out.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'

@@ -2,9 +2,7 @@
 //
 //   meets its requirements in 5 of 8 failures, and in all 8 with 2 changes
 //
-// A row is one failure with its verdict: `holds`, `fails`, `not tested`, or `testing` until it is known. The first row is
-// normal operation, and does not count as a failure. "Today" is the system as it is, without the proposed changes.
-// A row holds "only in part" if its runs miss a requirement that it does not count (uncounted.ts).
+// The first entry of the list of failures is normal operation, which is not counted.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'

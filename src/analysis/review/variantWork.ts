@@ -8,6 +8,7 @@ import type { RowTest } from './rowTest.ts'
 import { ProposalSearch } from './search.ts'
 import type { Today } from './today.ts'
 
+/** The state of one variant's review. "Today" is the system without the proposed changes. */
 export class VariantWork {
   constructor(
     readonly today: Today,

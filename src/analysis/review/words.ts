@@ -1,12 +1,7 @@
 // Has the verdicts and the words that the page and all documents of a review share, so that they say the same.
 //
-// A review runs a system through many failures. A row is one failure with its results, and its `outcomes` are the worst
-// values of its runs by measure. For example, the row "A broker crashes" has the verdict `holds` for the requirement
-// `writes stop for at most 30 s`. If its longest stop is 27 s, its cell says `27 s`, noting `3 s below the limit`.
-//
-// A measure has its words in `column` (`Writes stop`) and in `absence` (`no records fail`). `isClause` says that a time can
-// follow its column. A row can also fail by a rule about the settings: `acks=1` can lose records, even if no run does. Its
-// worst run then has a doubt with the effect `fails`.
+// For example, the row "A broker crashes" has the verdict `holds` for the requirement `writes stop for at most 30 s`.
+// If its longest stop is 27 s, its cell says `27 s`, noting `3 s below the limit`.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Reading } from '../../base/core/measure.ts'

@@ -1,12 +1,8 @@
 // Finds the first value of a remedy with which a problem is gone completely.
 //
-// A remedy is a change that a lab suggests, and its options are the values to try, the smallest change first. For
-// example, records fail during a pause of 20 s, and the remedy is a longer delivery timeout. Each option is first
-// screened in one run with a margin, that is, with a pause of 25 s. An option that passes must then work in many cases.
-// A case is a seed and a start time for the faults. The baseline has one run of the unchanged variant for each case.
-//
-// A function that returns an `Experiment` is a generator: it yields the trials that it needs, and gets their results
-// back.
+// For example, records fail during a pause of 20 s, and the remedy is a longer delivery timeout. Each option is first
+// screened in one run with a margin, that is, with a pause of 25 s. An option that passes must then work with many
+// seeds and fault times.
 
 import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Experiment, Measurement } from '../../../base/runs/trial.ts'

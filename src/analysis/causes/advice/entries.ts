@@ -8,8 +8,7 @@
 // has one trial of the unchanged variant for each case, that is, for each seed and fault time. The starting run gives
 // the figure before the arrow, and is either the shown run or the first trial of the baseline.
 //
-// A move says how one measure differs with a change: it `was` 801 and `is` 0, in the case `where`. A confirmed change
-// has all its `moves`, and `move` is the one that it was tried for. A gain is the fraction by which a measure improves.
+// A gain is the fraction by which a measure improves.
 
 import type { Measure, Reading, Readings } from '../../../base/core/measure.ts'
 import type { Experiment, Trial } from '../../../base/runs/trial.ts'

@@ -1,12 +1,7 @@
 // Finds the first value of a remedy that makes a long wait or a large count clearly smaller, although it does not remove it.
 //
 // For example, writes stop for 30 s while a broker is frozen, and a request timeout of 10 s shortens that. A value is
-// compared with the unchanged variant for several seeds and fault times, which are called cases. A move says how one measure
-// differs: `before` and `after` have its readings in all cases, from the smallest to the largest.
-//
-// A remedy is a change that a lab suggests, and its options are the values to try. It lists the ids of the measures
-// that it `reduces`, and of those whose problem it `avoids` completely. The baseline has the runs of the unchanged
-// variant.
+// compared with the unchanged variant for several seeds and fault times.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'

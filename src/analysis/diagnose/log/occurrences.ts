@@ -6,11 +6,6 @@
 //    the whole log points to keeps its tally. If that is open, the other clients become the occurrence's alternatives.
 // 2. A general message, such as "a transaction failed", is left out if another one says how it failed.
 // 3. Tallies that report the same event in different words are merged.
-//
-// A writer is a client library, such as `java`, and a role is a kind of process, such as a producer. `writers.among`
-// keeps those of a line's possible writers that the whole log allows, and the first of them is taken to have written
-// it. The `causes` of a message are its usual ones, the most common first, and its `settings` are the keys of its
-// timers.
 
 import type { ImpliedValues, KnownMessage, MessageFacts } from '../types.ts'
 import { DAY_MS, type Stamp } from './clock.ts'

@@ -6,10 +6,6 @@
 //
 // Several clients can have a message in the same words. Each of them gets a tally, because only the whole log shows who
 // wrote it. At the end, occurrences.ts makes that choice.
-//
-// A hit is a known message in one line, and its `values` are the ranges of the settings that its numbers imply. A
-// writer is a client library, and a role is a kind of process, such as a producer. A sign is a phrase that speaks for
-// or against a cause.
 
 import { signs } from '../signs.ts'
 import type { KnownMessage, LoggingProcess } from '../types.ts'

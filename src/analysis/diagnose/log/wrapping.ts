@@ -10,9 +10,6 @@
 // full part was most likely cut wherever the margin fell, so the next part continues it. A shorter one has ended by
 // itself, or at a space. At 28 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short "acks = 1"
 // and "retries = 0" are two.
-//
-// Each `Line` has a `source`, which is the name of its container or empty, and a `place`, which is `plain` unless the
-// line starts a JSON or CSV record or is `within` one.
 
 import type { Line } from './lines.ts'
 

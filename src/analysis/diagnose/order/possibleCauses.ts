@@ -3,9 +3,6 @@
 // The table of known messages gives the usual causes of each. The list loses those that cannot apply here: a Fetch request
 // is sent all the time, so it did not fail on an idle connection. It gains the rare causes that the log names, if they
 // act like a usual one: a host name that does not resolve looks like a wrong address.
-//
-// An occurrence stands for all lines with the same known message. Its `role` is the kind of process that logged it, and
-// its `signs` are the indexes of telling words in or next to it. The cause `broker-down` is a stopped broker.
 
 import { actsLike } from '../causeLines.ts'
 import type { CauseId } from '../causes.ts'

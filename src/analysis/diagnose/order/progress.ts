@@ -5,9 +5,6 @@
 //
 // The cause `advertised` is a wrong address in a broker's `advertised.listeners`. It needs rules of its own, because each
 // broker advertises its own address. A client can work with one broker, and still fail to reach another.
-//
-// Three things can show a fact: a known message with its lines (an occurrence), a telling line anywhere in the text (a
-// found line), and words next to a message (a sign). Each has that fact in `shows`.
 
 import type { CauseLine } from '../causeLines.ts'
 import type { UsualCause } from '../causes/parts.ts'

@@ -5,13 +5,6 @@
 // timeout is 120 s, because a paused client notices an expiry late. So the sentence has a timer's value only if the line
 // states it, or if the client has logged it. Counts are never added up, because a client logs the error of a batch once
 // for each of its records.
-//
-// An occurrence is a known message with all of its lines. Its event has the words for the sentence: `what` is such as
-// "A batch expired", `textBeforeTimer` such as "A batch failed at", and `timer` such as "the delivery timeout".
-//
-// The figures are the numbers of one line: the `limit` of its wait, the `elapsed` time, and the `start` of the wait.
-// The `settings` of a message are the keys of the timers that can have expired. An event is `isUntimed` if no timer has
-// to expire for it.
 
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

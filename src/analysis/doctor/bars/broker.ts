@@ -1,12 +1,8 @@
-// Shows the timeouts of a broker or a controller as nested bars. A bar is one length of time, and contains the bars that
-// it limits. For example, a session of 9 s contains a heartbeat interval of 2 s. If the inner bar does not fit, it has a
-// conflict. A group has the bars of one mechanism, and a sentence about its worst case.
+// Shows the timeouts of a broker or a controller as nested bars. For example, a session of 9 s contains a heartbeat
+// interval of 2 s. If the inner bar does not fit, it has a conflict. A group has the bars of one mechanism, and a
+// sentence about its worst case.
 //
 // Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value is invalid.
-//
-// `usedNumber` is the value that Kafka uses for a setting. `hasSetting` asks whether the release has a setting, and not
-// whether the file sets it. `groupBars` takes a title, the start of the sentence, the worst case in ms that completes
-// it, and the bars.
 
 import type { Configuration } from '../check.ts'
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../cluster.ts'

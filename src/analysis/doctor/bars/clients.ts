@@ -1,12 +1,9 @@
-// Shows the timeouts of a producer, a consumer or an admin client as nested bars. A bar is one length of time, and contains
-// the bars that it limits. For example, a delivery timeout of 120 s contains a request timeout of 30 s. If the inner bar
-// does not fit, it has a conflict. A group has the bars of one call or timer, and a sentence about its worst case.
+// Shows the timeouts of a producer, a consumer or an admin client as nested bars. For example, a delivery timeout of
+// 120 s contains a request timeout of 30 s. If the inner bar does not fit, it has a conflict. A group has the bars of
+// one call or timer, and a sentence about its worst case.
 //
-// Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value
-// is invalid. `hasSetting` asks whether the release has a setting, and not whether the file sets it.
-//
-// `usedNumber` is the value that Kafka uses for a setting, and `config.given` has the settings that are given to Kafka.
-// `groupBars` takes a title, the start of the sentence, the worst case in ms that completes it, and the bars.
+// Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its
+// value is invalid.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type BatchExpiry, longestWaitsOfBatch } from '../../../base/kafka/batchExpiry.ts'

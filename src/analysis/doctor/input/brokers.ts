@@ -2,12 +2,6 @@
 //
 // A deployment can state it, as a Kafka resource of Strimzi does with `replicas: 3`. A plain server.properties does not,
 // but a server that is a broker and the only voter is probably alone.
-//
-// A pair is one key with its value, and a group has the pairs of one component. A pair's `deployment` is what the container,
-// resource or chart around it tells. The result is a fact: a number with its evidence, and a basis that says if it is a guess.
-//
-// A deployment's `runs` says what it starts: a component such as a broker, or just some `application`. A group's
-// `origin` is the pair that stands for the group, and so has the group's deployment.
 
 import type { PairGroup } from './components.ts'
 import { chosen, type Fact, guessed } from './context.ts'

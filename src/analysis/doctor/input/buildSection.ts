@@ -9,11 +9,6 @@
 //
 // The section also has the `defaults` that a framework or an image gives Kafka. A section is guessed if its keys only
 // look like Kafka's, and follow no documented convention.
-//
-// A pair's `key` is Kafka's name, and `written` is the file's spelling. An entry is a pair without its secrets. A
-// group's `origin` is the pair that stands for it. Its `deployment` is what the container, resource or chart around it
-// tells. `note(line, text, kind, topic)` tells the user about a line. The kind `skipped` says that settings went
-// unchecked, and the topic lets the report join similar notes.
 
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'

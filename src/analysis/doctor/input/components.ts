@@ -4,11 +4,7 @@
 // `linger.ms` is a producer's. One file can also be for several components. If it has `group.id` and `max.poll.records` too,
 // it gives a group for a producer and one for a consumer, and both get a common key such as `bootstrap.servers`.
 //
-// A pair is one key with its value and its line. A fact is a value with the evidence for it, which the user sees.
-//
-// A pair's `component` is set if the file names it, and is `clients` for a setting that all clients share. Its `hint`
-// is weaker: it comes from a name around the pair, such as `producerConfig`, and only breaks a tie. An exclusive key is
-// one that only a single component has, which is its owner. `intendedKey` corrects a typo in a key.
+// An exclusive key is one that only a single component has, which is its owner.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'

@@ -69,6 +69,7 @@ export type ConventionId =
   | 'file'
   | 'named'
 
+/** Something that is known or guessed about a file, such as its release, with the evidence that the user sees. */
 export type Fact<Value> = {
   readonly value: Value
   /** `file`: the file shows it. `default`: nothing speaks against the usual value. Only a `guess` is uncertain. */

@@ -10,12 +10,7 @@
 // fix can add or remove a key. Only the code of the gateway knows what happens to the right block. It may read the keys
 // one by one, convert their values, and fail without one of them. The left section is known, and the right one is guessed.
 //
-// Such a documented way is a convention. A section has the settings of one client, broker or topic. A pair is one of them:
-// its `key` is Kafka's name, `written` is the file's spelling, and `within` has the names of the enclosing blocks.
-//
-// A pair's `format` is the syntax of its line, and its `component` is set only if the file names it. Its `deployment`
-// is what the container or resource around it tells. The `Source` has the whole text, and the user's `options`, such as
-// the file's `name`.
+// Such a documented way is a convention.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'

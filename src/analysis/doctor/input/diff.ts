@@ -3,12 +3,7 @@
 // A fix speaks Kafka's language, such as "set linger.ms to 5". The file may need `KAFKA_LINGER_MS: 5`, `LingerMs = 5,` or
 // `props.put("linger.ms", "5");`. So a new line imitates an existing one, its model.
 //
-// A section has the settings of one client, broker or topic, and an entry is one of them. Its `key` is Kafka's name, and
-// `written` is the file's. Its `template` is the form of its line, with `%k` for the key and `%v` for the value.
-//
-// So a change is what a fix wants, and removes its key if it has no value. An edit makes that change in one line of the
-// file. Equal brokers or clients share a section, and `copies` has the entries of the further ones, which need the same
-// edits.
+// An edit makes one change of the fix in one line of the file.
 
 import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'

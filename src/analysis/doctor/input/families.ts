@@ -1,6 +1,6 @@
 // Removes the prefixes that an application puts before Kafka's keys, and sorts the settings into families by them.
 //
-// A pair is one key with its value. The stem of its prefix is the part that does not name a client:
+// The stem of a prefix is the part that does not name a client:
 //
 //   as written                         stem             component     key
 //   orders.kafka.producer.acks         orders.kafka.    producer      acks
@@ -11,7 +11,7 @@
 // The pairs with the same stem are a family, and are checked together. So this example has three families.
 //
 // The three `remove…Prefix` functions each return the stem and the pair without its prefix, or undefined if the key has
-// another form. A checked key is a setting whose value the check reads, and a Kafka key is any setting that Kafka has.
+// another form.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { findComponentInName, findKeyByLooseName, isChecked, isKafkaKey, MAX_KEY_LENGTH, squash } from './keys.ts'

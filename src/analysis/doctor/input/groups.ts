@@ -1,14 +1,9 @@
 // Splits the settings of a file into groups, one for each client, broker or topic that the file configures.
 //
-// For example, a file with `spring.kafka.producer.acks=all` and `spring.kafka.consumer.group-id=billing` has two groups.
-// A pair is one key with its value, and a scope has the pairs that belong together, such as those of one map or container.
-// The reader of each framework takes its pairs from a scope, and the rest counts as plain settings. Each group then gets
-// its convention, which is the documented way in which its keys reach Kafka. Without one, the group is only a guess.
-//
-// A group `exists` if a framework or a container implies its component, even without a setting. With `certainly`, it is
-// always checked. With `alone`, it is checked only if the file has nothing else. Its `unit` names one of several
-// clients, such as a channel. A scope can inherit another one, as a profile inherits the common settings, and is then
-// its heir.
+// For example, a file with `spring.kafka.producer.acks=all` and `spring.kafka.consumer.group-id=billing` has two
+// groups. The reader of each framework takes its pairs from a scope, such as one map or container, and the rest counts
+// as plain settings. Each group then gets its convention, which is the documented way in which its keys reach Kafka.
+// Without one, the group is only a guess.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { componentNames } from '../headline.ts'

@@ -1,13 +1,10 @@
 // Recognizes the client library that reads a file: Kafka's own Java code, or librdkafka, on which many clients for other
 // languages build. The two have different settings and defaults, so the check needs to know.
 //
-// The signs are tried from the strongest to the weakest, and the first one decides. For example, `import confluent_kafka`
-// shows librdkafka, while the file name `app.py` only suggests it. The result is a fact: a value with a sentence for the
-// user, which is `shown` by the file, `guessed`, `assumed` or `chosen`. A pair is one key of the file with its value.
+// The signs are tried from the strongest to the weakest, and the first one decides. For example, `import
+// confluent_kafka` shows librdkafka, while the file name `app.py` only suggests it.
 //
-// `definitionOf` looks a key up in librdkafka. `splitName` divides a name such as `kafka.producer.linger.ms` into a
-// prefix and a key of either library, and returns undefined if it has no such key. Each `detect…` and `guess…` step
-// returns undefined if it sees no sign.
+// Each `detect…` and `guess…` step returns undefined if it sees no sign.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import { strategies } from '../../../base/kafka/librdkafka/rules.ts'

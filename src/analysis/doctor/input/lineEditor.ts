@@ -1,7 +1,6 @@
 // Sets, adds and removes settings in the lines of a file of any format. It knows lines and commas, but no syntax.
 //
-// An entry is a setting as the file has it. It has its line, counted from 1, its key as `written`, and a template such
-// as `"%k": %v,`, in which %k is the key and %v the value. `formatSettingLine` fills in a template. For example, in
+// For example, in
 //
 //   {
 //     "acks": "all",
@@ -12,9 +11,7 @@
 // and a comma. Removing linger.ms drops its line, and also the comma before it, because it was the last of its list.
 //
 // A line can also hold a secret, so the diff shows only the words that an edit declares as `harmlessText`, which are
-// those of the settings themselves. An entry is `hidden` if its own value may be a secret, and that value is then not
-// known here. An edited line keeps its `oldText`. Its `newText` is undefined once it is removed, and `insertedBefore`
-// has the new lines above it.
+// those of the settings themselves.
 
 import { type EditedLine, formatHunks, listResultingLines } from './changedLines.ts'
 import { type Edit, formatSettingLine, shownValueOf } from './diff.ts'

@@ -14,6 +14,7 @@ export type Deployment = {
   readonly runs?: Fact<ConfigComponent> | 'application' | undefined
   readonly framework?: Fact<FrameworkId> | undefined
   readonly brokers?: Fact<number> | undefined
+  /** The release. */
   readonly kafka?: Fact<string> | undefined
   readonly defaults?: readonly Default[] | undefined
   /** An image, a chart or another file may add settings. */
@@ -26,15 +27,22 @@ export type Deployment = {
   readonly ownDefaults?: readonly string[]
 }
 
+/**
+ * One key with its value, as a reader has found it in a file. It may be a setting of Kafka. Pairs are sorted into
+ * groups (`PairGroup`), and each group becomes a `Section`, whose entries are its pairs without their secrets.
+ */
 export type Pair = {
+  /** Kafka's name of the setting, once a reader has found it. `written` is the file's spelling. */
   readonly key: string
   readonly written: string
   /** Undefined if it is known only when the application runs. */
   readonly value: string | undefined
   readonly writtenValue?: string | undefined
   readonly line: number
+  /** The syntax of its line. */
   readonly format: Format
   readonly doubt?: CodeDoubt | undefined
+  /** The form of its line, with `%k` for the key and `%v` for the value, so that a fix can be written in the same way. */
   readonly template?: string
   /** See `Entry`. */
   readonly isRenamed?: boolean
@@ -58,6 +66,7 @@ export type Pair = {
   readonly isIncluded?: true
   /** The value is listed whether or not someone has set it. */
   readonly mayBeDefault?: true
+  /** What the container, resource or chart around it tells. */
   readonly deployment?: Deployment | undefined
   /** Why the setting never reaches Kafka. */
   readonly ignored?: Pick<Ignored, 'says' | 'rename' | 'instead'> | undefined

@@ -4,10 +4,8 @@
 // syntax. For example, a service of Compose with Bitnami's image and the line `- KAFKA_CFG_NODE_ID=1` has the prefix
 // `kafka.cfg.` and the syntax `environment-list`.
 //
-// A group has the pairs (keys with values) of one client or broker. Its convention is the way in which they reach Kafka.
-//
 // A prefix is always stored with periods, so `kafka.cfg.` stands for `KAFKA_CFG_`. The framework of a broker is its
-// image. A group's `origin` is the pair that stands for it if it has no setting.
+// image.
 
 import { isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { isPrefix, MAX_PREFIXES, type PlaceSyntax } from '../../../base/scenario/declared/places.ts'

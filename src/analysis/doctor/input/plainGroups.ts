@@ -1,16 +1,12 @@
 // Groups the settings that no framework for clients reads: those of a server, of a topic or of the user's own code.
 //
-// A pair is one key with its value, and a group has the pairs of one client, broker or topic. If a container is known to
-// start a broker, all its pairs are one group. Otherwise, the pairs are split into families by their prefixes, and each
-// family is grouped alone. For example, this family has the prefix (`stem`) `app.kafka.`, and gives two groups:
+// If a container is known to start a broker, all its pairs are one group. Otherwise, the pairs are split into families
+// by their prefixes, and each family is grouped alone. For example, this family has the prefix (`stem`) `app.kafka.`,
+// and gives two groups:
 //
 //   app.kafka.request.timeout.ms=10000     Both clients get it. Such a pair has the component `clients`.
 //   app.kafka.producer.acks=all
 //   app.kafka.consumer.group.id=billing
-//
-// A pair's `deployment` is what the container or resource around it tells. The `reading` has the file's text, the
-// user's options and `note`, which tells the user about a line. It `isApplication` if the file has keys of a framework
-// such as Spring.
 
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './components.ts'

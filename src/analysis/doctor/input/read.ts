@@ -3,10 +3,6 @@
 // The text is first parsed into pairs, each a key with its value and line. The pairs are then sorted into sections, one for
 // each client, broker or topic. For example, `acks=all` and `linger.ms=5` give one section, "Producer". The result also has
 // notes about the lines that were not understood, and facts, which are what the file says beside its settings.
-//
-// The steps share a `Source`: the text, the user's options, and `note`, which tells the user about a line. A note can
-// have a kind. `unread` means that a part of the file was not read, and `skipped` that Kafka settings are in no
-// section. `generic` is for a key such as `retries` that may or may not be Kafka's.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { hasSkipped } from '../noteGroups.ts'

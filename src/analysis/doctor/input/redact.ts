@@ -6,12 +6,6 @@
 //   request.timeout.ms=30000 # ask Ann      becomes `30000 # …`, which is still no valid number
 //   bootstrap.servers=db7.example.com:9094  becomes the stand-in `host:9092`, and is `hidden`
 //   sasl.jaas.config=…                      becomes empty, and is `hidden`
-//
-// A pair is a setting as it was parsed, and an entry is its redacted form. `writtenValue` is the file's spelling of the
-// value, such as `3s` for 3000.
-//
-// A key `isChecked` if the check reads its value. A `hidden` value is only a stand-in, so no report shows it as the
-// user's.
 
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'

@@ -1,12 +1,8 @@
-// Turns the groups of settings in a user's file into the sections of a report. A group has the settings of one
-// component, such as a producer or a broker.
+// Turns the groups of settings in a user's file into the sections of a report.
 //
 // Equal components share a section, so that a finding is stated once. For example, a Compose file with three brokers
 // that differ only in `node.id` and `listeners` gives one section, "Broker". The settings of the other two become its
 // `copies`, so that a fix changes them too. A broker with other timeouts gets a section of its own, "Broker 2".
-//
-// An entry is one setting of a section. `ignored` has those that never reach Kafka, and `unresolved` the keys whose
-// values are not known. A `basis` says whether something is shown by the file, chosen, assumed or guessed.
 
 import { buildSection, type WholeFile } from './buildSection.ts'
 import { noteComputed } from './computedValues.ts'

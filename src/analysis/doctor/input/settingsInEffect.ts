@@ -1,12 +1,8 @@
-// Drops the settings of a user's file that the check must not judge. A pair is one key and its value in the file.
+// Drops the settings of a user's file that the check must not judge.
 //
 // For example, if a file sets `acks=1` in line 3 and `acks=all` in line 9, Kafka gets only the second. The first is
 // dropped, and the user gets a note about line 3. A default that a log merely lists is dropped too, and so is a setting
 // whose validity depends on a value that is not in the file.
-//
-// An entry is a pair without its secrets. `note(line, text, kind, topic)` tells the user about a line, and the report
-// joins the notes with the same topic. `rejectionsOf` applies Kafka's own validation, and each rejection names the keys
-// that are `involved`.
 
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent, GivenConfig } from '../../../base/kafka/verdicts/types.ts'

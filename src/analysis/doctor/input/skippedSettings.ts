@@ -9,9 +9,6 @@
 //     sessionTimeoutMs: 9000     listed as skipped, unless a section has this line
 //   zookeeper:
 //     sessionTimeoutMs: 4000     not listed
-//
-// A pair is a key with its value as the parser has found it. An entry is a pair that has made it into a section. A
-// section's `unresolved` keys were read, but their values are not in the file.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'

@@ -22,6 +22,7 @@ export type Format =
  */
 export type CodeDoubt = 'test' | 'branch' | 'parameter' | 'part' | 'override'
 
+/** One setting of a section, without its secrets. */
 export type Entry = {
   readonly key: string
   readonly value: string

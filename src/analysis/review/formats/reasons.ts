@@ -1,10 +1,7 @@
-// Collects the sentences with which a review's document explains the rows that fail or were not tested. A row is one
-// failure with its results. Many rows have the same reason, so each sentence stands once, with the titles of its rows:
+// Collects the sentences with which a review's document explains the rows that fail or were not tested. Many rows have
+// the same reason, so each sentence stands once, with the titles of its rows:
 //
 //   { topic: 'fails', rows: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
-//
-// "Today" is the system without the proposed changes. A row's `problems` are its sentences about what fails and why. Its
-// `amounts` are those of them that only put a value into words.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'

@@ -4,10 +4,6 @@
 //
 // A server is a container that runs Kafka as a broker, a controller or both. A count is NaN if the file does not tell
 // it. The names of a container's `variables` lack the prefix `KAFKA_`.
-//
-// A variable's value is undefined if it is a placeholder without a default. `fields` has the names directly below the
-// container, such as `env_file`. `deployment.runs` says whether the container starts a server or just some
-// `application`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'

@@ -2,13 +2,6 @@
 //
 // The image alone does not tell. A service with `image: apache/kafka:3.9.0` starts a server, but with
 // `command: kafka-topics.sh --create` it only runs a tool, and its variables are no settings of a broker.
-//
-// A leaf is one value of the YAML document with its path, such as `image` below `['services', 'kafka']`.
-//
-// The result for each container is its `deployment`. That says what it `runs`, which image's rules turn its variables
-// into settings (`framework`), and its release (`kafka`). It `isPartial` if the server may get settings that the file
-// does not show. `shown` and `guessed` pair a value with a sentence for the user, and give it the basis `file` or
-// `guess`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'

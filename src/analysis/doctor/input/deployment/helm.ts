@@ -7,8 +7,7 @@
 //     controller: { replicaCount: 3 }     These nodes are brokers too, unless controllerOnly is set.
 //     broker: { replicaCount: 2 }
 //
-// A leaf is one value of the YAML document with its line. A part is the values below one path, together with the
-// `deployment` that they describe. A combined node is both a controller and a broker.
+// A combined node is both a controller and a broker.
 
 import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'

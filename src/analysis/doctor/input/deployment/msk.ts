@@ -2,9 +2,6 @@
 //
 // For example, a cluster with `number_of_broker_nodes = 3` and `kafka_version = "3.6.0"` has 3 brokers that use
 // ZooKeeper. The service also sets some keys itself, so Kafka's defaults for them must not be assumed.
-//
-// The result is a `Deployment`. It `isPartial`, because the service adds settings that the file does not show. Its
-// `defaults` are the service's values that are known here, and `ownDefaults` are the keys whose values are not.
 
 import { expressValues } from '../../../../base/kafka/platforms.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'

@@ -3,9 +3,6 @@
 // Each kind of resource has them in its own place. For example, a resource with `kind: Kafka` has the settings of its
 // brokers below `spec.kafka.config`. Their number is in `spec.kafka.replicas`, or in the resources of the kind
 // `KafkaNodePool`. Each resource is one document of the YAML file.
-//
-// The result is a list of parts. A part is the path of one such map, with its `deployment`: the component that it
-// `runs`, the `framework` that reads the map, and the release. `document.at` looks up a value by its dotted path.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'

@@ -3,12 +3,7 @@
 // For example, `consumer.pause(partitions)` changes when a consumer reads, and `new NewTopic("orders", 6, (short) 3)`
 // creates a topic with 3 replicas. Each finding is a `FileFact` with its line.
 //
-// The code is not parsed, but cut into items. An item is a statement, an argument or an entry of a map. Its `bracket` is
-// the one that encloses it, and its `position` there counts from 0. The `shape` of a text has no comments, and its
-// strings are filled with `~`. So a call in a comment or a string does not count.
-//
-// In `new NewTopic("orders", 6, 3)`, the item `3` has the position 2. Its bracket has the `sign` `(`, the text `new
-// NewTopic` `before` it, and the whole statement as its `owner`.
+// A call in a comment or a string does not count.
 
 import { lineNumberAt, noNote, type Source } from '../pair.ts'
 import { constantsIn } from '../syntax/code/constants.ts'

@@ -1,9 +1,6 @@
 // Collects the facts of a file: what it says beside the Kafka settings that were read from it. For example, its code
 // creates a topic with 3 replicas, or it sets `spring.kafka.listener.concurrency=4`, which is for Spring and not for Kafka.
 // A review needs these facts, and never sees the text.
-//
-// A key (`FileKey`) is any name in the file, whether or not it is for Kafka. A pair is a key with its value that a
-// reader took for a possible setting. A section has the settings of one client, broker or topic.
 
 import { hasKey } from '../keys.ts'
 import type { FileKey, Pair, Source } from '../pair.ts'

@@ -5,11 +5,6 @@
 //
 //   spring.cloud.stream.bindings.orders-out-0.binder=eu
 //   spring.cloud.stream.binders.eu.type=kafka
-//
-// A pair is one key with its value. Pairs with the same `scope` are checked together, with those of the scope that they inherit.
-//
-// A pair's `binder` is set if it stands below a named binder, in `spring.cloud.stream.binders.eu.environment`. Such
-// pairs already have a scope of their own, which inherits the common one.
 
 import type { Pair } from '../pair.ts'
 import { isSpringKey } from '../spring.ts'

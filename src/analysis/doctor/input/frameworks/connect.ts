@@ -5,12 +5,6 @@
 //   producer.linger.ms=5                  in the file of a worker, which is the process that runs connectors
 //   producer.override.linger.ms=5         in the settings of one connector
 //   A->B.producer.override.linger.ms=5    in the file of MirrorMaker, for the flow from cluster A to cluster B
-//
-// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
-// later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its `unit`, such as `A->B`.
-//
-// A connector's tasks copy the records, and own the clients. A setting that is `ignored` stays in its group, with a
-// sentence that says why it never reaches Kafka, and perhaps with the name that would work (`rename`).
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'

@@ -6,8 +6,8 @@
 //   kafka.request.timeout.ms=10000                           for all clients
 //   mp.messaging.outgoing.orders.request.timeout.ms=5000     for the producer of the channel `orders`
 //
-// A pair is one key with its value. `placeInLayer` turns both lines into pairs with the key request.timeout.ms, and gives the
-// second a higher priority. `buildClientGroups` then makes a group for the producer of `orders`, which has both pairs.
+// `placeInLayer` turns both lines into pairs with the key request.timeout.ms, and gives the second a higher priority.
+// `buildClientGroups` then makes a group for the producer of `orders`, which has both pairs.
 //
 // There are two kinds of name here. The `component` is the kind of client, such as `producer`, or `clients` for all
 // kinds. The `unit` is one particular client of that kind, such as `orders`.

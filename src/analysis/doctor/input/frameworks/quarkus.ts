@@ -5,12 +5,6 @@
 //   kafka.acks=all
 //   mp.messaging.outgoing.orders.connector=smallrye-kafka
 //   mp.messaging.outgoing.orders.linger.ms=5
-//
-// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
-// later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its channel (`unit`).
-//
-// A setting that is `ignored` stays in its group, with a sentence that says why it never reaches Kafka. A prefix such
-// as `%prod.` has already been removed from each key, and is in the pair's `profile`.
 
 import type { PairGroup } from '../components.ts'
 import { isChecked, isJavaClientKey } from '../keys.ts'

@@ -5,12 +5,7 @@
 //   spring.kafka.producer.properties.linger.ms=5    Everything below `properties` is passed on as it is.
 //   spring.kafka.producer.linger-ms=5               Spring Boot has no such property, so the setting is `ignored`.
 //
-// A pair is one key with its value, and a group has the pairs of one client. A pair with the component `clients` is for
-// all clients. Of two pairs with the same key, the one with the higher priority wins.
-//
-// A property is a pair that still has Spring's key, and a setting is one whose key has been translated to Kafka's. An
-// ignored setting `says` why. It can have the name that would work: `rename` if a fix may write it, and `instead` if
-// only the author may. `squash` removes case and separators from a name, as Spring does when it compares names.
+// A property is a pair that still has Spring's key, and a setting is one whose key has been translated to Kafka's.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'

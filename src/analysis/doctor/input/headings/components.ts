@@ -13,11 +13,7 @@
 // text is not divided if its name, the chosen component or its keys show that it is the file of one client.
 // The keys cannot show that if the comments name 2 different clients, because clients share many keys.
 //
-// A pair is one key with its value. Pairs with the same `scope` are checked together.
-//
-// A part has the settings below one heading, with the component that they are for. `shareAnyKey` tells whether two
-// lists set the same key, which suggests separate files. `definitionOf` looks a key up in librdkafka, and its `client`
-// is set if only a producer or only a consumer uses that key.
+// A part has the settings below one heading, with the component that they are for.
 
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'

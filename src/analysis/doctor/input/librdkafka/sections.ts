@@ -1,12 +1,7 @@
 // Turns the keys and values of a file (its pairs) into sections, if librdkafka reads that file.
 //
-// A section has the settings of one client, without secrets. For example, a Python file with `Producer({'linger.ms': 5})`
-// and `Consumer({'group.id': 'billing'})` gives the sections "Producer" and "Consumer". The convention of a section is the
-// documented way in which its keys reach the library. Without one, the section is only a guess.
-//
-// A pair is one key with its value, and a scope has the pairs that belong together, such as those of one map. An entry
-// is a pair without its secrets. `definitionOf` looks a key up in librdkafka. A private key is an address, an ID or a
-// security setting.
+// For example, a Python file with `Producer({'linger.ms': 5})` and `Consumer({'group.id': 'billing'})` gives the
+// sections "Producer" and "Consumer".
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'

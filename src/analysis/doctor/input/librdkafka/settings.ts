@@ -4,9 +4,7 @@
 // A file has many other keys too. For example, `kafka.linger.ms` is a setting under the prefix `kafka.`. The key
 // `kafka.lingre.ms` counts too, so that the typo is reported, but `kafka.topic` is the application's own.
 //
-// `definitionOf` looks a key up in librdkafka. `splitName` divides a name into its prefix and a key of librdkafka or of
-// a Java client, and returns undefined for any other name. A binding is the library for the application's language, and
-// takes some keys for itself.
+// A binding is the library for the application's language, and takes some keys for itself.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'

@@ -4,8 +4,7 @@
 // path ['kafka', 'producer', 'linger', 'ms'], so we must find out where Kafka's key starts. The result is a pair with the
 // key `linger.ms` and the value `5`. Its scope, which it shares with the other settings of that client, is `kafka.producer`.
 //
-// A field is any assignment in the file, and a pair is a field that is a setting of Kafka. A pair's `component` says
-// for certain which client it is for. Its `hint` only suggests one, from the name of its block.
+// A field is any assignment in the file, and a pair is a field that is a setting of Kafka.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { findComponentInName, hasKey, isJavaClientKey } from '../keys.ts'

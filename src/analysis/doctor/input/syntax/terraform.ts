@@ -6,10 +6,6 @@
 //   replication_factor = 3                     An argument, which some providers use in place of such a key.
 //
 // The parser gives a flat list of fields, each with a path such as `resource.kafka_topic.orders.replication_factor`.
-//
-// A field's `written` is its name as the file has it, and its `template` is the form of its line, for a fix. Pairs with
-// the same `scope` are checked together. A pair's `component` says for certain whose setting it is, and its `hint` only
-// suggests that.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'

@@ -6,11 +6,6 @@
 // - It is a property of Spring or Quarkus, such as `spring.kafka.producer.acks: all`.
 // - Its value is a whole file, as below `server.properties: |` in a ConfigMap. That file is read too.
 // - It is a plain setting, such as `linger.ms: 5` in a map for Kafka, or the variable `KAFKA_NODE_ID: 1`.
-//
-// A document is what stands between two `---`. A part is a container, a resource or a chart in it, and its `deployment`
-// says what that `runs`. A pair's place has its `scope`, which it shares with the pairs that are checked together with
-// it, and can have a `hint` at its component. A leaf's `template` is the form of its line, with `%k` for the name and
-// `%v` for the value.
 
 import type { FileAt } from '../context.ts'
 import { type Document, type DocumentPart, documentOf, isBelow } from '../deployment/document.ts'

@@ -23,6 +23,7 @@ import {
 import type { AddNote } from '../pair.ts'
 import { noteFirstError, removeTemplateActions, replaceBuildTokens } from './yamlProblems.ts'
 
+/** One value of a YAML or JSON document, such as `image` below `['services', 'kafka']`. */
 export type Leaf = {
   /** The names of the enclosing maps, and the indexes in enclosing lists. */
   readonly path: readonly string[]

@@ -3,9 +3,6 @@
 // Settings with the same scope are checked together. Usually, a scope is the number of the document and the path of a
 // map. For example, the settings in `broker: { config: { … } }` of the first document have the scope `0 broker`. Spring
 // Boot and Quarkus find a property by its full name instead, so their properties share one scope, wherever they are.
-//
-// A component is a producer, a consumer, an admin client, a broker or a topic. A `deployment` is what the container,
-// resource or chart around a setting tells about it, such as the component that it `runs`.
 
 import { type Document, type DocumentPart, fullName } from '../deployment/document.ts'
 import { findComponentInName } from '../keys.ts'

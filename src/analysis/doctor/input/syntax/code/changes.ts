@@ -4,11 +4,6 @@
 //   props.load(file);
 //
 // the value of linger.ms is no longer certain. The code can be in any language, and is only matched with patterns.
-// An item is one statement, argument or entry. Its `shape` is its text with each string replaced by `~~~`. Its `bracket`
-// is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
-//
-// In `props.put("acks", "all")`, the item `"acks"` has the `position` 0. Its bracket has the `sign` `(` and `props.put`
-// before it, and the whole statement is the owner. A `callee` is the name of the function before a bracket.
 
 import { findKeyByLooseName } from '../../keys.ts'
 import { SETTER_NAMES } from './entries.ts'

@@ -8,11 +8,8 @@
 // because its settings may be valid only together with the others. Line 3 is a change whose result is not known. It can
 // set any key, so both settings are marked as overridable. If a change names its key, that setting has no value at all.
 //
-// Each `at` is an offset in the text, which tells what comes first.
-//
 // A variant here is not a scenario's. It is one way through the conditions in the code: a map with an `if` has one list
-// of settings with that branch, and one without. A map `isInUse` once a client has been created with it. Its `head` is
-// the code that creates it. A base is either a variable's `map`, or the `call` of a function in this file.
+// of settings with that branch, and one without.
 
 import { groupBy } from '../../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../../base/core/memoize.ts'

@@ -5,13 +5,8 @@
 // Each entry also records how it was written, as a template such as `props.put(%k, %v);`, so that a fix can add a
 // setting in the same style.
 //
-// An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
-// Its `bracket` is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
-//
-// In `props.put("linger.ms", 5)`, the key and the value are two items, at the `position` 0 and 1 of a bracket with the
-// `sign` `(`. In `'linger.ms': 5`, they are one item. A shape is as long as its text, so a pattern can be matched
-// against the shape, and the result cut from the text. `readCodeKey` gives the key for a string or for one of Kafka's
-// constants.
+// The shape of an item is as long as its text, so a pattern can be matched against the shape, and the result cut from
+// the text.
 
 import { isKafkaKey } from '../../keys.ts'
 import { type CodeKey, readCodeKey } from './names.ts'

@@ -7,13 +7,6 @@
 //
 // there is one map with two entries. Line 3 is a change that can replace them, and line 4 gives the map to a client.
 // A base of a map is another map whose entries it takes over.
-//
-// An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
-// Its `bracket` is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
-//
-// An entry's `holder` is the item that builds or changes its map. A `callee` is the function before a bracket, such as
-// `Producer`. A base is either a variable's `map`, or the `call` of a function in this file. Each `at` is an offset in
-// the text.
 
 import { branchesOf } from './blocks.ts'
 import { findMapWrite, MERGE_NAMES, mayChangeArguments, mergesUnseenEntries, SPREAD } from './changes.ts'

@@ -5,6 +5,7 @@ import { type AddNote, lineNumberAt, noNote } from '../../pair.ts'
 
 /** A line that has more deeply indented lines below it. */
 export type CodeBlock = {
+  /** The text of that line. */
   readonly header: string
   readonly indent: number
   readonly line: number
@@ -16,10 +17,11 @@ export type Item = {
   readonly start: number
   /** Without comments. Of a long item, only the start. */
   text: string
-  /** As `text`, but strings are filled with `~`. */
+  /** As `text`, and just as long, but strings are filled with `~`. */
   shape: string
   readonly line: number
   readonly block: CodeBlock | undefined
+  /** The bracket that encloses it. */
   readonly bracket: Bracket | undefined
   /** Its index among the items of the bracket. */
   readonly position: number
@@ -27,6 +29,10 @@ export type Item = {
   ending: string
 }
 
+/**
+ * A pair of brackets with the items in it. In `props.put("acks", "all")`, it has the `sign` `(`, the text `props.put`
+ * `before` it, two `items`, and the whole statement as its `owner`.
+ */
 export type Bracket = {
   readonly sign: string
   readonly at: number

@@ -7,10 +7,7 @@
 // Code has many other maps, so a map counts only if its keys or the names around it show that it is Kafka's. A map with
 // conditions has several variants, each a list of settings that apply together. The pairs of one variant share a `scope`.
 //
-// An entry is any key with a value in a map, and a setting is an entry whose key has the form of Kafka's. A
-// configuration is a map together with the maps that it takes over. A map's `head` is the code that creates it, such as
-// `producer = Producer(`, and its `users` are the functions that it is passed to. An entry's `form` is `word` for a key
-// without quotes, and `property` for one such as `LingerMs`.
+// An entry is any key with a value in a map, and a setting is an entry whose key has the form of Kafka's.
 
 import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'

@@ -7,12 +7,6 @@
 //
 // lines 1 and 2 each create a map, and line 3 finds the second one by its name. The first map is a base of the second,
 // which means that the second takes over its entries.
-//
-// An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
-//
-// A `block` is an indented part of the code, such as a function, and its `header` is its first line. A map's `head` is
-// the code that creates it, whose names can tell what it is for. A change is code whose effect on a map the text does
-// not show. Each `at` is an offset in the text, which tells what comes first.
 
 import { around, functionAround, functionName } from './blocks.ts'
 import { MERGE_NAMES } from './changes.ts'

@@ -8,8 +8,6 @@
 // This gives two lists of settings, which are called variants here: one with linger.ms and one without it. Both have acks
 // and ssl.protocol, because a branch with only such a security setting is not worth a variant of its own.
 //
-// Each entry has the path of its `branches`, such as `['if 2']` for the condition in line 2, or `['function 7', 'else 9']`.
-//
 // A branch is major if it has a setting that is worth checking, and then gets a variant. Any other branch is minor, and
 // is merged into the common settings, which all variants share.
 
