@@ -5,9 +5,6 @@
 //   2. The cause of the main result, as trials have found it. If the variants differ, each has its own after its name.
 //   3. What decides each other problem, such as `The value of “Failed” depends on retries=0`.
 //   4. The caveats.
-//
-// The causes come from `run.analysis`, which is absent if no trials were made. For each variant, it has an answer with
-// the explanations of its measures. A caveat is a note such as a warning that a fault has no effect.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'

@@ -3,9 +3,6 @@
 // A scenario can store a `view`: the visible range, the selected event, the playhead, and what is unfolded. For example, a
 // link that was shared while zoomed to 5 s to 40 s must be drawn with that range. For all that the view leaves open, this
 // file makes the same choice as the page does when it opens the link. The result is a `Snapshot`. All times are in ms.
-//
-// `compared` has the indexes of the one or two variants that the result is about. An `EventRef` is the index of a
-// variant, and as `row` the position of an event in its trace. The playhead is the time at which playback stands.
 
 import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'

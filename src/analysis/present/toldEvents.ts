@@ -1,15 +1,11 @@
-// Chooses the events of a variant that a presentation tells, one in each step. It takes them from the milestones, which are
-// the important events of a run: faults, their ends (repairs), expired timeouts, elections, and the outcomes of records.
+// Chooses the events of a variant that a presentation tells, one in each step. It takes them from the milestones of the
+// run.
 //
 // It starts with the story, which is the few milestones that lead to the result. A presentation has more room than that. So
 // it adds each fault and repair, and after each of those the first new leader and the first expiry of each drawn timer.
 //
 // Of many repeats, it tells the first and the last, and folds the others into the last step. A rolling restart of 6
 // consumers has the shutdown and the return of the first, and 1 step for the other 5. All times are in ms.
-//
-// A milestone has a `role`, such as `fault`, `repair`, `expiry` or `election`. Any other step on the way, such as a
-// rebalance, is a `change`. `timed` is the timer period that ends at the milestone, if one does, and `row` is its event
-// in the trace.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'

@@ -7,10 +7,8 @@
 // scenario has `targets`, which describe the user's files, the lines have the syntax of those.
 //
 // A change consists of steps, each with one value. `changed` is always the scenario that has them in its first variant.
-// A wrapper is a library around librdkafka, which can alter a value before it passes it on.
 //
-// An input is a value that the user can edit. It has one id in all releases, while its key in a file can differ between
-// them. The tested value is the one that Kafka or librdkafka gets, and the written value is the one in the file.
+// The tested value is the one that Kafka or librdkafka gets, and the written value is the one in the file.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'

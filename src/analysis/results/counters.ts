@@ -1,8 +1,5 @@
 // Writes the value that a measure has reached at an instant, so that the numbers count up during playback. If writes
 // stop from 5 s to 36 s, the text is `25 s so far` at 30 s, and `31 s` from 36 s on. All instants are in ms.
-//
-// A result is either a wait or a count. Of a wait's reading, `atLeast` says that the run ends first, and `fails` says
-// that it ends in an error. A tone is the color of the text.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { describeFailedWait, type Reading } from '../../base/core/measure.ts'

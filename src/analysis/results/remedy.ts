@@ -11,6 +11,7 @@ export type RemedyValues = { readonly [id: string]: Value }
 /** `label` starts a sentence: `if the leader stops`. `measure` is the id of the one that shows its effect best. */
 export type UsualFault = { readonly label: string; readonly fault: Fault; readonly measure: string }
 
+/** A change that a lab suggests against a problem, with the values to try, such as a longer delivery timeout. */
 export type Remedy = {
   /** The usual values for the faults of the scenario, the smallest change first. They are offered without a requirement. */
   readonly options: readonly RemedyValues[]
@@ -63,6 +64,7 @@ type Direction = Omit<Remedy, 'options' | 'range'> & {
   readonly usual?: readonly [number, number] | false
 }
 
+/** A numeric setting that gives two remedies: one for a `lower` value, and one for a `higher` value. */
 export type Adjustable = {
   /** The least and the most that are safe for this system. */
   readonly safe: readonly [number, number]
@@ -106,6 +108,7 @@ export const only = (value: number): [number, number] => [value, value]
 /** The largest round time that is at most this. */
 export const roundTimeUpTo = (ms: number): number => ROUND_TIMES.findLast((each) => each <= ms) ?? 1
 
+/** Returns the change that raises an input to `value`, unless it is higher already. `atMost` is the opposite. */
 export const atLeast = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.max(now(id), value) })
 export const atMost = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.min(now(id), value) })
 

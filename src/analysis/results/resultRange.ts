@@ -3,9 +3,6 @@
 // For a duration, the range is the whole wait, or only its start if it never ends. A count can grow until the run ends,
 // so its range covers only the first occurrence and the recovery from it. For example, the first of 6 elections starts at
 // 3.5 s, and the quorum has a leader again at 4.4 s. The range is then 3.5 to 4.4 s.
-//
-// A reading is `atLeast` if the run ends during its wait, and `isEndless` if it still goes on after all timers have had
-// their time. `compared` has the indexes of the one or two variants that the headline is about.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { findCoveringRange, joinRanges, lengthOf, type Range } from '../../base/core/range.ts'

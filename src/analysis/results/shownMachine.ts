@@ -4,10 +4,8 @@
 // one. It is that of the user's selection, or during playback the one that the present wait is about. For example, while
 // everyone waits for the session of broker 1 to expire, it is the machine of broker 1.
 //
-// A machine's step is a change of its state. The step's `row` is the index of the event that makes it, and `from` is the
-// earlier state, if the diagram has that transition. A story's step is something else: one of the few events that lead to
-// the result, such as the expiry of a timeout. A subject is a node or a connection in the trace, to which events belong.
-// `trace.rows` is the number of events.
+// A machine's step is a change of its state. A story's step is something else: one of the few events that lead to the
+// result, such as the expiry of a timeout.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'

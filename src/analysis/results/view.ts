@@ -3,10 +3,6 @@
 // For example, a leader freezes at 5 s, and a record waits until 36 s in a run of 150 s. The page selects the request
 // timeout that ends most of that wait, and zooms to about 5 s to 36 s. The last functions read the options of a view that
 // a link has stored. All times are in ms.
-//
-// `compared` has the indexes of the one or two variants that the headline is about. `run.question` names the measure that
-// the picture is about, and the page keeps it while the user edits. A suggestion (`opens`) is a range that the lab proposes
-// to show first. A field `row` is the index of an event, and `trace.rows` is the number of events.
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Reading } from '../../base/core/measure.ts'

@@ -5,13 +5,7 @@
 //   Your value, 2000 ms, is safe, with a margin of 619 ms to the limit of 1381 ms (rounded to 1.4 s).
 //   At 1380 ms, elections = 0 fails for 2 of 580 start times of the faults.
 //
-// A position is a value on the axis, or its index if the axis is a list of words. A span is a range of positions. A variant's
-// "own" value is the one in the user's scenario. A sweep of both sides of a timeout has other words, in sides/answer.
-//
-// In a variant's result, `safe` has the spans in which all requirements hold, and `spans` has those of each requirement.
-// `values` has what the runs of each tested value show, and `own` has the same for the user's value. `hasInput` is false if
-// the variant lacks the input, as when its release does not have the setting. A rejected value is one that Kafka does not
-// accept.
+// A sweep of both sides of a timeout has other words, in sides/answer.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf } from '../../base/core/range.ts'

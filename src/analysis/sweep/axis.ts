@@ -3,10 +3,6 @@
 // A user types an axis as `linger.ms=0..100`, `acks=1,all` or `kafka=3.7..4.4`. The search treats all of them alike, as
 // positions, which are whole numbers. For `linger.ms`, a position is the value itself, from 0 to 100. For `acks`, it is an
 // index into the list of values, so 0 is `1` and 1 is `all`. A variant's "own" value is the one in the user's scenario.
-//
-// An input has `bounds` if it is a number, and `choices` otherwise. Where a function passes 0 as the variant, it is the
-// first variant. A parser returns either `{ value }` or `{ problem }`, whose `path` names the field that the problem is
-// shown at.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'

@@ -1,18 +1,5 @@
 // Collects the warnings that belong next to the result of a sweep, because a safe range alone does not show them. For
 // example, the runs can pass with a value that a broker would reject, or only because jitter is off.
-//
-// These terms are used below:
-//
-//   line         the sweep of one variant along the first axis. The command `verify` is a sweep without an axis.
-//   point        one value on a line. `line.own` is the point with the user's own values.
-//   check        the runs of a point with one set of faults, one run for each case (timing). `check.own` has the readings of
-//                the first case. `point.checks` has the checks of each requirement, and `checksOf` lists each check once.
-//   both sides   a question that tests a timeout against a failure that it must end, and a harmless delay that it must
-//                outlast. It is in `question.sides`, or in `ownSides` for `verify`. The requirement of each side has
-//                a `situation`, which builds its scenario. The failure's requirement has the index `FAILURE`.
-//
-// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
-// in the same order.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'

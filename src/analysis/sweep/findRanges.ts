@@ -9,18 +9,7 @@
 //
 // Each requirement has its own boundaries, so a narrow range between two failing values is found too.
 //
-// These terms are used below:
-//
-//   position     a value on the axis, or its index if the axis is a list of words.
-//   point        the variant with one such value. It has a `rejection` and no runs if Kafka does not accept the value.
-//   case         one timing: a seed, a start of the faults, and perhaps another leader. A job is one case to run.
-//   check        the runs of a point with one set of faults. `point.checks` has the checks of each requirement, by its index.
-//                A check first gets a sample of cases, and `check.full` is set once it has had the full test.
-//   witnesses    a few cases in which a requirement has failed at a point. They are likely to fail at its neighbors too.
-//   both sides   a sweep which asks that a timeout ends a failure in time, but outlasts a harmless delay. It only looks for
-//                round values. The requirement about the failure has the index `FAILURE`.
-//
-// Work is counted in simulated events. The generators yield the trials that they need, and store the results in the checks.
+// Work is counted in simulated events.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

@@ -1,11 +1,7 @@
 // Repeats the bad timings of one value of a sweep with the values next to it.
 //
-// Each value gets only a small sample of cases, which are timings: a seed, and a start of the faults. If 1370 ms fails in one
-// case, that case is the best candidate to fail with 1380 ms too, even if the sample of 1380 ms has passed. A job is one
-// case to run for one check, and a check leaves out the cases that it has already run.
-//
-// A point is one tested value, and a check has its runs with one set of faults. `point.checks` has the checks of each
-// requirement, by its index. `witnessesOf` returns a few cases in which a requirement has failed at a point.
+// Each value gets only a small sample of cases, which are timings: a seed, and a start of the faults. If 1370 ms fails
+// in one case, that case is the best candidate to fail with 1380 ms too, even if the sample of 1380 ms has passed.
 
 import type { Job } from '../trials/check.ts'
 import { holdsAt, type PlacedPoint, witnessesOf } from './points.ts'

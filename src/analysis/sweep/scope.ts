@@ -3,9 +3,6 @@
 // The assumptions describe the scenario, such as "Fault 1: n1 stops from 2 s." The tests are described by counting the runs:
 // "These runs are not a proof." Each value of a sweep has checks, which run it with many seeds and start times of the
 // faults. All values get a small sample of those cases, and only the important ones get the `full` test.
-//
-// A swept variant has a `scenario` with only that variant, so its index there is 0. Its `index` is that in the user's
-// scenario.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'

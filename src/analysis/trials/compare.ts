@@ -3,10 +3,6 @@
 //
 // For example, writes stop for 31 s, 33 s and 32 s in three cases, and with a shorter timeout for 11 s, 12 s and 11 s.
 // The measure `outage` has then moved, from 31 s to 11 s. If it were 32 s, 31 s and 33 s, it would not have moved.
-//
-// Each case runs as one trial on either side. A function that returns an `Experiment` is a generator. It yields the trials
-// that it needs, and gets back their results in the same order. A result has no `measured` if its run has reached a limit,
-// such as that of its number of events.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'

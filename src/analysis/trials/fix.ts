@@ -5,14 +5,6 @@
 // group has a problem is rejected. The next value passes, but has a cost under another fault: a consumer that pauses is now
 // removed. So each candidate is compared with the unchanged scenario (the `Baseline`) under the scenario's own faults,
 // without any fault, and under the lab's usual faults. Each measure that differs in such a comparison is a `Move`.
-//
-// A move has the readings of one example case: `was` without the change, and `is` with it. A reading `fails` if its wait
-// ends in an error, and is `atLeast` if the run ends first. Its severity is `problem` if the system recovers, and `failure`
-// if work is lost or a wait does not end. `isBad` is true for both. The usual faults are a few that each lab lists for this
-// test, such as a pause.
-//
-// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
-// in the same order.
 
 import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'

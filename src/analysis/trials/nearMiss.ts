@@ -5,9 +5,7 @@
 // the other way round. A wait that is 25% longer is like a limit that is 20% shorter. Each limit is lowered by that
 // much. If harm then occurs that no run had before, a binary search finds the value at which it starts.
 //
-// A measure has a `harm` if it counts something bad or if its wait can fail, such as `records fail`. The scenario has one
-// variant, whose index is the 0 in `get` and `set`. A function that returns an `Experiment` is a generator. It yields the
-// trials that it needs, and gets back their results in the same order.
+// The scenario has one variant, whose index is the 0 in `get` and `set`.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'

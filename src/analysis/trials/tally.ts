@@ -22,6 +22,7 @@ export type TestedRun = Case & {
   scenario(): Scenario
 }
 
+/** Sums up the runs of a check for one requirement. */
 export type Tally = {
   readonly runs: number
   /** The runs in which the requirement does not hold, and of these, the ones that cannot tell. */

@@ -1,10 +1,6 @@
 // The user has pasted a configuration or a log, and the check had to work out what it is. This sentence tells the user what
 // was concluded, such as "Read as a Java producer of Kafka 4.4." A click on a value, such as "Java producer", opens a list
 // in which the user can correct it. A value that is only a guess is marked.
-//
-// The store `useDoctor` has both what was read (`input`, `report`) and the user's corrections, which are undefined
-// until they choose one. An `OptionSelect` is the list for one such correction, and `unset` labels its entry for making
-// none.
 
 import { useId, useState } from 'react'
 import { describeReadClients } from '../../analysis/diagnose/describe.ts'

@@ -4,9 +4,8 @@
 // play the run up to a moment, such as the expiry of a timeout. A step can also ask the learner for a prediction before it
 // plays on, set a task with fields to change, or let the learner choose a timeout between its two `sides`.
 //
-// A moment is an instant that is written as an expression, so that it follows the run. A step's `at` is such a moment,
-// and `instantOf` turns it into ms. A step shows one of three pictures: `LessonTimeline` for a task, `LessonSides` for
-// choosing a timeout that is neither too short nor too long, or else the `Stage`, which plays the run.
+// A step shows one of three pictures: `LessonTimeline` for a task, `LessonSides` for choosing a timeout that is neither
+// too short nor too long, or else the `Stage`, which plays the run.
 
 import { lazy, useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'

@@ -4,9 +4,6 @@
 // Much of this file keeps the picture from giving away an answer. For example, a step asks which timeout expires first. Until
 // the learner has answered (`hidesAnswer`), the cards have no timers, the wait is gray, and the axis does not end where the
 // run does. All instants (`at`) are in ms.
-//
-// A step names timers in three ways: `timers` are emphasized on the cards, `lanes` get a lane in the strip, and
-// `figure.timers` are those of its figure. A question is the measure and the timers that a picture has lanes for.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
 import { chooseMainMeasure } from '../../analysis/results/measures.ts'

@@ -5,8 +5,7 @@
 // canvas are empty. A `PhaseLayer` above them draws the bars, which are called phases. For each row of a lane, it has a
 // `PhaseRow`, which is a function that returns the phases within a range of time.
 //
-// An activity is what one part of the system is doing or waiting for over time, and gets one lane. A lane of faults has
-// one row for each of its tracks.
+// The lane of the faults has one row for each of its tracks.
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from '../../analysis/results/picture/faultLane.ts'

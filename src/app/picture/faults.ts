@@ -4,8 +4,7 @@
 // The first two follow from the run, so this file supplies them, and the owner only says what a change does (`FaultEdits`).
 // A bar is identified by a list of indexes in `world.faults`, because one bar can stand for several faults.
 //
-// There are two scenarios. The drawn one is that of the last run, and the current one has the user's latest edit. A
-// gesture is one drag, or one held key.
+// There are two scenarios. The drawn one is that of the last run, and the current one has the user's latest edit.
 
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

@@ -5,9 +5,7 @@
 //
 // This file turns those `Grips` into the `GripActions` that the canvas calls. A gesture is one drag, or one held key.
 //
-// A grip is identified by its variant and by `key`, which is the id of its input. An input reads and writes one value
-// of the scenario. Most are durations in ms. The kernel's are counts of retries, and only those have `lengths`, which
-// is the length of the timer for each count.
+// A grip is identified by its variant and by `key`, which is the id of its input.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../base/core/memoize.ts'

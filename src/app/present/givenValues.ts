@@ -3,10 +3,6 @@
 // They are the timers that the result depends on, the main inputs, the user's changes, and the faults. For 2 offline servers,
 // both variants have `max.block.ms 60 s` and `SYN retries 127 s`, and only Kafka 4.4 has a setup timeout, of 10 s to 30 s.
 // The timers are in their declared order, so that their order does not give the answer away.
-//
-// A timer's `input` is the id of the value that decides its length, such as `request.timeout.ms`. Some timers have
-// none, because Kafka has fixed their length. `run.variants[variant].group` has the lanes of a variant, and the periods
-// of all its timers.
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { extraTimerOf, questionOf } from '../../analysis/results/picture/pictureQuestion.ts'

@@ -5,9 +5,9 @@
 // the user has set 8 consumers and Kafka 3.9 in "A zone fails", and opens "My consumer crashes". That scenario then has
 // 8 consumers and Kafka 3.9. It does not get the 3 zones, because its lab has no brokers.
 //
-// An input is one named value of a scenario, such as `consumers` or `linger.ms`. There are two kinds of presets.
-// A question, such as "My consumer crashes", has placeholder values that the user is meant to replace. A case shows one
-// particular behavior, and may show it only with its own release or settings, so those are not replaced.
+// There are two kinds of presets. A question, such as "My consumer crashes", has placeholder values that the user is
+// meant to replace. A case shows one particular behavior, and may show it only with its own release or settings, so
+// those are not replaced.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { idleFaultsOf } from '../../analysis/results/notes/untested.ts'

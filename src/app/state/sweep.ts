@@ -8,10 +8,6 @@
 //
 // The last result is kept, so that Back shows it at once. Its `question` is what it was computed for: the scenario and the
 // axis, with the measure or the requirements.
-//
-// A scenario can store its axes in `vary`, and the timeout whose two sides it asks about in `bothSides`. What the tab
-// chooses by itself is no edit, so it is in the app state instead, as `curveAxis` and `shownSides`. `withShownCurve` returns
-// the scenario with these choices. The page's own `run` is the single run of the scenario that the timeline shows.
 
 import { create } from 'zustand'
 import { splitAxis } from '../../analysis/sweep/axis.ts'

@@ -4,10 +4,6 @@
 // - A curve of a measure over the input.
 // - The safe ranges, if the scenario has a requirement such as `outage <= 10 s`.
 // - The safe range between both sides of a timeout, which can be too short or too long. This has a screen of its own.
-//
-// The draft holds the scenario that is being edited. It can store the inputs to vary in `vary`, and a timeout with two
-// sides in `bothSides`. Once the tab has started, sweep.ts puts what it really shows into the app state: `curveAxis` is
-// the input of the curve with its range, and `shownSides` is set while the tab shows both sides.
 
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

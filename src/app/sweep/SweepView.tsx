@@ -5,9 +5,6 @@
 // - `SidesView` helps to choose a timeout that is neither too short nor too long.
 //
 // The results come from the store `useSweep`. After an edit, it keeps the earlier result and marks it as outdated.
-//
-// `run` is the single run of the scenario that the other tabs show. A grip is a handle on a chart, with which the user
-// drags their own value of the varied input.
 
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'

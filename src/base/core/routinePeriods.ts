@@ -2,11 +2,9 @@
 // nearly all are stopped after 2 ms. Such a period is routine, and each stretch of them is folded into one entry. The
 // timeouts that expire, lose packets or last unusually long stay, and so does the longest period of each series.
 //
-// A series has the periods of one timer between two nodes. A period starts at `armedAt`, and would expire at `deadline`.
-// The time between those is its limit. All times are in ms.
+// A series has the periods of one timer between two nodes. All times are in ms.
 //
-// A period's `end` says how it ended: it `expired`, it was stopped, it was `reset` to start over, or it is still
-// `running`. A stretch is two or more routine periods of a series that follow each other without a pause.
+// A stretch is two or more routine periods of a series that follow each other without a pause.
 
 import { groupBy } from './groupBy.ts'
 import { RoutineRecorder } from './routineTimes.ts'

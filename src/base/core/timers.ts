@@ -37,6 +37,7 @@ export type Timer = {
   readonly isPerNode?: boolean
   /** It replaces `term` after the name of a node, if `term` also says who runs it. */
   readonly termOnNode?: string
+  /** Whether a setting or the kernel decides its length. */
   readonly owner: 'setting' | 'kernel'
   /** The id of the input that decides its length. Absent if none does. */
   readonly input?: string | undefined
@@ -109,6 +110,7 @@ export type TimerExchange = {
   readonly receivedAt: number | undefined
 }
 
+/** One time that a timer runs. It starts at `armedAt`, would expire at `deadline`, and is over at `endedAt`. */
 export type TimerPeriod = {
   /** The id of its timer. */
   readonly timer: string

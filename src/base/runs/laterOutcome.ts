@@ -3,10 +3,6 @@
 //
 // For example, writes have been blocked for 25 s when a run of 30 s ends. If they resume in a run of 150 s, the wait was
 // only cut off, and is no failure. If they have been blocked for 145 s at the end of that run, the wait is endless.
-//
-// A reading is a wait in ms or a count. Its `severity` says how bad it is, up to `failure`. `atLeast` marks a wait that
-// was still going on when its run ended. A run's `Progress` has `settledAt` if it has settled. Otherwise it has
-// `tryUntil`, which is the greatest length that the lab finds worth trying.
 
 import type { Progress, Reading, Readings } from '../core/measure.ts'
 

@@ -8,8 +8,7 @@
 //
 // Three runs are involved. The `outcome` is the run that is shown. `outcome.longer` can be a longer run of all
 // variants, and the longer of these two is called the longest run. The separate run has only one variant, and is not
-// kept. The plan's `openInputs` are its inputs without an end. `withLaterOutcome` marks a reading as `isEndless` if it
-// lasts through a longer run.
+// kept.
 
 import { limits } from '../scenario/limits.ts'
 import type { LabEngine } from './labEngine.ts'

@@ -5,9 +5,6 @@
 // fields of its own. For example, `{ at: 3000, until: 9000, kind: 'slow link', node: 1, slower: 100, on: true }` adds 100 ms
 // to the links of the second node. Most faults affect a host, which is a broker or a node of a quorum. A kind can instead
 // declare a `target`, such as the coordinator or a consumer. Its `node` is then always 0.
-//
-// A "field" here is the declaration of one such key, with its type, bounds and check. A `FieldSet` has one for each key.
-// The `target` is in the kind's `wording`, which only the kinds with a sentence of their own have.
 
 import { memoize } from '../core/memoize.ts'
 import type { Node } from './declared/nodes.ts'

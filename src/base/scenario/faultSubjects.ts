@@ -4,8 +4,7 @@
 // For example, the second broker is `{ id: 'broker 2', name: 'broker 2', fields: { node: 1 } }`. A fault affects it if the
 // fault has those `fields`. Times are in ms.
 //
-// A "site" is a node or a link in a picture. Several subjects can be at one node. A "kind" is a type of fault that the lab
-// declares, such as `pause` or `cut link`. The lab marks some kinds as `usual`, and the menu lists those first.
+// A "site" is a node or a link in a picture. Several subjects can be at one node.
 
 import { faultHasDuration, faultKindOf } from './faultFields.ts'
 import type { FaultSubject } from './faultKind.ts'

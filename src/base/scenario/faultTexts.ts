@@ -5,11 +5,10 @@
 //   nameEqualFaults   brokers 1 to 4 are offline
 //   describeFaults    broker 1 is offline. The same happens to broker 2
 //
-// The words come from the lab's declaration of each kind, which has a `label` such as `freezes`. Most faults affect a host,
-// which is a broker or a node of a quorum. A kind with a `target` affects something else, such as the coordinator.
-// Such a kind, and any other that does not fit "host, label, times", has a `wording` with a phrase of its own, such as
-// `crashes at 6 s and restarts at 9 s`. A fault starts at `at` and ends at `until`, both in ms.
-// In all functions, `lab` is the name of the lab.
+// The words come from the lab's declaration of each kind, which has a `label` such as `freezes`. Most faults affect a
+// host, which is a broker or a node of a quorum. A kind with a `target` affects something else, such as the
+// coordinator. Such a kind, and any other that does not fit "host, label, times", has a `wording` with a phrase of its
+// own, such as `crashes at 6 s and restarts at 9 s`. In all functions, `lab` is the name of the lab.
 
 import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'

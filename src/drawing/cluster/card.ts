@@ -11,6 +11,7 @@ import type { Timer, TimerPeriod } from '../../base/core/timers.ts'
 /** One line. A list has several ways to say it, the longest first, and the picture takes the first that fits. */
 export type Words = string | readonly string[]
 
+/** What the box of a node says at an instant. */
 export type Card = {
   /** Its role or state: `Candidate`. */
   readonly status?: Words | undefined
@@ -67,7 +68,7 @@ export type RecordsRow = {
   readonly label?: Words
 }
 
-/** A place for a timer. */
+/** A place for a timer. It shows its `running` timer, or else the text `instead`. */
 export type TimerRow = {
   readonly kind: 'timer'
   readonly running: RunningTimer | undefined

@@ -1,4 +1,4 @@
-// What a lab provides for the cluster view of one variant. Times are in ms, and a row is -1 if there is none.
+// What a lab provides for the cluster view of one variant. Times are in ms.
 
 import type { Machine } from '../../analysis/results/machine.ts'
 import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'

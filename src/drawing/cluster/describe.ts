@@ -1,11 +1,7 @@
 // The cluster view draws each node as a card, with links and messages between the cards. This file says the same in
-// words, for screen readers and for the details of a selected part. For example, a card can become
-// "n2: Follower; Fetch timeout: 1.2 s left". It also writes the time left that the picture shows beside a timer.
-//
-// `Words` is a text, or a list of ways to say it with the longest first. A "strong" timer is the one that its card
-// emphasizes, and the others are "calm". A card has sections, and each section has rows: a text, a number of records, a
-// timer, a log, or "chips", which are small boxes such as "p0 leader". All times are in ms, and `at` is the instant that
-// is shown.
+// words, for screen readers and for the details of a selected part. For example, a card can become "n2: Follower; Fetch
+// timeout: 1.2 s left". It also writes the time left that the picture shows beside a timer. All times are in ms, and
+// `at` is the instant that is shown.
 
 import { textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'

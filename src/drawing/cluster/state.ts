@@ -1,10 +1,6 @@
 // The cluster view plays a run like a film. This file computes one frame of it: what each node believes at an instant,
 // which links exist, and how far each message has come. For example, a request that is sent at 1000 ms and arrives at
 // 1040 ms has a progress of 0.25 at 1010 ms. The picture and its description for screen readers both use the result.
-//
-// A `Card` is what the box of a node says at an instant. A "routine" message is one that a healthy system sends all the
-// time, such as a heartbeat. A message's `endsAt` is when it arrives, or would have arrived if it is lost. A link is
-// "dashed" if it has a fault or carries no requests yet. A "lesson" is a guided example, which can choose what to show.
 // Times are in ms.
 
 import type { Machine } from '../../analysis/results/machine.ts'

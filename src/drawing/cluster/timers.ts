@@ -9,8 +9,7 @@
 // is, and its field `routine` sums up the earlier ones. We call such a recorded period an "entry". `routineWithin` turns
 // the summary back into periods, but only for the instant that is asked for.
 //
-// A period's `node` runs the timer, and its `peer` is the node that it waits for. A "series" has all entries of one timer
-// with the same node and peer.
+// A "series" has all entries of one timer with the same node and peer.
 
 import { upperBound } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'

@@ -11,10 +11,6 @@
 // Raft has more than 20 transitions, which cannot all be drawn. So a state has at most one arc out of it, and an arc that
 // would cross a more important one is left out. The last transition is the most important. Then come those that occur
 // in the run, and then the others in the order of the diagram.
-//
-// `machine.diagram` has the label of each possible transition, as `diagram[source][target]`. `machine.steps` has the
-// transitions that happen in the run, each `from` one state into `state`. A step's `row` is the index of its event in the
-// trace.
 
 import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
 import { groupBy } from '../../base/core/groupBy.ts'

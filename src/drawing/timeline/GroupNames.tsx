@@ -4,12 +4,6 @@
 //
 // A screen reader cannot see the canvas, so each name also has a hidden text that says what its lane draws.
 // Positions are in pixels. The layout measures them from the top of the timeline, and the styles from the top of the group.
-//
-// These fields of a lane matter here:
-//   kind      is set for a result, a timer, its events or a state, and absent in the lane of a node
-//   about     its subtitle. With `hasKey`, that is the key of a setting.
-//   isBrief   it is a low lane that stands for a whole variant
-//   outline   its place in a nested list of timers. `within` is the timer that bounds this one.
 
 import { memo, type ReactNode } from 'react'
 import { labelText } from '../../base/core/lanes/label.ts'

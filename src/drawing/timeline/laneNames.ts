@@ -3,16 +3,6 @@
 //
 // Widths are estimated for the widest common system font, so that the layout is known before anything is rendered or
 // measured. All sizes are in pixels at the default font size.
-//
-// These fields of a lane matter here:
-//   about     its subtitle, such as "observer"
-//   hasKey    the subtitle is the key of a setting, such as request.timeout.ms
-//   kind      is set for a result, a timer or a state, and absent in the lane of a node
-//   isBrief   it is a low lane that stands for a whole variant, and has that variant's name
-//   inside    is set if it can be expanded into more lanes, for which it has buttons
-//   outline   has `within` if another timer bounds this one. Its name is then indented.
-//
-// `isNarrow` is true on a phone.
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 

@@ -1,5 +1,4 @@
-// Divides one lane of the timeline into rows, and gives each row its top and height in pixels. A track is a list of marks of
-// one kind, such as spans or messages, and is drawn in one of these rows.
+// Divides one lane of the timeline into rows, and gives each row its top and height in pixels.
 //
 // The lane of a node has only the rows that its tracks need. With the usual spacing, those are:
 //
@@ -8,10 +7,6 @@
 //    ╲  ✕  ✕  label          the row of words, for messages and labels, 15 px
 //
 // The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `layOutPictureRows`.
-//
-// A track's `mark` says how it is drawn. A `span` is a bar for a state or a wait, and a `dot` is one instant. A `message`
-// stays in its lane, while an `arrow` goes to another lane. `curve` and `density` are charts. A "race" is the request that
-// a timer waits for, drawn below the timer's bar so that the reader sees which ends first.
 
 import type { Lane, Mark, Track } from '../../base/core/lanes/lane.ts'
 

@@ -1,14 +1,11 @@
-// Shows the timers of a user's configuration file. A figure is a page of Learn that shows all timers of one part of Kafka,
-// in a few situations such as an offline broker. This file chooses the figure that fits, and gives it the values and the
-// release of the user's file.
+// Shows the timers of a user's configuration file. This file chooses the figure that fits, and gives it the values and
+// the release of the user's file.
 //
 // Those values become the figure's defaults, so a drag of a timer is an edit as in Learn. For example, a producer with
 // request.timeout.ms=7000 and compression.type=lz4 gets the producer's figure with a request timeout of 7 s, and
 // compression.type is named as unused. All labs must be loaded.
 //
-// A setting of the file has a key, and the simulation has inputs, which are the values that a user can edit. An input
-// has an id, which is usually Kafka's key. The scenario of a figure has one variant, so the index of a variant is
-// always 0.
+// The scenario of a figure has one variant, so the index of a variant is always 0.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { definitionOf as librdkafkaDefinitionOf } from '../../../base/kafka/librdkafka/definitions.ts'

@@ -6,11 +6,7 @@
 //
 //   At 14 s, broker 2 becomes the leader of partition 0. The wait ends only after the second request timeout expires at 20 s.
 //
-// A wait consists of parts, such as one for each request. A period is one time that a timer runs. A repair is the end of a
-// fault. All times are in ms.
-//
-// A milestone is an important event of the run, and `tell` returns its sentence. An explanation has a `text`, and in
-// `timers` the ids of the timers that it names.
+// All times are in ms.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'

@@ -5,9 +5,6 @@
 //   The quorum holds no elections, but in 48 of 50 runs the quorum holds 1 unnecessary election
 //
 // "But" can follow only a headline that is still one clause (`followsOneClause`). Otherwise a new sentence starts.
-//
-// A sentence is a list of strings and highlighted amounts, and the `tone` of an amount is its color. The `phrase` of a
-// variant is how a sentence refers to it, such as `with acks=1`.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'

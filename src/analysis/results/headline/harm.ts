@@ -4,9 +4,6 @@
 // are no duplicates, but only because no record gets through. So the headline reads:
 //
 //   The log has no duplicates, but the record fails after 120 s
-//
-// A reading is bad (`isBad`) if its severity is `problem` or `failure`. It `fails` if its wait ends in an error, and
-// has `atLeast` if the run ends before the wait does. A measure with `isLoss` counts failed or lost records.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'

@@ -7,9 +7,7 @@
 // The rank of a reading is the position of its severity in: none, ordinary, problem, failure.
 //
 // Two readings differ "in kind" if the result occurs, finishes or is a failure in only one of them. They "read
-// differently" if they need different sentences, which another amount can cause too. A reading has `atLeast` if the run
-// ends before its wait does. `scenario.measure` is the measure that the user has chosen, and `question.measure` is the
-// one that the picture keeps.
+// differently" if they need different sentences, which another amount can cause too.
 
 import { type Reading, severities } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'

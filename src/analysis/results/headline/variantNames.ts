@@ -4,7 +4,7 @@
 // So a name that somebody has chosen is kept. A default name, which is empty or only that of the release, gets the
 // differences from the variant's peers: the two above are shown as `acks=1` and `acks=all`. So does a name that two
 // variants share. Peers are the variants whose names do not tell them apart. Those that differ in nothing get their
-// numbers. An input is a value that the user can edit, such as a setting or a latency.
+// numbers.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'

@@ -5,10 +5,6 @@
 //
 // A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
 // already lasts as long as is worth trying.
-//
-// Each variant has a `progress`. It has `settledAt` if its outcome is known. Otherwise it has `tryUntil`, the time
-// after which a longer run is not worth trying, and can have a clause about what is still `ongoing`. `until` is the
-// length of a run in ms.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { Measured } from '../../../base/runs/laterOutcome.ts'

@@ -1,6 +1,6 @@
 // Prepares the numbers and names for the captions of a timer's lane. A caption is written as a template with slots, and
 // all templates share these values. For example, the lane of a setup timeout can have the limit `10 s ± 20%` and the
-// place ` for broker 1`. A period is one time that the timer runs.
+// place ` for broker 1`.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'

@@ -1,13 +1,9 @@
-// Finds the timer periods that contribute to a result, so that the picture can draw and highlight them. A period is one
-// time that a timer runs. A measured wait is divided into parts, and a timer can end each part.
+// Finds the timer periods that contribute to a result, so that the picture can draw and highlight them. A measured wait
+// is divided into parts, and a timer can end each part.
 //
 // For example, a zone fails with consumer 1 in it. The consumer's session timeout ends the first part of the wait, so
 // that period is `deciding`. The session of the zone's broker expires meanwhile. That expiry is one of the events of the
 // wait, so its period is `involved`. A request of consumer 1 also times out, but delays nothing, so it is neither.
-//
-// An event is given by its position in the trace, in fields named `row`. A period starts with the event `armedRow`, and
-// ends with `endRow`. The marks of a result are what its lane draws: a bar for each part of a wait, or a dot for each
-// counted event.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'

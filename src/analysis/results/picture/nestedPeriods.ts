@@ -1,5 +1,4 @@
-// Chooses the periods that a timer's lane draws in the nested picture, which shows how timeouts run inside each other. A
-// period is one time that a timer runs.
+// Chooses the periods that a timer's lane draws in the nested picture, which shows how timeouts run inside each other.
 //
 // A timer's "usual lane", in the main picture, has only the periods that decide the result. The nested picture also
 // explains the timers that decide nothing. So a lane has those that run during the measured wait, or else one ordinary

@@ -1,5 +1,5 @@
-// Builds the lanes that the option "Each node" adds below a variant's picture: the lab's lane for each node, and below it
-// that node's own periods of the picture's timers. A period is one time that a timer runs.
+// Builds the lanes that the option "Each node" adds below a variant's picture: the lab's lane for each node, and below
+// it that node's own periods of the picture's timers.
 //
 // For example, the picture has one lane for the broker session, with the period that expires. Here, each broker has that
 // lane, and the healthy ones show how far they stay from the limit. These lanes are pale and cannot be dragged, because

@@ -1,11 +1,8 @@
-// Chooses the periods of a timer that show what happens during a measured wait. A period is one time that a timer runs.
+// Chooses the periods of a timer that show what happens during a measured wait.
 //
 // The timer's "usual lane", in the main picture, has only the periods that decide the result. The nested picture draws
 // more. For example, a record waits from 5 s to 125 s for a broker that is offline. The request timeout then has the
 // period of the record and that of the next metadata request, and the kernel has each attempt to connect.
-//
-// A period runs from `armedAt` to `endedAt`. Its `end` says whether it has expired, was reset, was stopped, or is still
-// running.
 
 import type { Range } from '../../../base/core/range.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'

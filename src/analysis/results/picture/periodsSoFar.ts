@@ -1,7 +1,7 @@
 // Cuts the lane of a timer at an instant, so that a picture that stops there reveals nothing that comes later.
 //
-// A period is one time that a timer runs. For example, a request is sent at 5 s, and times out at 35 s. In a picture that
-// stops at 20 s, its period is still running, and the retry is not drawn yet. All times are in ms.
+// For example, a request is sent at 5 s, and times out at 35 s. In a picture that stops at 20 s, its period is still
+// running, and the retry is not drawn yet. All times are in ms.
 
 import type { TimerMarks } from '../../../base/core/lanes/lane.ts'
 import { listedWithin } from '../../../base/core/routineTimes.ts'

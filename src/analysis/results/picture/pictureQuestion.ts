@@ -5,12 +5,6 @@
 // rebalances. A preset declares its question. Any other scenario gets one from its first run that has a problem, and
 // until then its question is provisional. After that, only the user changes the measure, unless an edit leaves a
 // scenario that does not have it.
-//
-// In this file, `groups` has the lanes of each variant, together with the periods of its timers.
-//
-// A period is one time that a timer runs. A question's `timers` are the ids of the timers that have a lane. The last of
-// them can be `added`, which have a lane only because the user has changed them. `scenario.measure` is the user's own
-// choice of a measure.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'

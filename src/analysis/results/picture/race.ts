@@ -2,9 +2,6 @@
 //
 // For example, a Fetch takes 100 ms to the leader, waits there for 500 ms, and takes 100 ms back. Below a fetch timeout
 // of 500 ms, those 700 ms show why the timer expires although nothing has failed.
-//
-// A period is one time that the timer runs, and its exchange is that request with its response. Each label is a list of
-// forms from long to short, of which the picture draws one that fits.
 
 import type { Race } from '../../../base/core/lanes/lane.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'

@@ -1,10 +1,6 @@
 // Builds the lane of a variant's result, which is the first lane of its picture. It has the marks of the result (bars for
 // a wait, dots for a count), a caption with the figure and its main cause, and what the result was before the user's
 // edits. For example, a bar says "10 s, until the request timeout expires", and a dashed outline says "was 30 s".
-//
-// A track is one series of marks in a lane: bars (`span`) or dots. A mark has a color (`tone`), and the event that a
-// click on it selects (`row`). The tracks here have `refers`, because those events belong to other lanes.
-// `finish(Infinity)` returns a track without cutting it off.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'

@@ -2,9 +2,6 @@
 //
 // A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for. Once it is
 // over, it has its usual label. A count says "3 so far" until the run ends. All times are in ms.
-//
-// A track is one series of bars or dots, which are called marks. It is stored as columns: `from`, `to`, `tone` and
-// `label` each have one entry for each mark. An entry of `label` is an index in the lane's `labels`.
 
 import { toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'

@@ -1,4 +1,4 @@
-// Chooses the periods that a timer's lane draws. A period is one time that the timer runs.
+// Chooses the periods that a timer's lane draws.
 //
 // A timer can have thousands of periods, on several nodes at once, and its lane has one row. It draws each period that
 // ends a part of the measured wait, and the other expiries during the result for which there is room. For example, the
@@ -6,14 +6,7 @@
 // Without such an expiry, the lane draws the period that the result has waited for, or else the one that came closest
 // to its limit: during the result if that is a problem, and otherwise in the whole run.
 //
-// A result is a wait, a count, or a margin, which is the time that a timer has left. A "bar" is the time of a wait, and
-// for the other results the whole run. An "interval" is a timer whose expiry is no failure, such as a backoff.
-//
-// A period runs from `armedAt` to `endedAt`, on a `node` that can wait for a `peer`. Its `end` says whether it has
-// expired at its `deadline`, was reset, was stopped, or is still running. A part is a stretch of the measured wait, and
-// a mark is what the result's lane draws for a part or a counted event. For example, a wait of 31 s can have a part of
-// 30 s and one of 1 s, each with a mark. The period of the request timeout ends the first, and the two marks form one
-// bar.
+// In this file, a "bar" is the time of a wait, and for a count or a margin the whole run.
 
 import { upperBound } from '../../../base/core/binarySearch.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'

@@ -1,5 +1,5 @@
 // Decides which timer periods are strong, that is, drawn in full color. The others are pale: they do not affect the
-// result. A period is one time that a timer runs.
+// result.
 //
 // For example, a frozen leader holds up the producer until its request timeout expires, so that period is strong. In
 // the other variant, the leader crashes and the request timer hardly runs. It is strong too, because it shows the

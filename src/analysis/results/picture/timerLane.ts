@@ -1,5 +1,5 @@
 // Builds the lane of one timer in one variant: a bar for each of its drawn periods, their captions, a tick for each
-// reset, and the request that the timer waits for. A period is one time that the timer runs.
+// reset, and the request that the timer waits for.
 //
 // For example, the lane of a request timeout has a bar from 5 s to 35 s for a request that expires. The bar of the retry
 // follows it, and also shows how much of its 30 s was left.

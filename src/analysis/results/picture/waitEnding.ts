@@ -1,8 +1,8 @@
 // Finds the timer that ends a measured wait, because that is the one that a user would change.
 //
 // For example, a producer waits for a frozen broker until its request timeout expires after 30 s. If the broker is
-// repaired after 20 s, the repair ends the wait. The answer is then still the request timeout, which would have ended it.
-// A wait is divided into parts by what ends them, and a period is one time that a timer runs.
+// repaired after 20 s, the repair ends the wait. The answer is then still the request timeout, which would have ended
+// it.
 
 import { joinRanges } from '../../../base/core/range.ts'
 import { type Timer, type TimerPeriod, timerOfRule, timerWithKey } from '../../../base/core/timers.ts'

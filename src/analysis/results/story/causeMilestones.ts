@@ -2,13 +2,7 @@
 //
 // Each event in a trace has a chain of causes, and this file follows several of them. For example, a client waits 262 s
 // for metadata, and the kernel gives up on two connections. The chain of the response has only the second timeout. The
-// first one is found as the end of an earlier part of the wait. A milestone's `row` is its event, and `at` its time in ms.
-//
-// A milestone's `role` says what it is: the start of a `fault` or its `repair`, the `expiry` of a timeout, an `election`, a
-// `harm` such as a lost record, the `end` of a wait, a `symptom` such as a lost request, or any other `change`.
-// `milestones.ofRow(event)` returns undefined for a routine event. The `subject` is the measure and the variant that the
-// story is about. Its `parts` divide the measured wait by what ends each, and a part's `row` is that event. A lab with a
-// schedule (`steps`) has no time: the user lists its steps.
+// first one is found as the end of an earlier part of the wait.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'

@@ -1,12 +1,7 @@
 // Folds the milestones (important events) that repeat each other into one step of a story.
 //
-// For example, a request times out 4 times before a record fails. The story has one step for that, which says "4 times".
-// Milestones repeat each other if they have the same `key`. One with `timed` is the end of a timer's period, which is one
-// time that the timer runs.
-//
-// `selected` has the milestones that explain the result. Of those, the `needed` ones must keep a step of their own, and
-// `explained` is the one with which the story ends. Its `parts` divide the measured wait by what ends each. The `row` of a
-// part or a milestone is the index of that event, or -1 if the trace has none.
+// For example, a request times out 4 times before a record fails. The story has one step for that, which says "4
+// times". Milestones repeat each other if they have the same `key`.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'

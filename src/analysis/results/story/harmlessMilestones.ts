@@ -3,13 +3,6 @@
 // The story then says what happens instead. For example, a record is not duplicated, but fails. If nothing goes wrong at
 // all, it says how the variant avoids the problem of another one, and which timer comes closest to expiring: "The
 // response arrives after 25 s, within the request timeout of 30 s". That is a near miss, with the role `miss`.
-//
-// A milestone's `row` is its event, and `at` is its time in ms. Its `role` is `end` if it ends a wait, such as the
-// acknowledgment of a record, and `harm` for an event such as a loss. `isFailure` says that the application gets an
-// exception.
-//
-// A period is one time that a timer runs. It starts at `armedAt`, and would expire at `deadline`. Its `end` says whether it
-// has expired, was reset or stopped in time, or is still running when the run ends.
 
 import { kindOf } from '../../../base/core/trace/trace.ts'
 import { isBad, measuresBySeverity } from '../measures.ts'

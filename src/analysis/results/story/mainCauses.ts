@@ -4,10 +4,6 @@
 // consequence of the event. The whole chain of a duplicate record has 8 links. Its main causes are "Broker 1 pauses", "A
 // request to broker 1 times out" and "Broker 1 writes batch 1 for the 2nd time". Often the event is the timeout itself.
 // Its effect is then the result that it explains, such as "The client waits 262 s for metadata".
-//
-// A link's `row` is the index of its event, so a cause has a lower `row` than its effect. Its `owner` says what decided the
-// event: a `setting`, the `kernel`, or the simulated `world`, among others. A reading's `row` is the event that shows the
-// result. A lab with a schedule (`steps`) has no time and no list of faults. Its user lists steps, such as a crash.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'

@@ -19,6 +19,7 @@ import { countBefore, notableRows } from './notableEvents.ts'
 
 export type TimedPeriod = { readonly timer: Timer; readonly period: TimerPeriod }
 
+/** An important event of a run, such as a fault, an expired timeout, an election, or the outcome of a record. */
 export type Milestone = Omit<LabMilestone, 'role'> & {
   /** A `repair` ends a fault. A `miss` is a timer that stops without expiring. A `symptom` is shown only in playback. */
   readonly role: LabMilestone['role'] | 'repair' | 'miss' | 'symptom'

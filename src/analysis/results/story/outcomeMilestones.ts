@@ -1,12 +1,7 @@
 // Finds the milestones (important events) with which the story of a result ends.
 //
-// The outcome of a count is its first event, such as the first of 12 rebalances. The outcome of a wait is the event that
-// ends it, such as the acknowledgment of a record after 31 s. A milestone's `row` is its event, and `at` is its time in ms.
-//
-// A milestone's `role` says what it is: the start of a `fault` or its `repair`, the `expiry` of a timeout, an `election`, a
-// `harm` such as a lost record, the `end` of a wait, a `symptom` such as a lost request, or any other `change`.
-// `milestones.ofRow(event)` returns undefined for a routine event. The `subject` is the measure and the variant that the
-// story is about, and its `parts` divide the measured wait.
+// The outcome of a count is its first event, such as the first of 12 rebalances. The outcome of a wait is the event
+// that ends it, such as the acknowledgment of a record after 31 s.
 
 import { type EventIndex, firstRowFrom, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'

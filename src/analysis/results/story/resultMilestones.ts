@@ -4,11 +4,6 @@
 // request timeout. Those causes are not enough: after two failed attempts, they include only the second. So the event
 // that ends each part of the measured wait is selected too. If the measure shows no problem, the list says what happens
 // instead: a failure that another measure reports, or else the timer that comes closest to expiring.
-//
-// A milestone's `row` is the index of its event, or -1 if the trace has none, and `at` is its time in ms. One with `timed`
-// is the end of a timer's period. `isFailure` says that the application gets an exception. The role `miss` marks a timer
-// that comes close to expiring, and `change` any ordinary step on the way. A disruption is a counted event such as a
-// rebalance.
 
 import { labOf } from '../../../base/scenario/labs.ts'
 import { addedLossOf } from '../headline/losses.ts'

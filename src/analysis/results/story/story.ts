@@ -4,9 +4,9 @@
 // timeout at 36 s, and the acknowledgment. A timeout that repeats is one step with a count, except for the expiry that
 // ends the wait. If there are still too many steps, those that end the longest parts of the wait stay.
 //
-// A story is built in three stages. `resultMilestonesOf` selects the milestones, and marks the `needed` ones, which must
-// stay. `foldRepeats` turns them into steps. A step has its milestone and the repeats in `alike`, and the `share` of the
-// wait that they end, from 0 to 1. This file then keeps the best steps, and `tell` gives each its sentence.
+// A story is built in three stages. `resultMilestonesOf` selects the milestones, and marks the `needed` ones, which
+// must stay. `foldRepeats` turns them into steps. This file then keeps the best steps, and `tell` gives each its
+// sentence.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { joinWords } from '../../../base/core/wording.ts'

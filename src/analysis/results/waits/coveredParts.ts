@@ -10,10 +10,6 @@
 //
 // Work, such as filling a batch, covers earlier parts in the same way. A timer that starts in the middle of an earlier
 // part leaves that part as it is.
-//
-// A part lasts `from` one instant `to` another, in ms. Its `timer` is the timeout that limits it, which runs from `armedAt`
-// to its own `to`. `workFrom` is the start of the work that it waits for. Its `rule` is what ends it, and names the setting
-// that gets the blame. A part with `NO_RULE` blames none.
 
 import { lengthOf } from '../../../base/core/range.ts'
 import { NO_RULE, rules } from '../../../base/core/trace/rules.ts'

@@ -1,5 +1,5 @@
-// Blames a fault, and not a timeout, for the time in which timeouts only fill the wait until that fault ends. A wait is
-// divided into parts by what ends them. This file replaces such parts with one that the end of the fault ends.
+// Blames a fault, and not a timeout, for the time in which timeouts only fill the wait until that fault ends. This file
+// replaces such parts of the wait with one that the end of the fault ends.
 //
 // For example, all brokers stall their handshakes for 45 s. The client's attempts time out after 10, 20, 30 and 50 s, and
 // the next one succeeds. No setup timeout gets it a connection within those 45 s. So the wait is 45 s of fault, and 5 s
@@ -8,9 +8,6 @@
 // A trace shows in two ways that a wait has needed the end of a fault: a part ends with it, or the node that responds at
 // last is the one that had it. If no timer expires during the fault, the parts stay as they are. A request that is lost
 // in a fault of 8 s waits for its whole timeout of 30 s. All times are in ms.
-//
-// A part's `end` says what ends it. `isTimed` is true if that is a timer of Kafka or of the kernel. The rule
-// `INJECTED_FAULT` marks a part that only waits for the end of a fault.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'

@@ -5,7 +5,7 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { type Range, totalLengthOf } from '../../../base/core/range.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
 
-/** A running timeout. Times are in ms. */
+/** A running timeout. It starts at `armedAt`, is due at `deadline`, and stops running at `to`. Times are in ms. */
 export type WaitTimer = {
   /** Its usual key, if `key` has shortened it. librdkafka ends a request together with its first record. */
   readonly ownKey?: string
@@ -16,7 +16,7 @@ export type WaitTimer = {
   readonly to: number
 }
 
-/** Times are in ms. */
+/** A stretch of a measured wait with one reason, such as the 30 s until a request times out. Times are in ms. */
 export type WaitPart = {
   /** It follows `waits for`: `a response`. */
   readonly label: string

@@ -2,13 +2,11 @@
 // and the color of the part.
 //
 // A lab divides a wait into parts, such as 30 s for a response and 1 s of backoff. If the request timeout ends those
-// 30 s, a shorter timeout would end them sooner. If the response comes because a fault is over, no setting would.
-// Each part has a `rule`, which is the rule of Kafka or of the kernel that ends it, or that would end it. Times are in ms.
+// 30 s, a shorter timeout would end them sooner. If the response comes because a fault is over, no setting would. Times
+// are in ms.
 //
 // Two kinds of timer occur. `part.timer` is the running timeout that limits a part, with its start (`armedAt`) and its
-// `deadline`. `timers` has the lab's declarations, and `timerOfRule` finds the one that expires with a rule. `endsAtLimit`
-// is true if the whole wait fails at a limit, such as the delivery timeout, or if the application aborts it. The rule
-// `INJECTED_FAULT` marks a part that only waits for the end of a fault.
+// `deadline`. `timers` has the lab's declarations, and `timerOfRule` finds the one that expires with a rule.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { type Timer, timerOfRule } from '../../../base/core/timers.ts'

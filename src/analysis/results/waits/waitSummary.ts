@@ -2,9 +2,6 @@
 //
 // A wait can have thousands of parts. Those that end for the same reason, such as all request timeouts, are added up
 // to a share. The summary names the largest shares, and the limit at which the wait fails, if it does.
-//
-// A share has the `total` and the `count` of its parts, and otherwise the fields of the longest one. `end` says what ends
-// it, and `isTimed` is true if that is a timer. `label` says what it waits for, such as `a response`.
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'

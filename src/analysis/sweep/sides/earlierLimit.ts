@@ -4,10 +4,6 @@
 // For example, a producer that has lost all its brokers drops its metadata, so send() blocks until max.block.ms expires.
 // With max.block.ms at 60 s, no delivery timeout gets the records through an outage of 90 s. To prove that, the failing
 // run is repeated with a longer max.block.ms. If the harm is then gone, max.block.ms was the cause.
-//
-// `sides` describes the delay and the real failure, and `sides.limit` is the longest wait that the user accepts after that
-// failure. The 0 in the calls below is the index of the only variant. `findEarlierLimit` is a generator, which yields the
-// trials that it needs.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'

@@ -10,10 +10,6 @@
 //   - With each value, the wait outlasts the run, or ends in an error where it must succeed. No run meets the requirement.
 //   - With each value, the wait ends in an error after the same time, so another limit ends it. For example, a producer
 //     retries until its delivery timeout of 120 s, whatever its request timeout is.
-//
-// A check has the runs of one value. `check.own` has the readings of its first run, and `tallyOf(FAILURE)` sums up all its
-// runs for the requirement about the failure. A run is `untested` if it cannot decide that, as when it was cut short for
-// having too many events.
 
 import type { Requirement } from '../../results/requirementTypes.ts'
 import type { CaseCheck } from '../../trials/check.ts'

@@ -3,9 +3,6 @@
 // A timeout has two sides: it must end a real failure soon, and it must outlast a passing delay. A scenario shows at most
 // one of them. For example, it shows that a shorter request timeout ends the wait for a frozen leader sooner. This file
 // runs the other side, and finds the drawback: a broker's pause of 7 s now times out a request.
-//
-// `sides.faultsAre` says which side the scenario's own faults show: `failure`, `delay`, or `unused` for neither. The
-// generators yield the trials that they need, and return a sentence.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'

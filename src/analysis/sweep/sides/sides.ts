@@ -5,15 +5,7 @@
 // a consumer is killed and does not return. That is the failure, so the delay is the declared pause, in the same group
 // with the same settings. Faults that the timeout has nothing to do with are unused, and both sides are the declared ones.
 //
-// A `system` is a scenario with only one variant. The result, `Sides`, has these fields among others:
-//
-//   faultsAre   the side that the scenario's own faults stand for: `failure`, `delay`, or `unused` for neither.
-//   limit       the longest wait in ms that the user accepts after the failure, if the user has set one.
-//   delay       the length of the delay in ms, if the user has set one.
-//   length      the length of the delay that is tested: the user's, or else that of the own faults or of the declaration.
-//
-// The requirement of each side has a `situation`, which turns a system into the scenario that the side is tested in. One
-// that `isOnlyShown` is measured for the chart, and bounds no safe range.
+// A `system` is a scenario with only one variant.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { settingIdOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'

@@ -3,10 +3,6 @@
 // A safe value outlasts a passing delay, and ends a real failure within the user's limit. So the axis must cover the delay,
 // the limit and Kafka's default. For example, with a delay of 10 s, a limit of 30 s and a default of 45 s, it goes from
 // 5 s to 60 s. The values are closer together between 10 s and 30 s, where the safe ones are.
-//
-// `sides.length` is the length of the delay in ms, and `sides.limit` is the longest wait that the user accepts after the
-// failure. `roundUp` and `roundDown` round to one digit, and `floorToStep` to a value that people would set, such as 13.5
-// s.
 
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

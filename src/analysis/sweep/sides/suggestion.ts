@@ -1,11 +1,8 @@
 // A sweep has found the ranges in which a timeout is safe. This file chooses the one value that is suggested to the user.
 //
 // It should be round, and away from the ends. For 11 s to 27 s, that is 20 s. For "11 s or more", it is 15 s, because a
-// longer timeout would only delay the detection of a failure. Most values of a range have had only a few runs, or none, so
-// the chosen value then gets the full test. A `SweepLine` is the search along the axis for one variant.
-//
-// A line's `ownPosition` is the value that the user has set. `ROUND_TIMES` are the usual round times, such as 10 s, 15 s,
-// 20 s and 30 s, and `MARGIN` is 1.25.
+// longer timeout would only delay the detection of a failure. Most values of a range have had only a few runs, or none,
+// so the chosen value then gets the full test.
 
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Experiment } from '../../../base/runs/trial.ts'

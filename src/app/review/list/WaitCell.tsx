@@ -2,9 +2,6 @@
 //
 // If the proposed settings change the wait, the figure is like `30 s → 10 s`. The bar is then the proposed wait, and today's
 // is an outline. Otherwise an outline is the wait before the user's last edit. That has no figure, because it is not current.
-//
-// "Today" means with the system's present settings. A `FailureResult` sums up many runs of one failure at different
-// timings, and grows while they arrive. `runs` is their number so far.
 
 import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../analysis/export/document/blocks.ts'

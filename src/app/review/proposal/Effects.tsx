@@ -3,10 +3,6 @@
 //
 // The changes are the result of the review's search, a draft that the search can still replace, or the user's own
 // proposal. The review has these texts only for the values on screen.
-//
-// `changes.isDraft` and `changes.isOwn` mark the last two kinds. `changes.rows` has the result of each failure with the
-// changes. A cost, which the page calls a drawback, is a sentence about a measure that gets worse. A harm is a cost
-// that is so bad that it is shown as a warning.
 
 import type { Advice, Cost } from '../../../analysis/results/analysis.ts'
 import type { Changes, FailureResult } from '../../../analysis/review/types.ts'

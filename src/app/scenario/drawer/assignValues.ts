@@ -4,9 +4,7 @@
 // `request.timeout.ms=5000` has replaced the default of 30 s. So all values are first tried together. If that fails, each is
 // tried alone, in rounds, until a round accepts none.
 //
-// An input reads, checks and writes one named value of a scenario. Its `get` returns undefined for a variant that lacks
-// it, for example because its release is too old. The functions that start with `try` return a scenario, or the reason
-// as a string.
+// The functions that start with `try` return a scenario, or the reason as a string.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'

@@ -4,8 +4,8 @@
 // timeouts of 30 s and 10 s, that input is split into two fields. The most important fields are taken while they fit.
 // Sizes are in pixels at the usual font size, as in inputs.css.
 //
-// A `ShownInput` is an input with those `groups` of variants. Only the main inputs, which are those that the scenario
-// is about, can get a field. An example can also ask for certain sliders by their ids, and those come first.
+// Only the main inputs, which are those that the scenario is about, can get a field. An example can also ask for
+// certain sliders by their ids, and those come first.
 
 import { sum } from '../../../base/core/sum.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'

@@ -2,8 +2,7 @@
 // example, the user opens a preset with a timeout of 30 s, and changes that to 20 s and then to 10 s. The slider still
 // compares with 30 s. A link stores the baseline under the key `was`.
 //
-// The draft holds the scenario with the edits. Two scenarios are comparable if they have the same lab, the same kind of
-// workload and the same number of variants.
+// Two scenarios are comparable if they have the same lab, the same kind of workload and the same number of variants.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'

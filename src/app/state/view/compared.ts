@@ -2,9 +2,6 @@
 //
 // The variant that the user has chosen last stays in the pair, so two clicks reach any pair. For example, A and B are
 // compared. A click on C gives C and one of those two, and a click on D then gives C and D.
-//
-// `view.chosen.compared` is the pair that the user has chosen, if any. `comparedIn` returns that pair, or else the
-// run's default. An overlay draws the pair in the same lanes.
 
 import type { Compared } from '../../../analysis/results/result.ts'
 import { initialRange } from '../../../analysis/results/view.ts'

@@ -3,9 +3,6 @@
 //
 // A live run is a healthy system for the user to break while it plays. If its next timeout is after its end, it is first
 // run again for longer.
-//
-// A stop is an instant that Skip can go to, with the event of the expiry in `row`, if there is one. The lead-in is the
-// real second that is played before it.
 
 import { milestonesIn } from '../../../analysis/results/story/milestones.ts'
 import { lengthOf } from '../../../base/core/range.ts'

@@ -5,11 +5,6 @@
 //
 // There are two ways to store a time range. `from` and `to` are a zoom of the user's. `range` is an axis that the page has
 // chosen, and kept over edits. In the app state, the range that the page has chosen is called `opens`.
-//
-// `view.chosen` is the part of the view that a link stores, and `view.fitted` is what the page has decided for itself.
-// Keys that are not obvious: `brush` is the range that the user has marked on the axis, `overlay` is two variants that
-// are drawn in the same lanes, and `was` is the baseline. A selected event is its variant and its `row`, which is its
-// index in the trace.
 
 import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'

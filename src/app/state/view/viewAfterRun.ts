@@ -6,10 +6,6 @@
 //
 // In a view, `range` is the visible time range, and `opens` is the one that the page has chosen. They are the same object
 // until the user zooms. `kept` says how far the axis reaches, even if an edit has made the run shorter.
-//
-// `view.chosen` is the part of the view that a link stores, and `view.fitted` is what the page has decided for itself.
-// `compared` is the pair of variants in the picture, and `comparedIn` fills in the run's default if the user has chosen
-// none. `withViewChanged` returns a copy of the state with a change applied, so that the next decision can build on it.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRange } from '../../../analysis/results/view.ts'

@@ -4,10 +4,6 @@
 // example, if 0 s to 20 s are visible, the playhead moves until it is at 75% of the width, and from then on the view moves.
 // At any zoom, the page scrolls vertically to the lane of the selection. Manual scrolling or dragging is not overridden until
 // the next selection. Times are in ms.
-//
-// The selection is an event, given by its variant and its `row`, which is its index in the trace. The playhead is a
-// time that playback or the user has set. Without one, the cursor is at the selected event. `range` is undefined unless
-// the view is zoomed.
 
 import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'

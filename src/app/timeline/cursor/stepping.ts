@@ -4,8 +4,7 @@
 //
 // A step selects the event at its own time, so a span on the timeline is visited at both its start and its end.
 //
-// The selected event is given by its variant and its `row`, which is its index in that variant's trace of `trace.rows`
-// events. The cursor is usually at that event, but the user can also have moved it to a time between events.
+// The cursor is usually at the selected event, but the user can also have moved it to a time between events.
 
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
 import {

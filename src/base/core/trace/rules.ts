@@ -41,7 +41,9 @@ export const ruleByNumber = (number: number): Rule => table[number]
 
 const rule = defineRulesFrom(0)
 
+/** The rule of an event or of a part of a wait for which no setting is to blame. */
 export const NO_RULE = rule('none', 'client')
+/** The rule of a fault's start and end, and of a part of a wait that only waits for that end. */
 export const INJECTED_FAULT = rule('fault', 'world')
 export const LATENCY = rule('latency', 'world')
 export const SERVICE_TIME = rule('service', 'world')

@@ -6,12 +6,10 @@
 // definition that holds `from` one release `to` another. This file picks the range of a release, and makes a `SettingRow`
 // of it. It adds the settings of drafts, which are releases with a KIP as it was first proposed.
 //
-// A component is a group of settings. It is one process, such as `producer`, or all that affects a `topic`, a consumer
-// `group` or a whole `cluster` (types.ts). Labels are in declared/, and help texts are in texts.ts.
+// Labels are in declared/, and help texts are in texts.ts.
 //
-// A row is one `SettingRow`. A setting's key is its name for the client at hand, and its id is always the Java key. The
-// two differ only for librdkafka. A role is `producer` or `consumers`, and a variant can choose a client library for
-// each role.
+// A setting's key is its name for the client at hand, and its id is always the Java key. The two differ only for
+// librdkafka.
 
 import type { Problem } from '../../core/problem.ts'
 import { type ClientChoice, type ClientRole, LIBRDKAFKA_NAME, usesLibrdkafka } from '../clients.ts'

@@ -1,15 +1,7 @@
 // Checks addresses as each release of Kafka does: the bootstrap servers of a client, and the voters of a quorum. For
 // example, `bootstrap.servers=broker1` is rejected because it has no port. No name is looked up.
 //
-// A `Judgment` has the release (`kafka`) and the parsed `values`, and collects the rejections. An error describes how Kafka
-// fails: `says` is our sentence for the user, `throws` is the exception if it is no ConfigException, and `keys` are the
-// settings that Kafka's own message names. With `keys: []`, that message names none.
-//
 // Kafka  Utils.getHost, ClientUtils.parseAndValidateAddresses, QuorumConfig
-//
-// Further, `shape` is the kind of error, `involved` are the settings that the user can change, and `stage:
-// 'constructor'` says that Kafka notices it only when the client is created. `isSince` tells whether the release is at
-// least a given one.
 
 import { INT_MAX } from '../settings/numberLimits.ts'
 import {

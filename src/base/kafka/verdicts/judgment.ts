@@ -4,6 +4,7 @@ import { lowerFirst } from '../../core/text/grammar.ts'
 import { compareVersions } from '../versions.ts'
 import type { ConfigComponent, Definition, GivenConfig, Rejection, Settings, Verdict } from './types.ts'
 
+/** One configuration while it is judged. The rules read its release and its values, and add their rejections to it. */
 export type Judgment = {
   readonly component: ConfigComponent
   /** A recorded release. */

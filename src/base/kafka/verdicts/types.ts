@@ -15,6 +15,7 @@ export type ConfigComponent = (typeof configComponents)[number]
 /** Values by Kafka key, as text. */
 export type Settings = { readonly [key: string]: string }
 
+/** The configuration of one component, such as a producer, in one release. It is often only a fragment of a file. */
 export type GivenConfig = {
   readonly component: ConfigComponent
   /** An existing version. `3.9` means its last patch release. */
@@ -38,9 +39,11 @@ export type Definition = {
   readonly deprecated?: boolean
 }
 
+/** An error of Kafka's own validation. */
 export type Rejection = {
   /** The kind of error, as the recordings name it: `below-minimum`, `X2`. */
   readonly shape: string
+  /** When Kafka notices it. With `constructor`, that is only when the client is created. */
   readonly stage: 'config' | 'constructor' | 'timer'
   /** Class names, outermost first. */
   readonly exception: readonly string[]

@@ -4,10 +4,6 @@
 // Like Kafka, this first parses each value by itself (values.ts), and then applies the rules of the component, which
 // compare several settings (rules/). Both steps write into a `Judgment`. That is made once for each configuration, and the
 // exported functions only read it.
-//
-// A `GivenConfig` has the component, such as `producer`, the release in `kafka`, and the `given` texts by key. It is
-// often only a fragment of a file. Its optional `base`, such as `kraft`, then supplies required settings that it leaves
-// out.
 
 import { memoize } from '../../core/memoize.ts'
 import { withBase } from './base.ts'

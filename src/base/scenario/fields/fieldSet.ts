@@ -3,12 +3,6 @@
 // A `FieldSet` has one declaration for each key of the object. For example, that of a fault starts with `at`, which is a
 // duration with the default 0, and `until`, which is optional. field.ts handles one field. The functions here apply it to
 // all fields of a set: they read the object from JSON, put it into the parameters of a link, and take it from them again.
-//
-// A declaration can have three kinds of default:
-//
-//   default   The value is filled in if it is absent or invalid, so the scenario always has one.
-//   usual     The value applies if the field is absent. It is stored only if somebody has set it.
-//   omit      The value applies if the field is absent, and is never stored.
 
 import { memoize } from '../../core/memoize.ts'
 import { definedFields, type PutParam, type TakeParam } from '../link/text.ts'

@@ -6,9 +6,6 @@
 // then settles what depends on the others. For example, a broker has min.insync.replicas=1, and the topic has 2. The
 // topic's value is `applied`, and the broker's is `overridden`.
 //
-// The `roles` of a given setting say whose configuration has it, such as `producer` or `broker`. A server is a broker or a
-// controller. The `component` of the target is the group of settings that the lab simulates, such as `producer` or `cluster`.
-//
 // The run uses a setting whose fate is `applied` (as written) or `equivalent` (as the nearest setting of another client).
 // An invalid value usually keeps the file from opening. But some settings are "optional": the caller can read the file again
 // without them, and they then get the fate `unusable`.

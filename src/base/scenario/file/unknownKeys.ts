@@ -3,8 +3,6 @@
 // "duration" gets `This field is not known and is ignored. Did you mean "length"?`
 //
 // A "setting" is a key in the `config` of a variant, such as linger.ms. A "field" is any other key of the file.
-// `settingKeys` lists the settings that any lab simulates, and `javaSettingKeys` leaves out those that only librdkafka has.
-// `javaEquivalents` maps names of librdkafka to those of the Java client.
 
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'

@@ -10,6 +10,10 @@ import type { Scenario } from '../scenario.ts'
 
 export type Choice = readonly [value: string, label: string, help?: string]
 
+/**
+ * One named value of a scenario that the user can set, such as `linger.ms` or a latency. It reads and writes that
+ * value.
+ */
 export type Input = InputOptions & {
   /** A setting's id is its Kafka key, and a sysctl's id is its name. */
   readonly id: string

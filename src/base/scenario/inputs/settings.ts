@@ -1,13 +1,11 @@
-// Builds the input for a Kafka setting. An input is the object through which the forms and the command line read, parse
-// and change one value of a scenario, in all of its variants.
+// Builds the input for a Kafka setting.
 //
 // The variants can have different releases and clients, so one input can stand for different settings. For example, the
 // input `acks` sets request.required.acks in Kafka 0.8.1. The input `buffer.memory` counts bytes, but for librdkafka it
-// stores 1048576 as queue.buffering.max.kbytes=1024. So each method first finds the setting of its variant. That is a
-// `SettingRow`, which has the key, the default and the range in one release.
+// stores 1048576 as queue.buffering.max.kbytes=1024. So each method first finds the setting of its variant.
 //
-// `key` and `inputKey` are the name of the input, and `setting.key` is the name under which one variant stores the value.
-// A `component` is the group of settings that the workload uses, such as `producer` or `cluster`.
+// `key` and `inputKey` are the name of the input, and `setting.key` is the name under which one variant stores the
+// value.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'

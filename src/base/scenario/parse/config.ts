@@ -7,10 +7,6 @@
 // A client is "inherited" if the variant does not name it, and only the scenario's field `targets` makes it librdkafka.
 // Older scenarios are like that, and have Java's keys. So those keys are accepted here, and `withSettingsOfTargets`
 // converts them afterwards: request.timeout.ms=5000 becomes socket.timeout.ms=5000.
-//
-// `settingOf` returns the definition of a setting (a `SettingRow`), with its key, range and default. Given a release, it
-// returns that of the Java client or the server. Given a variant, it returns that of the client which the variant runs.
-// A `component` is the section of `config` that the lab uses, such as `producer`. A `Reader` collects the problems.
 
 import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'

@@ -3,9 +3,6 @@
 //
 // A fault that is not valid is reported and dropped, so the later faults move up in the list. A variant turns faults on
 // or off by their indexes, so those "overrides" are renumbered to match: if fault 0 is dropped, [1, false] becomes [0, false].
-//
-// A `Place` is a path in the input, such as `world.faults.0`, together with the reader that collects the problems.
-// `refuse` reports a problem at a place. It does not throw, so reading goes on and finds the other problems too.
 
 import { faultOverrideField } from '../declared/world.ts'
 import { faultFieldsOf, faultKindsWith, storedFault } from '../faultFields.ts'

@@ -3,12 +3,6 @@
 // 1. Kafka accepts it by itself. For example, it rejects linger.ms=-1.
 // 2. The simulator can run it. Kafka accepts request.timeout.ms=0, but each request would time out as it is sent.
 // 3. Kafka accepts it next to the other settings. For example, delivery.timeout.ms must cover request.timeout.ms.
-//
-// A `SettingRow` is the definition of a setting in one release or client. In a problem, the field `kafka` says whether
-// real Kafka `refuses` the value too, or `accepts` it. `statesRejection` says that the text already tells the user so.
-//
-// A definition with `words` takes one of those values, as acks does. With `orInteger`, it also takes any whole number. Its
-// `client` is set only for librdkafka. Its `component` is the group of settings that it is in, such as `producer` or `topic`.
 
 import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'

@@ -3,9 +3,6 @@
 // A link follows a `Course`: the points of a line from one card to another. A message on it is a small label, such as
 // "Produce ›", or a dot if it is routine. It must not cover a card or another message. So it first moves a little along
 // its link, then tries a shorter label, and then becomes a dot. If not even a dot has room, it is left out.
-//
-// A `ShownLink` or `ShownMessage` is a link or a message with its state at the present instant (state.ts). A message
-// `isNamed` if it should get a label. A link's `tone` is the kind of its state, which decides its color.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import { sum } from '../../../base/core/sum.ts'

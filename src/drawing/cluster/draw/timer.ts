@@ -4,12 +4,6 @@
 //   one line high                  wide                          narrow
 //   Session  ███░░░░  6 s          Session timeout    6 s left   Session timeout
 //                                  ████████░░░░░░░░░░░░░░░░░░░   ███░░░░░  6 s
-//
-// A "strong" timer is the one that its card emphasizes. The others are "calm": thinner and paler.
-//
-// A "row" is the place on a card for one timer, and can be empty. A text is given as `Words`, which can be several
-// wordings with the longest first. `fitting` takes the width of each available line, and returns the lines of the longest
-// wording that fits, or undefined. `fitted` does the same, but cuts the shortest wording off if none fits.
 
 import type { Palette } from '../../svg/palette.ts'
 import { type Rect, rect } from '../../svg/shapes.ts'

@@ -7,9 +7,7 @@
 // activity works, waits or fails, and `says` so in a sentence. If it waits, the length of the wait completes that
 // sentence. For example, it says "The quorum has had no working leader for", and "1.5 s" follows.
 //
-// A wait has begun at `since`. Its `reason` is a sentence about who waits for whom, and its `timer` is the one that would end
-// it if nothing else happened. A headline is a list of texts and highlighted "figures", such as that 1.5 s. `at` is the
-// present instant of the playback, and times are in ms.
+// `at` is the present instant of the playback, and times are in ms.
 
 import type { Headline } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'

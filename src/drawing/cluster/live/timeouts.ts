@@ -9,9 +9,7 @@
 // Kafka 4.4 it stops at the request, setup and delivery timeouts. The next stop is 13 minutes later, when the kernel gives up
 // in the variant with Kafka 0.8.2.
 //
-// A timer's "deadline" is when its time is up. Its "expiry" is when its process notices that, which can be later. An
-// "interval" is a timer that is meant to run out, such as a backoff. It is not a timeout, and its end does not count as an
-// expiry.
+// A timer's "deadline" is when its time is up. Its "expiry" is when its process notices that, which can be later.
 
 import type { Expiry, Milestones } from '../../../analysis/results/story/milestones.ts'
 import { MINUTE_MS } from '../../../base/core/time.ts'

@@ -8,11 +8,6 @@
 //
 // The vertical line of a node is its "lifeline". A "gap" is the room between two lifelines. Gap n is left of lifeline n, and
 // gap n + 1 is right of it.
-//
-// The `Excerpt` has the arrows, bars and notes to draw, and the `DiagramFrame` has their horizontal positions. The fields
-// `row`, `startRow` and `endRow` are not rows of the picture. Each is the index of an event in the trace, or -1 if there
-// is none. A message's `endsAt` is when it arrives. A bar lasts from `from` to `to`, and its `ending` has the words at its
-// end.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import type { Excerpt } from '../excerpt.ts'

@@ -1,10 +1,8 @@
 // Turns the messages of a sequence diagram into arrows with labels. Times are in ms.
 //
-// A diagram usually tells a "story": only the few messages that explain a result, with short labels such as
-// "Response, too late". Lost repeats are folded, so seven SYNs become "SYN, lost" and "6 more SYNs are lost".
-// A "bar" is a running timer beside the line of its node. An arrow `isExtra` if the story does not need it.
-// An arrow's `knownAt` is the time from which all that its label says is known. For a lost message, that is its `endsAt`,
-// which is when it would have arrived.
+// A diagram usually tells a "story": only the few messages that explain a result, with short labels such as "Response,
+// too late". Lost repeats are folded, so seven SYNs become "SYN, lost" and "6 more SYNs are lost". A "bar" is a running
+// timer beside the line of its node.
 
 import { isReply, nameOfMessage, seriesKeyOf, textOfMessage } from '../../../analysis/results/sequence.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'

@@ -1,13 +1,9 @@
-// A run can have thousands of messages, and a sequence diagram draws only a few. This file finds those that belong to an
-// event, to a timer's period or to another message. For example, for a request timeout that expires, it finds the Produce
-// request that the timer waited for, its lost retransmissions, and the response that came too late.
+// A run can have thousands of messages, and a sequence diagram draws only a few. This file finds those that belong to
+// an event, to a timer's period or to another message. For example, for a request timeout that expires, it finds the
+// Produce request that the timer waited for, its lost retransmissions, and the response that came too late. Times are
+// in ms.
 //
-// Times are in ms. A message's `endsAt` is when it arrives, or would have arrived if it is lost. Its `row` is the index of
-// its event in the trace. The kinds `tcp` and `tcp response` are packets such as a SYN and its answer. `isReply` is true
-// of each message whose kind is neither `request` nor `tcp`.
-//
-// A period's `node` runs the timer, and its `peer` is the node that it waits for. A "hold" is the time for which a leader
-// keeps a Fetch request waiting before it responds.
+// A "hold" is the time for which a leader keeps a Fetch request waiting before it responds.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'

@@ -2,9 +2,8 @@
 // where a change of state needs a note. For example, if a response to a pre-vote makes a node a candidate, the note
 // "Candidate" stands where that arrow arrives.
 //
-// The states come from the cluster view, in which a node's "card" says what it believes. A state's "tone" is its kind,
-// which decides its color. A "passing" state is one that a node is only on its way through, and has the tone `changing`.
-// Times are in ms.
+// The states come from the cluster view, in which a node's "card" says what it believes. A "passing" state is one that
+// a node is only on its way through, and has the tone `changing`. Times are in ms.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'

@@ -5,11 +5,7 @@
 // A step about a timer becomes a bar beside its node, with the request that the timer waits for. Any other step becomes a
 // note, with the few messages that lead to it. For example, a new leader has the votes that elect it.
 //
-// A step's `role` is its kind, such as `fault`, `expiry`, `election`, `change` (of a state) or `end` (of the wait). A `miss`
-// is a timer that stops in time. A step can stand for several events that are `alike`, and it tells the first of them.
-//
-// The fields `row` and `startRow` are indexes of events in the trace. A "hold" is the time for which a leader keeps a Fetch
-// request waiting. It is drawn as a bar too. `MessageHistory` has all messages and timers of the variant.
+// A "hold" is the time for which a leader keeps a Fetch request waiting. It is drawn as a bar too.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import type { TimedPeriod } from '../../../analysis/results/story/milestones.ts'

@@ -4,12 +4,6 @@
 // The range comes from a sweep, which tests many values against the timeout's two sides. A value must outlast a passing
 // delay, such as a pause of 10 s, and must end a real failure within the user's limit. Each function below writes one
 // remark, or returns undefined if it does not apply. Sentences about one timeout are the lab's (`tradeOff.words`).
-//
-// `sides.length` is the length of the delay in ms, and `sides.limit` is the longest wait that the user accepts after the
-// failure. `FAILURE`, `DELAY` and `SIDE_EFFECT` are the indexes of the requirements. `variant.safe` has the ranges in which
-// all hold, and `variant.spans` has the ranges of each one. `variant.sidesFindings` has further facts that the sweep has
-// found, in which `at` is a value of the timeout in ms. `variant.raised` is set if the sweep had to raise another timeout,
-// because no value was safe without that.
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'

@@ -5,11 +5,7 @@
 //   listeners=PLAINTEXT://:9092,CONTROLLER://:9093
 //   controller.listener.names=CONTROLLER
 //
-// A configuration can be a fragment, so a key counts as missing only if it is in `judgment.unset`. In a rejection,
-// `involved` are the settings that the user can change, and `keys` are those that Kafka's own message names.
-//
-// The `Judgment` has the release and the `given` texts, and `reject` adds a rejection to it. `says` is our sentence for
-// the user.
+// A configuration can be a fragment, so a key counts as missing only if it is in `judgment.unset`.
 
 import { formatList } from '../../../core/text/grammar.ts'
 import { ILLEGAL_ARGUMENT, isSince, itemsOf, type Judgment, reject, textOf } from '../judgment.ts'
