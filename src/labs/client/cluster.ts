@@ -1,9 +1,9 @@
 // Turns the run of one client into what the Cluster view draws: a card for the client on the left, cards for the brokers in
 // the middle, a link to each of them, and the messages that travel on those links.
 //
-// For example, a producer with 3 brokers gets 4 cards and 3 links. With 9 brokers, three of them have a card of their own,
-// and the others share one. The files in `cards` decide what a card says at an instant. A host is a broker's index.
-// The fields `row` and `requestRow` are indexes of events in the trace.
+// For example, a producer with 3 brokers gets 4 cards and 3 links. With 9 brokers, three of them have a card of their
+// own, and the others share one. The files in `cards` decide what a card says at an instant. A host is a broker's
+// index.
 
 import { isReply, type MessageType, type SequenceMessage } from '../../analysis/results/sequence.ts'
 import { type EventIndex, kindOf, restFieldsOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'

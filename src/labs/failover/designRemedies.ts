@@ -1,14 +1,6 @@
 // Lists the changes to a cluster's design that can help in a failover. No timeout makes up for a missing replica or
 // controller. For example, a cluster with 3 brokers and 2 replicas gets the proposal `{ replicas: 3 }`. This file only
 // proposes, and runs decide what is offered.
-//
-// A remedy has two lists of changes. `options` are the usual ones, which are offered without being asked for. `range`
-// is what a search goes through instead, if the user has a requirement such as "no record fails". A change maps the ids
-// of inputs to their new values.
-//
-// `avoids` names the measures whose problem a remedy can remove, and `reduces` those that it can make smaller: `failed`
-// counts failed records, and `outage` and `readGap` are the times for which writes and reads stop. `now(key)` is the
-// present value of a setting, and `failoverOf(scenario)` has the sizes of the cluster, such as its zones.
 
 import type { Present, Remedy, RemedyValues } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'

@@ -1,17 +1,6 @@
 // Lists the changes that an operator can make against a failover's problems. Each is a remedy. For example, a shorter
 // broker session can reduce the time for which writes stop. This file only proposes, and runs decide what is offered.
-//
-// A remedy has two lists of changes, each of which maps keys to new values. `options` are the usual ones, which are
-// offered without being asked for. `range` is what a search goes through instead, if the user has a requirement such as
-// "no record fails". A remedy whose lists are empty proposes nothing.
-//
-// `avoids` names the measures whose problem a remedy can remove, and `reduces` those that it can make smaller. The
-// measures here are `lost` and `failed` records, `expired` broker sessions, and `outage`, the time for which writes
-// stop. `exposes` is a fault that the change makes worse, so that its drawback can be measured.
-// `lasting(label, kind, lengthMs, measure, brokerIndex)` describes such a fault.
-//
-// `now(key)` is the present value of a setting, or NaN if the variant lacks it. `atLeast(now, key, 2)` is the change
-// that raises a setting to 2 unless it is higher already, and `atMost` is the opposite. Times are in ms.
+// Times are in ms.
 
 import {
   adjustable,

@@ -3,14 +3,6 @@
 //
 // For example, a longer fetch timeout `avoids` the elections after a short pause of the leader. A shorter one `reduces`
 // the time without a leader after a crash. Both fields list ids of measures.
-//
-// The `options` of a remedy are the sets of new values to try, the smallest change first. If the user has stated a
-// requirement, such as a longest outage, a search tries the wider `range` instead. `isLastResort` means that the remedy
-// is tried only if none before it helps. `isDesign` marks a change that is not a line of configuration, such as an
-// upgrade.
-//
-// `adjustable` turns a setting into two remedies, `lower` and `higher`. Their `options` are the round values within
-// `usual`, or none if that is false, and their `range` those within `safe`. `MARGIN` is a safety factor of 1.25.
 
 import {
   adjustable,

@@ -6,8 +6,7 @@
 // example, the leader of three voters is killed. The quorum is `electing` until the others' fetch timers have expired
 // and they have voted, and is then `active` again. If a second voter fails too, it has `no majority` until one returns.
 //
-// A voter is identified by its index. `setup` says that there are `count` voters, that the first `combined` of them run
-// inside the brokers with the same index, and which one is `active` at the start. Times are in ms.
+// A voter is identified by its index. Times are in ms.
 
 import { scaleToInt, uniform } from '../../base/core/random.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'

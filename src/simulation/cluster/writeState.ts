@@ -3,10 +3,6 @@
 //
 // For example, a partition's leader is killed. The state is `leader failed` until the controller notices. It is then
 // `election` until the chosen broker has learned of its role, and after that it is `writable` again.
-//
-// A replica's `process` is its broker. That `isWorking` if it exchanges messages with the other brokers, and
-// `isListening` if it accepts connections. A follower `isBackingOff` while it waits after a failed fetch. A leader
-// `isStuck` if its ISR has shrunk, but its high watermark has not followed.
 
 import type { PartitionState } from './election.ts'
 import type { Replica } from './replica.ts'

@@ -2,14 +2,6 @@
 //
 // For example, the card says "Leads p0, p1" and has 12 written records, and its link turns red with "no response" while the
 // broker is frozen. In a large cluster, several brokers share one card, such as "5 more brokers".
-//
-// A host is a broker's index in the simulated world. A list of texts has the same message from long to short, and the
-// picture takes the first that fits.
-//
-// `client.world` is the input of the simulation. There, a host's `broker` is its broker id, by which leaders and
-// coordinators are named. It has `boot` if it is in bootstrap.servers. `producer` and `apiCall` are set if the application
-// is a producer, or a consumer or admin client. A `History` has a value for each instant, and `FaultTarget.at` lists the
-// faults in force.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'

@@ -5,10 +5,6 @@
 // A producer that keeps sending always has a request in flight. Its card would flicker, so a wait counts only once it is
 // overdue. With a latency of 50 ms, a request of 6 s and its timer appear at 6.3 s. A client with only a few calls
 // shows each wait from its start, because it is played slowly.
-//
-// A `Queue` has the records of one partition, and its `host` is the index of the broker that the producer takes for the
-// leader. A `Connection` has the index (`host`) and the name (`broker`) of its broker. Both have `since`, which is when
-// their oldest wait began, or Infinity if nothing waits. A timer's `peer` is the name of the node that it waits for.
 
 import type { Diagram } from '../../../analysis/results/machine.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
@@ -35,6 +31,7 @@ export const RETRY_WITHIN_MS = 1000
 /** These faults drop packets. When they have ended, the next retransmission arrives. */
 const DROPPING_FAULTS = ['black hole', 'cut link', 'unreachable', 'backlog full', 'lose message']
 
+/** All that a client waits for at one instant. */
 export type ClientWait = {
   /** The application's call that blocks, such as send(). */
   readonly call: BlockedCall | undefined

@@ -3,11 +3,6 @@
 //   Application     3 records wait for broker 1        with the timers of the records and of the call
 //   Kafka client    its connection to broker 1         see connectionSection.ts
 //   Linux kernel    Has sent the data again 2 times
-//
-// A list of texts has the same message from long to short, and the picture takes the first that fits. A queue has the
-// counts of one partition's records. `ClientWait` has all that waits at this instant: a blocked `call`, the `queues` whose
-// records wait, the most important `connection`, and the next timer of each layer. `orLastExpiry` fills an empty timer row
-// with the last timeout of its layer, such as "expired at 30 s".
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'

@@ -27,6 +27,7 @@ export type Connection = {
   readonly row: number
   /** The state in which it was last closed, and when. */
   readonly lastClose?: { readonly from: Word; readonly at: number } | undefined
+  /** Coarser than `state`, which is Kafka's own. It is `syn` until TCP is connected. */
   readonly phase: 'closed' | 'syn' | 'handshake' | 'open'
   /** The start of its attempt, or the time of its oldest request in flight. Infinity if it waits for nothing. */
   readonly since: number

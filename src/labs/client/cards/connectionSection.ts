@@ -4,12 +4,7 @@
 // The client and the kernel each have a timer that would close the connection, so the section has a row for each. In
 // Kafka 2.6, only the kernel has one while the state is CONNECTING, and the client's row says "No connection timeout".
 //
-// A list of texts has the same message from long to short, and the picture takes the first that fits. In a timer's row,
-// `instead` is the text that stands there while no timer runs, and `leadsTo` is the state after the timer's expiry.
-//
-// A connection's `state` is Kafka's own, such as CONNECTING. Its `phase` is coarser: `closed`, `syn` until TCP is connected,
-// `handshake`, and `open`. It is "failing" while its attempts fail at once, as when they are refused. `ClientWait` has all
-// that waits at this instant, and its `timers.network` is the Kafka client's next timer for any connection.
+// A connection is "failing" while its attempts fail at once, as when they are refused.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

@@ -2,12 +2,7 @@
 // result. For example: "An address refuses the connection at once. The client tries the next address of the same name".
 //
 // Each function that takes `ConnectionFacts` is one possible explanation. It returns its text if the run fits, and else
-// undefined. table.ts tries them in order. `timers` lists the timers that a text names, so that the picture draws them.
-//
-// The facts are about one wait of the client, from `wait.from` to `wait.to` in ms. `analysis.goal` says what it waits
-// for, such as metadata, and `hasEnded` that it has got that. `attempts` are its connection attempts, and the `host` of
-// each is the index of the broker. `setback` is the connection problem that takes most of the wait: its `problem` says
-// what goes wrong with its `attempt`, and its `end` how that ends, such as an unanswered SYN and the setup timeout.
+// undefined. table.ts tries them in order.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf } from '../../../base/core/range.ts'

@@ -3,14 +3,6 @@
 //
 // For example, a broker freezes from 1 s to 41 s. A request at 2 s is one setback until it times out at 32 s. The first
 // request of the next connection is another one, until the broker answers it at 41 s.
-//
-// A `ConnectionAttempt` covers the whole life of a connection, from its first SYN at `at` until `endAt`. Its `end` says
-// what closes it, such as `setup timeout`, or `kernel` if Linux gives up. `tcpUp` says that TCP has connected, and
-// `stalled` that the TLS or SASL handshake never completes. `row`, `endRow` and `requestRow` are the indexes of its
-// CONNECT event, of the event that ends it, and of its last request.
-//
-// The fate of a request is what has gone wrong with it: it is `lost` in the network, its idle connection has been
-// dropped, or the broker is `frozen` or `mute`. A request that is only slow has no fate.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'

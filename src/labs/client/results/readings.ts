@@ -3,14 +3,8 @@
 // A client has a goal: its first metadata, or a connection to its leader. For example, its first attempt times out after
 // 10 s, and the second one gets metadata. Then `metadata` and `blocked` are about 10 s, and `attempts` is 1.
 //
-// Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
-// the id of its sentences. Its `row` is the event that shows it, and `atLeast` means that the run ends during the wait.
-// `endlessWording` replaces the wording if the wait never ends.
-//
-// With a leader, the goal depends on the first connection to it: `connect` if that has not ended, `reconnect` if it is
-// lost after it was ready, and `detect` if it fails before that. For example, the first attempt times out at 10 s, and a
-// later one succeeds at 25 s. Then `leader` is 10 s, and `connected` is 25 s. `leader` is marked `isPartial`, because it
-// covers only the start of that wait.
+// For example, the first attempt times out at 10 s, and a later one succeeds at 25 s. Then `leader` is 10 s, and
+// `connected` is 25 s. `leader` is marked `isPartial`, because it covers only the start of that wait.
 
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
 import { type EventIndex, NO_EVENT, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'

@@ -1,10 +1,6 @@
 // Keeps the user's brokers, faults and variants when they switch between the two labs about a client: Connections (whose
 // id is `client`) and Requests. Only the workload, which is what the application does, is replaced by its closest match.
 // For example, "connect to the leader, broker 2" becomes "send one record to partition 1", which broker 2 leads.
-//
-// The `kind` of a workload is `produce`, `consumer` or `admin` in the Requests lab. In the Connections lab, the
-// producer of `send` waits for metadata from its bootstrap servers, that of `refresh` from the brokers that it knows,
-// and that of `leader` has metadata and connects to the broker with the index `node`.
 
 import type { Component } from '../../../base/kafka/settings/types.ts'
 import { setView, setWorld } from '../../../base/scenario/edit/edit.ts'

@@ -4,11 +4,6 @@
 //
 // Faults on one broker have an order of precedence, in which a packet meets them: the network path, then the listener,
 // and then the broker's process. A fault is masked if an earlier one in that order keeps the client from seeing it.
-//
-// A fault starts at the time `at`, on the broker with the index `node`. `drops(fault, way)` says that it silently drops
-// all packets in one direction, as `black hole` and `cut link` do, and `refuses(fault)` that it closes the port. With
-// `mute`, a broker reads requests and does not respond, and with `stall`, its TLS or SASL handshake never completes.
-// `noEffect(reason, advice)` writes the remark for a fault that does nothing.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

@@ -1,11 +1,6 @@
 // Builds the controller's card, which is its box in the picture of the cluster. It stands for all KRaft controllers, or
 // for the controller together with ZooKeeper. The card has one row for the session of each broker. For example, after
 // broker 1 is killed, the row "Broker 1 session" runs out, and then it reads "fenced at 14 s".
-//
-// `Servers` has the state of the brokers and controllers at each time `at`, in ms. A text that is a list has several ways
-// to say the same, the longest first, and the picture takes the first that fits. A `TimerRow` shows its `running` timer,
-// or else the text `instead`. `source.runningAt` returns the timers that run at a time, chosen by their ids and by the
-// nodes that they wait for (`peers`).
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'

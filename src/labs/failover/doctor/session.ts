@@ -7,11 +7,7 @@
 // `config` is one server of the file. `config.given` has the settings that the file sets for it, and
 // `withTimersInForce(config)` has the timers that really count. They differ because, with KRaft, only a controller
 // reads the session, and only a broker reads the heartbeat interval. `readsOwnValue` tells whether this server is the
-// one that reads a key.
-//
-// `runTrial` simulates a configuration. If `isGood` rejects the readings, it tries the `candidates` for a fix. Its
-// result has the readings `before` any change, and the `fix` if one helps. The reading `outage` is how long writes
-// stop, and `failed` counts failed records. Times are in ms.
+// one that reads a key. Times are in ms.
 
 import type {
   AllReadings,

@@ -1,5 +1,5 @@
 // Finds what led to an event in a failover. The answer is a chain with one link for each event, from that event back to
-// its origin, which is usually a fault. The `row` of a link is its event.
+// its origin, which is usually a fault.
 //
 // Most events simply name their cause. The end of an outage needs more. For example, a leader is killed at 5 s, and the
 // next record is acknowledged at 14.3 s. The direct cause is only the last request. But the outage has three parts: the

@@ -2,13 +2,9 @@
 // requirement is that no record fails, and none does. But the user's file has a setting that can change this result and
 // is not simulated, which is called an open setting. The requirement is then "not tested", and does not pass.
 //
-// Other doubts come from a risk that a run can hide, and from consumers that never catch up. The effect `no pass` means
-// that a requirement which the run meets counts as not tested. If a doubt has a `key`, the user can remove it by
-// listing that key in the scenario’s `assume`, which declares that it has no effect.
+// Other doubts come from a risk that a run can hide, and from consumers that never catch up.
 //
-// A requirement limits one measure, and has the same `id`. `outage` and `readGap` are the times for which writes and
-// reads stop, and `age` is how old a record is when it is read. The rules of the open settings are in
-// base/scenario/openRules.ts.
+// The rules of the open settings are in base/scenario/openRules.ts.
 
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { MARGIN } from '../../../analysis/results/remedy.ts'

@@ -3,16 +3,6 @@
 // For example, a leader with acks=1 loses the records that it got just before its crash. Without keys, the producer fills
 // one partition at a time, so 50 runs in a row can lose nothing. A risk that needs a second failure is only a caveat
 // (review/risks.ts).
-//
-// Each risk gives a doubt about one requirement, whose measure is `facts.measure`. With the effect `no pass`, the
-// requirement counts as not tested. With `fails`, it fails whatever the run shows, and `cause` is the setting to blame.
-// The user can remove a doubt that has a `key`, by assuming that this setting has no effect. With `asksForChange`, a
-// review proposes another value for it.
-//
-// Of the facts, `setting(key)` is a setting as a number, and `hasRoomFor(ms)` says whether the requirement would still
-// hold if its wait were that much longer. `failoverOf(scenario)` has the sizes of the real system.
-// `trialInputOf(scenario)` is the input that is simulated, which for a large system is reduced to a part of its records
-// and consumers.
 
 import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'

@@ -8,7 +8,7 @@
 // Three kinds of time ranges occur, each from `from` to `to` in ms. A period is a time in which the partition is in one
 // state, such as `no leader`. A wait (`ProducerWait`) is a time in which the producer waits for one broker. A part is a
 // piece of an outage. Each period that overlaps the outage becomes a part. Only a `writable` period is split further,
-// by the producer’s waits and by what else it does. `startRow` and `endRow` are the events that start and end a range.
+// by the producer’s waits and by what else it does.
 
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {

@@ -18,6 +18,7 @@ import { CONNECT, CONNECTED, RECEIVE, SEND, STATE } from '../../../simulation/cl
 import { API_VERSIONS_LIMITED } from '../../../simulation/client/trace/sparseRules.ts'
 import { isRequestTimeout } from '../../../simulation/client/trace/timeoutRules.ts'
 
+/** A time in which the producer waits for one broker, for a connection or for a response. */
 export type ProducerWait = {
   readonly broker: number
   readonly from: number

@@ -1,13 +1,7 @@
 // Turns the run of a failover into its readings, and decides whether the run has settled.
 //
 // For example, if the longest outage (a time in which records wait and none is acknowledged) lasts 9.1 s, the reading
-// `outage` has the value 9100, the severity `problem` and the wording `writes stop`. A wording is the id of its
-// sentences in wordings.ts. The `row` of a reading is the event that shows it, such as the acknowledgment that ends the
-// outage.
-//
-// `atLeast` means that the run ends during a wait, and `endlessWording` replaces the wording if that wait never ends.
-// `run.usualWait` is the longest wait for an acknowledgment in a healthy cluster, in ms. `run.outages` has only the
-// longer waits, and `run.longest` is the longest of all, even if it is usual.
+// `outage` has the value 9100, the severity `problem` and the wording `writes stop`.
 //
 // A large system gets a reduced run (`trace.reduction`), in which one simulated record or partition stands for many. So
 // a list such as `run.lost` has an event for each simulated record, and `run.counts.lost` is the number of real ones.

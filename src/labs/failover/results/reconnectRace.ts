@@ -5,9 +5,6 @@
 // NetworkClient.leastLoadedNode prefers a connecting node to one without a connection, so no other broker is asked.
 // The producer does not learn the new leader, and the race repeats after each setup timeout. The kernel of a paused
 // broker accepts the connection, so there it repeats after the request timeout of each ApiVersions request.
-//
-// A `ProducerWait` is a time in which the producer waits for one broker, for a connection or for a response. Its
-// `startRow` is the event that starts it: the CONNECT, or the SEND of the request. `run.producer().waits` lists them all.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'

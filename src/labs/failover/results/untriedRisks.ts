@@ -1,10 +1,6 @@
 // Points out the risks that a run leaves untried, although its scenario looks like a test of them. For example, a user
 // kills broker 3 and sees that writes go on. If broker 3 leads no partition, that proves little, so a note says to
 // choose broker 1.
-//
-// A note is a plain text, or an object whose `counts` name the measures that decide whether it applies, by being 0 or
-// not, such as `lost`. `input` is what the run has simulated: its `faults` name their broker by its index, and each of
-// its `assignments` lists the brokers of a partition, the leader first. `waitsForIsr` means acks=all.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { type EventIndex, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'

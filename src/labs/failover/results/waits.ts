@@ -6,8 +6,7 @@
 // leader's session of 9 s, so its rule names broker.session.timeout.ms.
 //
 // So a `Wait` is a whole outage, and a `WaitPart` is a labeled part of it. `part.wait` is something else: the time in
-// which the producer waits for one broker, which can start before the part and end after it. A timer starts at
-// `armedAt`, is due at `deadline`, and stops running at `to`. `startRow`, `endRow` and `row` are events.
+// which the producer waits for one broker, which can start before the part and end after it.
 
 import { partsWithin, type Wait, type WaitPart, type WaitTimer } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'

@@ -1,10 +1,6 @@
 // Writes the remarks that stand under the faults of a failover, if a fault has no effect, or not the one that its label
 // suggests. For example, a fault of broker 5 in a cluster of three gets "This fault has no effect, because broker 5
 // does not exist." These remarks need only the scenario. results/unmetFaults.ts has those that need a run.
-//
-// A fault lasts from `at` to `until` in ms, or for good without `until`, and `on` says that it is enabled. Its `node`
-// is the index of a broker, but `consumer` and `controller` count from 1. `noEffect(reason, advice)` writes the remark
-// for a fault that does nothing, and `noTarget(name, count)` that for a target that does not exist.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

@@ -7,12 +7,7 @@
 //   Session of consumer 1 (a timer)    one line for each card of consumers
 //   generation 3, 2 members
 //
-// A text of the type `Words` can be a list of wordings, the longest first. The picture takes the first that fits. Times
-// are in ms.
-//
-// `history` has the state of the coordinator and of each consumer at any time. `runningAt` returns the timers with the
-// given ids that run then, and `armedAt` is when one last started. A `TimerRow` shows its `running` timer, or else the text
-// `instead`.
+// Times are in ms.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

@@ -5,10 +5,8 @@
 //
 // Times are in ms, and `at` is the instant that is shown. Consumers are identified by their index.
 //
-// `history` has the state of the coordinator, of each consumer and of each partition at any time. `runningAt` returns
-// the timers with the given ids that run then. A timer runs in a `node`, can wait for a `peer`, and was last started at
-// `armedAt`. A consumer’s `activity` is what it does, such as `processing`. That has nothing to do with the type
-// `Activity`, which is the headline.
+// A consumer’s `activity` is what it does, such as `processing`. That has nothing to do with the type `Activity`, which
+// is the headline.
 
 import { memoize, memoizeByValue } from '../../../base/core/memoize.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'

@@ -4,9 +4,7 @@
 //   every 100 ms.
 // - The group keeps rebalancing, because timeouts remove its consumers again and again.
 //
-// A `backlog` is the lag with which a run starts. Times are in ms. `run.lag` is the lag at the end of the run, and
-// `run.timeouts` has an event for each time that a timeout removes a consumer. `world` is the input of the simulation, in
-// which each partition gets a record every `recordEvery` ms.
+// A `backlog` is the lag with which a run starts. Times are in ms.
 
 import { MINUTE_MS } from '../../../base/core/time.ts'
 import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'

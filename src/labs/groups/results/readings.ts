@@ -2,16 +2,7 @@
 //
 // The main measure is `unread`, the length of the longest gap. A gap is a time in which nobody reads some partitions.
 // For example, if a consumer crashes and its 2 partitions are unread for 47 s, the reading has the value 47000, the
-// wording `reading stops` and the detail `2 partitions`. A wording is the id of its sentences in wordings.ts. The `row`
-// of a reading is the event that shows it.
-//
-// `atLeast` means that the run ends during a wait, and `endlessWording` replaces the wording if that never ends.
-// `isHealthy` marks a value above 0 that a healthy group has too. `countReading(events, severity, wording, noun)`
-// counts events.
-//
-// The lists of a run have one event for each occurrence: `rebalances`, `removals` of members, `timeouts` that remove
-// one, and `repeats`, at which records are processed again. The `endRow` of a gap is the event that ends it, or
-// `NO_EVENT`.
+// wording `reading stops` and the detail `2 partitions`.
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'

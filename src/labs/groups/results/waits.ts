@@ -3,16 +3,11 @@
 //
 // Each event has a cause, and a rule that says why it happens at its time. So the parts come from following the causes
 // back from the event that ends the gap. After a crash, that gives 45 s for "the session timeout", 2 s for "a
-// heartbeat" that tells the others to rebalance, and a few ms for "the network". The `row` of a part is the event that
-// ends it.
+// heartbeat" that tells the others to rebalance, and a few ms for "the network".
 //
 // That chain can miss a timeout that the group has waited for, if a restart or a second fault comes in between. The
 // time up to that timeout is then divided separately. A stop, in which one member waits for its partitions, is divided
 // like a gap.
-//
-// A gap lasts from the event `startRow` to the event `endRow`, which is `NO_EVENT` if the run ends first. FAULT and HEALED
-// are the start and the end of a fault. REMOVED means that the coordinator removes a member, and POLL_TIMEOUT that a
-// consumer's poll interval expires. The subject of an event is the consumer that it is about.
 
 import { partsWithin, sharesOf, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'

@@ -7,12 +7,7 @@
 //   (a timer)               the timer whose expiry ends its role
 //   (a second timer)        one that the user has chosen, or that matters now
 //
-// A text of the type `Words` can be a list of wordings, the longest first. The picture takes the first that fits. Times
-// are in ms, and `at` is the instant that is shown. A node has an outage while it is `paused` or `stopped`.
-//
-// A `…Row` is one line of the card. But `quorum.lastRow` returns an event: the node's latest one of a kind, up to `at`.
-// `quorum.nextTimer` returns the running timer that expires first. Without a list of ids, it looks only at the timers
-// that end a role, such as a follower's fetch timer.
+// Times are in ms, and `at` is the instant that is shown. A node has an outage while it is `paused` or `stopped`.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

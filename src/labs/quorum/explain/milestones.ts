@@ -3,13 +3,6 @@
 //
 // For example, after the leader is killed, n2's fetch timer expires ("so it asks for pre-votes"), and later "n2 becomes
 // the leader." A milestone without a `text` gets the usual sentence of its event.
-//
-// The `role` of a milestone is its part in the story, and not a Raft role: an `expiry` of a timer, a won `election`, or
-// any other `change`. An `effect` completes the sentence "The timeout expires, so …". A story that lacks room leaves
-// out the `isMinor` milestones first. A `companion` is another event that is told together with the milestone.
-//
-// The kinds of events are MISSED for a lost message, PARKED for a Fetch that the leader starts to hold, and ROLE for a
-// node that changes its state. The rule of an event says why it has happened.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'

@@ -7,10 +7,7 @@
 // `won`, so the example has one contest of two elections. A gap is a time without a leader that can commit, and the
 // measure `leaderless` is the sum of the gaps.
 //
-// Each `tell…` function returns steps. A `row` is always the index of an event, so a lower one is earlier. A step
-// without a `text` gets the usual sentence of its event, and an `isMinor` step is shown only if there is room. A
-// `StateInterval` is a node's time in one role, from the event `row` to the event `endRow`. A timeout is given as the
-// state that it leads to.
+// Each `tell…` function returns steps.
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'

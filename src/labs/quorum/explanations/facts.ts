@@ -22,7 +22,9 @@ export type Facts = Pick<DrawnRun, 'measure' | 'readings'> & {
   readonly timeouts: readonly StateInterval[]
   /** The times without a working leader. */
   readonly gaps: readonly RunInterval[]
+  /** The longest gap that a fault has caused. */
   readonly loss: LeaderLoss | undefined
+  /** The first time that a follower times out only because its Fetch takes too long. */
   readonly slowFetch: SlowFetch | undefined
   nameOf(node: number): string
 }

@@ -18,6 +18,7 @@ import {
 
 type LossStart = {
   readonly gap: Range
+  /** The old leader, and how it was lost. `stopped` means killed, and `paused` means frozen. */
   readonly leader: number
   readonly how: UnavailableLeader['why'] | 'resigned'
 }

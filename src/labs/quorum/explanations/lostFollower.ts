@@ -3,11 +3,6 @@
 //
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
-//
-// In an election, `node` is the first candidate, `trigger` the timeout that started it, and `old` the previous leader's
-// time in that role. Its `need` is `unnecessary` if that leader was still healthy, and it `isHeard` if another node
-// learns of it. `timeouts` has the states that voters entered when their fetch timer expired. `gaps` are the times
-// without a working leader. A `row` or `endRow` is the event that begins or ends a state.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'

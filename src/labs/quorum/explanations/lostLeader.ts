@@ -3,16 +3,6 @@
 //
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
-//
-// A gap is a time without a leader that can commit. The fact `loss` describes the longest gap that a fault has caused:
-// - `leader` is the old leader, and `how` says how it was lost. `stopped` means killed, and `paused` means frozen.
-// - `timeout` is the first fetch timeout during the gap, if there is one.
-// - `failed` has the elections during the gap that nobody wins.
-// - `won` is the new leader's state, if an election ends the gap.
-// - `idle` is the time in which the old leader is back, but no majority has fetched from it yet.
-//
-// `elections` and `timeouts` cover the whole run. `measure` is the id of the measure to explain. A `row` is the index
-// of an event.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'

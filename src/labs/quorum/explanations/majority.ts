@@ -2,12 +2,7 @@
 // needs 2 of the 3 voters, but only one is running. So nothing can be committed, and no timeout can change that."
 //
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
-// The first entry that fits is shown. `measure` is the id of the measure to explain, and `gaps` are the times without a
-// working leader. `loss` describes the longest gap that a fault has caused.
-//
-// `timeouts` lists the expired fetch timers. An election that is `won` has the winner's state in that field. In `loss`,
-// `withoutMajority` has the parts of the gap in which no voter can reach a majority, `failed` the elections in the gap
-// that nobody wins, and `timeout` its first fetch timeout.
+// The first entry that fits is shown.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'

@@ -2,13 +2,9 @@
 // records, the leader holds a Fetch for 500 ms, and the network adds 200 ms. The fetch timeout of 600 ms expires first."
 //
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
-// The first entry that fits is shown, and the picture gets a lane for each of its `timers`. The fact `slowFetch` is the
-// first time that a follower times out in this way, and its `limit` is the timeout that is too short. `gaps` are the times
-// without a working leader, and `measure` is the id of the measure to explain.
+// The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
 //
-// An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`. `timeouts` lists all
-// expired fetch timers. An election is `won` if it produces a leader, and its `need` is `unnecessary` if the old leader
-// was still healthy.
+// An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { roundTripAt } from '../results/formula.ts'

@@ -1,12 +1,9 @@
-// Finds the request that a fetch timer or a request timer waits for, and follows it to its response, so that the picture
-// can show why the timer took so long. A period is one time that the timer runs.
+// Finds the request that a fetch timer or a request timer waits for, and follows it to its response, so that the
+// picture can show why the timer took so long.
 //
 // For example, a follower sends a Fetch at 500 ms over a link of 100 ms. It arrives at 600 ms, the leader holds it until
 // 1100 ms, and the response is back at 1200 ms. A fetch timer of 500 ms has expired by then, so the search goes on after
 // the end of the period.
-//
-// A period starts at `armedAt`, would expire at its `deadline`, and is over at `endedAt`. Its `node` and `peer` are the
-// names of the node that runs the timer and of the one that it waits for.
 
 import type { TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
 import {

@@ -3,10 +3,6 @@
 // For example, if a follower times out and replaces a healthy leader, the event is that timeout. The range runs from the
 // last reset of its fetch timer to the new leader. If nothing goes wrong, the view shows the fetch timer that came
 // closest to expiring. A gap is a time without a leader that can commit.
-//
-// An election has a `trigger`, which is the timeout or resignation that started it, the `old` leader, and the state of
-// the winner if it is `won`. Its `need` says what had become of the old leader, and is `unnecessary` if that was still
-// healthy. It `isHeard` if another node learns of it. A `row` is the index of an event.
 
 import {
   armedByOf,

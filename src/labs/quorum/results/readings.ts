@@ -1,12 +1,10 @@
 // Reads the measures of a quorum's run, and tells whether the run is long enough to show its outcome.
 //
-// A reading has a value, the event that shows it (`row`), and the id of its sentence in wordings.ts (`wording`). Its
-// severity is `none`, `ordinary`, `problem` or `failure`, and depends on the rest of the run. For example, an election
-// is a `problem` if the leader was healthy, but `ordinary` if the leader was killed.
+// The severity of a reading depends on the rest of the run. For example, an election is a `problem` if the leader was
+// healthy, but `ordinary` if the leader was killed.
 //
 // A gap is a time without a leader that can commit. The quiet time is how long all timers need to react to a change,
-// about 3.5 s with the defaults. The `need` of an election says what had become of the old leader, and is `unnecessary`
-// if that was still healthy. An election `isHeard` if another node learns of it.
+// about 3.5 s with the defaults.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'

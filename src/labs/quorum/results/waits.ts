@@ -7,8 +7,7 @@
 // run side by side. Only the first one counts, which detects the loss of the leader, and then those of the voter that wins.
 //
 // The rule of an event says why it has happened, such as FETCH_TIMED_OUT. A part gets the rule of what ends it, and so
-// tells who decides its length: a setting, the latency, a fault, or the client's own code. Rules are stored as numbers,
-// and `ruleByNumber` returns the object. For an expiry, `armedByOf` returns the event that has started the timer.
+// tells who decides its length: a setting, the latency, a fault, or the client's own code.
 //
 // Parts are added in order, and each starts where the previous one has ended. A part that would end before that is
 // skipped, so the code below can offer an end without checking whether it is already covered.

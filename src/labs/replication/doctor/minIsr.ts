@@ -5,13 +5,6 @@
 //
 // A cluster of 3 or more brokers is judged by runs, in minIsrRuns.ts. The lab cannot simulate a smaller cluster, so that
 // is judged here, from the values alone.
-//
-// `config` is one `component` of the user's file, a broker or a topic, and `config.given` has its settings.
-// `givenFactor` is the replication factor in the file, if there is one. `factorOf` is the number of replicas that the
-// check counts on: that factor or else an assumed 3, limited by the number of brokers.
-//
-// An outcome is the second half of a finding. Its `sentence` is a list of pieces of text. `noRun` and `noFix` tell the
-// user why there is no run or no fix. `withFix` says what happens with the fix, and `cost` what it makes worse.
 
 import type { Check, CheckResult, Configuration } from '../../../analysis/doctor/check.ts'
 import {

@@ -7,11 +7,6 @@
 //
 // A schedule lists the steps of a run with the brokers A, B and C. `p` produces a record, `f B` lets B fetch, `c C`
 // crashes C, `d C` lets the controller detect that, and `r C` restarts it. With `[k=0]`, a crash loses the whole log.
-//
-// `factorOf` is the factor in the user's file, or an assumed 3 if `givenFactor` finds none. `runTrial` runs a schedule
-// with the user's settings, and then with the `candidates` for a fix. It returns undefined if the lab cannot simulate
-// the values. `evidenceOf` turns its result into the fields of an outcome: the scenario to open, the `fix`, and the
-// sentence `withFix`, or else the reasons `noRun` and `noFix`.
 
 import type { CheckResult, CheckRunner, Configuration, SettingChange } from '../../../analysis/doctor/check.ts'
 import { factorKey, givenFactor, MIN_ISR, minIsrOf } from '../../../analysis/doctor/cluster.ts'

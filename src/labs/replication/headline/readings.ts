@@ -1,11 +1,10 @@
 // Reads the measures of a partition's run. Each counts records or writes: `lost` is 1 if one acknowledged record is lost.
 //
-// `countReading` takes the events to count, the severity if there are any, the id of a sentence in wordings.ts, and the
-// noun for what is counted. A count of 0 looks like good news, so it gets other words if there was nothing to count.
+// A count of 0 looks like good news, so it gets other words if there was nothing to count.
 //
 // Writes are `blocked` if they stay impossible until the run ends, and `paused` if they become possible again. A write
 // is `rejected` if too few replicas are in sync, is `leaderless` if it finds no leader, and has `failed` if it gets an
-// error after the leader has appended it. `tone: 'plain'` draws a count in a neutral color.
+// error after the leader has appended it.
 
 import { countReading, type Reading, type Readings } from '../../../base/core/measure.ts'
 import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'

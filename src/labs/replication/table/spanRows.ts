@@ -1,13 +1,10 @@
 // Builds the rows above the logs in the table of a partition's steps: what becomes of each record, the writes that give
 // no record, the skipped steps, and the decisions of the controller.
 //
-// The table has one column for each step of the schedule. Each row first gets a state for each step, and equal neighbors
-// then become one span. For example, "Record m0" waits for the ISR in steps 1 to 4, is acknowledged in steps 5 to 7, and
-// is lost from step 8 on. `texts` and `names` list the same words from long to short, for cells of any width. The field
-// `row` of a state is not a row of the table, but the event that has caused the state.
-//
-// The `tone` of a state is its color. `failed` is the strong one, and `collateral` a weaker one for trouble that loses
-// no acknowledged record. A row of the kind `result` stands out, and a `detail` is drawn only on demand.
+// The table has one column for each step of the schedule. Each row first gets a state for each step, and equal
+// neighbors then become one span. For example, "Record m0" waits for the ISR in steps 1 to 4, is acknowledged in steps
+// 5 to 7, and is lost from step 8 on. `texts` and `names` list the same words from long to short, for cells of any
+// width.
 
 import type { SpanRow, StepSpan } from '../../../analysis/results/steps/stepTable.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'

@@ -1,19 +1,6 @@
 // Lists what an operator can change for a consumer group, in any lab. For example, if a consumer crashes and the session
 // timeout is 45 s, a timeout of 20 s lets the others take over its partitions sooner. A remedy is only a candidate: the
 // analysis runs it, and offers it if it helps. Times are in ms.
-//
-// A remedy has `options`, the values to try for this scenario's faults, and a `range`, from which a search may choose.
-// `avoids` names the measures whose problem it can remove, and `reduces` those that it can make smaller. `exposes`
-// returns a fault that it makes worse.
-//
-// `adjustable` creates the remedies for a numeric setting, one for a `lower` value and one for a `higher` value. Round
-// values between the two bounds of `usual` become the options, and those within `safe` the range. If `usual` is false,
-// there are no options. `needs` returns the settings that must change together with a value.
-//
-// The measures are the `removals` of consumers from the group, the time in which partitions are `unread`, and the
-// records that are `processedTwice`. `only(x)` is a range with one value. `atMost` sets a key to a value, unless it is
-// lower already. `lasting(label, kind, ms, measure)` builds a fault of that kind and length, and names the measure that
-// shows its effect.
 
 import {
   adjustable,

@@ -14,10 +14,7 @@
 // - `rebalance`, `no coordinator` and `no consumer`: the group is rebalancing, lacks a coordinator, or has no consumer
 //   that works.
 //
-// A review computes all states again. Consumers and brokers are identified by their index, and `nodeId` turns a
-// broker's index into its id in metadata. `client.self` is the state of a consumer's process. A broker is `silent` if
-// it is frozen or drops all packets, and isolated if only clients can reach it. A field that ends in `Row` is the index
-// of an event.
+// A review computes all states again.
 
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'

@@ -3,10 +3,7 @@
 //
 // A run has very many batches, so the trace records only some. A long batch, which a fault has slowed down or which
 // outlasts the poll timer, gets an event at its start and at its end. Any other batch of at least NOTABLE_MS (1 s) gets
-// an event that is only drawn.
-//
-// `self` is the state of the consumer's process. `host` is what survives a restart, and `host.slowBatch` is a fault
-// that waits to slow down the next batch. A field that ends in `Row` is the index of an event. Times are in ms.
+// an event that is only drawn. Times are in ms.
 
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import { NO_EVENT } from '../../../base/core/trace/trace.ts'

@@ -9,12 +9,8 @@
 //   revoke   It gives up partition 1. A rebalance listener has to be called for that, which only poll() can do.
 //   assign   It takes over the new assignment, and acknowledges it with a heartbeat. A listener needs another poll.
 //
-// `self` is the state of the consumer's process. A task has the event (`row`) that asks for a step, and the time from
-// which it is due (`at`). Each step records its own event, and passes that on as the task of the next step.
-//
-// `self.owned` has the partitions that the member has now. `self.assignment` is a new assignment that it has received
-// but not started on, and `self.reconciliation` the one in progress, with the `step` that is next. A rule, such as
-// JOIN_BACKOFF, is stored with an event and says why it happens at that time.
+// A task has the event (`row`) that asks for a step, and the time from which it is due (`at`). Each step records its
+// own event, and passes that on as the task of the next step.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'

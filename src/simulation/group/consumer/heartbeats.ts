@@ -6,17 +6,9 @@
 // 3 s, and its session expires after 45 s without one. Since 0.10.1, a background thread sends them, even during a long
 // batch. That thread also watches the poll timer, and leaves the group after 300 s without a poll.
 //
-// `self` is the state of the consumer's process. `isClassic` means that it does not use the consumer protocol of
-// KIP-848. It `isBusy` while the application is outside poll(), and `isBlocked` while its requests are held, because
-// its link is cut or the coordinator moves. `self.cluster` is its connection to simulated brokers, which only some labs
-// have. Only librdkafka has a `serveInterval`, at which its main thread runs.
-//
 // `confirmedAt` is the last sign that the coordinator knows this member. If that is a session timeout ago, the consumer
 // has an `unconfirmedExpiry`: it does not know whether it is still a member, until the heartbeat called `probe` is
-// answered.
-//
-// `drawUpTo(self, name, most)` returns a seeded integer from 0 to `most`. Stopwatches record timers for the timeline,
-// and decide nothing. A `row` is the index of an event. Times are in ms.
+// answered. Times are in ms.
 
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'

@@ -3,9 +3,6 @@
 // Each event has a cause, and a rule that explains why it happens at this time. For example, a consumer learns of a
 // rebalance at 10 s, but is processing a batch until 25 s. Its JoinGroup at 25 s then gets the rule PROCESSING, and not
 // that of a join, because the batch decided its time.
-//
-// `self` is the state of the process. A task has the event (`row`) that asks for a step, and the time from which that
-// step is due (`at`). `host.healedRow` is the event that ended the consumer's latest pause or cut link.
 
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'

@@ -3,15 +3,9 @@
 // Leaves out  empty polls: an idle application stays inside poll(), and its poll timer starts with the batch.
 //
 // `runProcess` does all that is due in one consumer at one instant, including the work of its background thread. For
-// example, a poll at 0 s returns 500 records that take 10 ms each. The process runs again at 3 s for a heartbeat, and at
-// 5 s to finish the batch and poll again. While it processes a batch or waits in commitSync(), it is called busy.
-//
-// `self` is the state of the process. `isClassic` means that it does not use the consumer protocol of KIP-848. Only
-// librdkafka has a `serveInterval`, at which its main thread runs. Times are in ms, and Infinity means never.
-//
-// `self.join`, `self.sync`, `self.assignment`, `self.reconciliation` and `self.close` are pending work, each due from
-// its `at` on. In the consumer protocol, a reconciliation is the move to a new assignment. `self.batchSize` is 0
-// between batches. Stopwatches record timers for the timeline, and decide nothing.
+// example, a poll at 0 s returns 500 records that take 10 ms each. The process runs again at 3 s for a heartbeat, and
+// at 5 s to finish the batch and poll again. While it processes a batch or waits in commitSync(), it is called busy.
+// Times are in ms, and Infinity means never.
 
 import type { GroupResponse } from '../messages.ts'
 import { CLOSED } from '../trace/events.ts'

@@ -26,6 +26,7 @@ export type ConsumerHost = {
   moveRow: number
   /** The latest change of its link while that is slow, otherwise -1. */
   slowLinkRow: number
+  /** A fault that waits to slow down the next batch. */
   slowBatch: { readonly takes: number; readonly row: number } | undefined
 }
 
@@ -77,6 +78,7 @@ export type Process = {
   readonly stopwatches: ConsumerStopwatches | undefined
   readonly commitsSync: boolean
   readonly isStatic: boolean
+  /** Its connection to simulated brokers, which only some labs have. */
   cluster: ClusterClient | undefined
   running: boolean
   /** Responses that no thread has handled yet. */
@@ -104,6 +106,7 @@ export type Process = {
   joinPrepared: 'not' | 'committed' | 'fully'
   /** The latest ASSIGNED row, or -1. */
   assignedRow: number
+  /** `join`, `sync`, `assignment`, `reconciliation` and `close` are pending work, each due from its `at` on. */
   join: (ConsumerTask & { readonly rule: number }) | undefined
   sync: ConsumerTask | undefined
   assignment: (ConsumerTask & { readonly partitions: readonly number[] }) | undefined
@@ -248,8 +251,10 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
   }
 }
 
+/** Returns whether the consumer uses a classic protocol, and not the consumer protocol of KIP-848. */
 export const isClassic = ({ context }: Process): boolean => context.world.config.protocol !== 'consumer'
 
+/** Returns whether its requests are held, because its link is cut or the coordinator moves. */
 export const isBlocked = ({ context, host }: Process): boolean => context.network?.isBlocked(host.index) === true
 
 /** In ms. It is not known in a cluster, and counts as 0. */

@@ -3,13 +3,7 @@
 // The record is delayed, but is delivered in the end."
 //
 // The four exported entries belong to the lab's table of explanations. Each returns undefined if it does not fit the
-// run. The `timers` of an explanation are those that its text names, so that the picture can show them.
-//
-// The facts are about one record, and its `wait` in ms. `mainInterval.what` is what the record waits for most of the
-// time, such as `metadata` or `memory`, and `mainInterval.rule` is the rule of Kafka that ends that. `setback` is the
-// problem with a connection that takes most of the wait, such as refused attempts, and `faultBehind` finds the fault of
-// the given kinds that its broker has meanwhile. `sendRows` has one event for each request that carries the record, and
-// `errors` has the errors in the responses.
+// run.
 
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../../base/core/range.ts'

@@ -2,9 +2,8 @@
 // producer sends 10 records, of which 3 fail and 1 is duplicated. The status of the run is then `failed`, and the
 // explanation follows the slowest of those 3 records.
 //
-// A record is identified by its number, from 0. A producer makes many calls and has records. A consumer or an admin
-// client has no records, and is judged by one call, `apiCall`. The `end` of a call is the event at which it returns or
-// throws, or `NO_EVENT` if it still blocks.
+// A producer makes many calls and has records. A consumer or an admin client has no records, and is judged by one call,
+// `apiCall`.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'

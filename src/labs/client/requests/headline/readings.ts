@@ -2,13 +2,7 @@
 // For example, flush() still blocks when a run of 60 s ends. The reading `blocked` is then "at least 60 s", and the run
 // has not settled, so a longer one is tried.
 //
-// Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
-// the id of its sentences. `endlessWording` replaces that if the wait never ends. `row` is the event that shows the
-// reading, `name` is the call in its sentences, and `atLeast` means that the run ends during the wait.
 // recordReadings.ts has the readings about records.
-//
-// `ClientWorld` is the input of the simulation. It has a `producer`, or else the `apiCall` of a consumer or an admin
-// client.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import type { Progress, Readings } from '../../../../base/core/measure.ts'

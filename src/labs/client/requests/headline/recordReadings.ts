@@ -1,13 +1,5 @@
 // Reads the measures about a producer's records: how many fail, are lost, still wait or are duplicated, and how long the
 // slowest takes. For example, if 3 of 10 records expire after 120 s, `failed` is 3 and `slowest` is 120 s.
-//
-// Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
-// the id of its sentences. `name` and `detail` fill the slots of those sentences. `outcome` tells apart the ways to
-// end, such as two exceptions. `row` is the event that shows the reading, and `atLeast` means that the run ends during
-// the wait.
-//
-// Of the statuses of a record, `rejected` and `blocked` are like `failed` and `pending`, for a record that never gets
-// room in the buffer. `unwritten` has succeeded with acks=0, but is not in the log.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { countReading, type Reading, type Readings, type Severity } from '../../../../base/core/measure.ts'

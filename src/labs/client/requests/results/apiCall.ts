@@ -2,8 +2,7 @@
 // ends it. For example: "listTopics() throws a TimeoutException after 60 s. The client makes 2 attempts. Each ends with
 // a disconnect."
 //
-// A consumer can make several calls. The main call is the one with the worst outcome, and the longest of those. A text
-// is a list of pieces: strings, code, and numbers that link to their event.
+// A consumer can make several calls. The main call is the one with the worst outcome, and the longest of those.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { VariantResult } from '../../../../analysis/results/result.ts'

@@ -2,13 +2,10 @@
 // For example, a consumer crashes, and reads stop for 47 s. The parts are "the session of consumer 1" for 45 s, and then
 // "the rebalance".
 //
-// A period and a part both last from `from` to `to` in ms, and have a `kind` and the events `startRow` and `endRow`.
 // The periods (readPeriods.ts) cover the whole run, and say what blocks the group. The parts of a gap are those
 // periods, cut to the gap by `partsWithin`, with one refinement. While nothing blocks the group, it is `reading`, and
 // can only lack new records. It then waits for whatever the producer waits for. So the parts of the producer's outages,
 // which are the times in which no write is acknowledged, fill that time.
-//
-// A `Wait` is the form in which the picture shows a gap: its parts, each with a label and the rule that ends it.
 
 import { partsWithin, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { lengthOf } from '../../../../base/core/range.ts'

@@ -4,10 +4,7 @@
 // the state `reading` until then, in `session` until the coordinator removes the consumer, in `rebalance` until another
 // consumer gets them, and then in `reading` again. Each of those times is one period. Times are in ms.
 //
-// A period has the type of a part (`ReadPart`), because parts.ts only cuts periods to the length of a gap. Its `kind`
-// is the state, and `startRow` and `endRow` are the events that start and end it. Among the kinds of events, FAULT and
-// HEALED are the start and the end of a fault, and WAIT_EXPIRED is the timeout of a consumer’s request or connection
-// attempt.
+// A period has the type of a part (`ReadPart`), because parts.ts only cuts periods to the length of a gap.
 
 import type { WaitTimer } from '../../../../analysis/results/waits/wait.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'

@@ -4,10 +4,6 @@
 // of their previous library are removed, because those were for another application. A file with only `acks=1` fits
 // both libraries, so it is read for the library of the other files, or else of the system. If the variants compare the
 // 2 libraries, none of them switches, and each gets only the files that its library can read.
-//
-// A source is the part of a file that configures one component, its `owner`. A role is `producer` or `consumers`. The
-// `targets` of a system say for which library and kind of file a proposed change is written. A source's `client` is the
-// library that its file shows, if it shows one. Before a file is turned into sources, its parts are called sections.
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import { ownerOf, wrapperIn } from '../../../../analysis/results/applied.ts'

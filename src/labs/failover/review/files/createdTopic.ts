@@ -4,9 +4,6 @@
 // 3 replicas of a system would then contradict the files. If a broker's file has `auto.create.topics.enable=true`, the
 // topic has the defaults. If the files only leave the creation enabled, a tool can have created the topic before. The
 // number of replicas is then "open": it could change a result, and the user is asked to state it.
-//
-// A source is the part of a file that configures one process or topic, its `owner`. Its `section` has what the reader has
-// found there, and `config.given` has the resulting settings. `remarks` collects what the user is told.
 
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'

@@ -1,9 +1,6 @@
 // Corrects the settings of the user's files for Express brokers of Amazon MSK, which fix some values and take only a
 // few others. For example, they always have min.insync.replicas=2. If a topic's file sets 1, the review uses 2, and
 // says so in a note.
-//
-// A source is the part of a file that configures one process or topic. `config.given` has its settings. `remarks` collects
-// the notes for the user, and the "open" settings, which could change a result although the run lacks them.
 
 import { expressTakes, expressValues } from '../../../../base/kafka/platforms.ts'
 import { settingKeys } from '../../../../base/kafka/settings/form.ts'

@@ -4,9 +4,6 @@
 // file with `broker.rack=a` selects that, and the whole file of a broker without the setting selects `kafka without
 // racks`. If the files show nothing, the system keeps its placement, which the review lists as an assumption. The
 // placement `in order` always stays.
-//
-// A source is the part of a file that configures one process or topic. `config.given` has its settings, and
-// `section.unresolved` has the keys whose value is not known, such as a placeholder.
 
 import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'

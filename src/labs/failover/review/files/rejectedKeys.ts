@@ -1,12 +1,8 @@
 // Finds the settings of a file that the real client or server would refuse or ignore, so that a review does not
 // simulate them. For example, a Java producer rejects `acks=2`, and ignores librdkafka's `message.timeout.ms`.
 //
-// A source is the part of a file that configures one process or topic. Each function records its findings in `remarks`.
-// It marks a setting as "open" there if that could change a result, so that the review does not rely on the default.
-//
-// `accountOfKey` says what a run would make of a setting. Its `fate` is, for example, `applied`, or `misplaced` if it
-// belongs to another process, and its `key` is the name in the scenario. `isUsed` says that the run would have the
-// setting.
+// Each function records its findings in `remarks`. It marks a setting as "open" there if that could change a result, so
+// that the review does not rely on the default.
 
 import { javaEquivalents } from '../../../../base/kafka/settings/librdkafkaKeys.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'

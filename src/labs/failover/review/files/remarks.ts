@@ -9,8 +9,10 @@ export type ReadFile = { readonly name: string; readonly input: ConfigInput }
 
 export class Remarks {
   readonly applied: ConfiguredSystem['applied'][number][] = []
+  /** A note only informs the user, and a problem is something to correct. */
   readonly notes = new Set<string>()
   readonly problems: Problem[] = []
+  /** The settings that could change a result, although the run lacks them. */
   readonly open: Open[] = []
   /** The keys that a file has for the wrong process. They are open, unless another file has them for the right one. */
   readonly misplaced: Open[] = []

@@ -21,6 +21,7 @@ import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
 import { librdkafkaSettingsOf } from './librdkafka.ts'
 import type { ReadFile, Remarks } from './remarks.ts'
 
+/** The part of a user's file that configures one process or topic. */
 export type Source = {
   readonly file: string
   readonly section: Section

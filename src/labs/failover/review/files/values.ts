@@ -1,15 +1,8 @@
 // Collects the values that the user's files give to a system, and records in `remarks` why each other setting is not
 // used.
 //
-// A source is the part of a file that configures one process or topic, its `owner`. Each of its settings gets an
-// account, whose `fate` says what becomes of it. For example, `acks=1` is `applied` in a producer's file, and
-// `misplaced` in a broker's. A broker's min.insync.replicas is `overridden` by the topic's. `account.given` is the
-// setting as the file has it, and `account.key` and `account.value` are as in the scenario. `isUsed` says that the run
-// has the setting.
-//
-// `remarks` has a list for each outcome. A setting is `open` if it could change a result but the run lacks it, and
-// `ignoredSetting` makes the usual entry for that. It is `harmless` if it cannot change one. A `note` only informs the
-// user, and a `problem` is something to correct.
+// Each setting of a source gets an account, whose `fate` says what becomes of it. For example, `acks=1` is `applied` in
+// a producer's file, and `misplaced` in a broker's. A broker's min.insync.replicas is `overridden` by the topic's.
 
 import { isChecked, isPrivateKey } from '../../../../analysis/doctor/input/keys.ts'
 import { keepsPolling } from '../../../../analysis/doctor/input/types.ts'

@@ -10,8 +10,6 @@
 // - `busy`: like `send`, but it is already connecting to one bootstrap server.
 // - `leader`: it has fresh metadata, and needs a connection to one broker.
 // - `produce`, `consumer` and `admin` are the request workloads, whose calls are compiled elsewhere.
-//
-// A behavior holds the switches of a release. Its `procedure` names the implementation of the client's poll loop.
 
 import { FOREVER, instant, type Ms, ms, START } from '../../../../base/core/time.ts'
 import { compileKernel } from '../../../../base/kafka/kernel/timers.ts'

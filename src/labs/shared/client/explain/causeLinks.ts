@@ -6,8 +6,7 @@
 //   looked     Its poll loop had slept until then.     the poll that detected the timeout
 //   armed      It had sent the request at 5 s.         the event that started the timer
 //
-// Each link also cites a rule, which says where Kafka or the kernel decides that. In the trace, `causeOf` returns the
-// event that has led to another, and `armedByOf` the event that has started its timer.
+// Each link also cites a rule, which says where Kafka or the kernel decides that.
 
 import type { LabEvents } from '../../../../analysis/results/labModel.ts'
 import type { CauseLink } from '../../../../analysis/results/result.ts'

@@ -21,6 +21,7 @@ import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { API_VERSIONS_LIMITED, API_VERSIONS_TIMED_OUT } from '../../../../simulation/client/trace/sparseRules.ts'
 
+/** The whole life of one connection, from its first SYN at `at` until `endAt`. */
 export type ConnectionAttempt = {
   readonly name: string
   readonly host: number
@@ -49,6 +50,7 @@ export type ConnectionAttempt = {
   expiryRule: number
   /** The setup timeout also covers ApiVersions, as in librdkafka. */
   setupCoversChecking: boolean
+  /** What has closed it. It is `open` if nothing has. */
   end: AttemptEnd
   /** The row that ended it, or -1, and the time of that event. */
   endRow: number

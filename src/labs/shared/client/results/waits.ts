@@ -7,10 +7,6 @@
 //   the network         until that connection is ready
 //
 // This file writes the parts of the connection attempts, and waitsBetweenAttempts.ts those in between. Times are in ms.
-//
-// An attempt is one connection from its start (`at`) on. It has a `readyAt` if it succeeds. Its `end` says what has
-// closed it, and is `open` if nothing has. A `row` is the index of an event, and the `row` of a part is the event that
-// ends or explains it.
 
 import { endsAtLimit, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rules.ts'

@@ -3,10 +3,6 @@
 //
 // Polls alone can mislead. For example, the only broker has a reconnect backoff of 1 s, and the client polls for 50 ms
 // at a time until that has passed. It really waits for the backoff, so one part replaces those polls. Times are in ms.
-//
-// A part is a stretch of the wait with one reason. Its `label` follows the words "waits for", its `rule` is what ends
-// it, and its `row` is the event behind it. An attempt is one connection to the node `name`, from `at` to `endAt`. Its
-// `end` is `open` if nothing has closed it.
 
 import { partsWithin, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, ruleByNumber } from '../../../../base/core/trace/rules.ts'

@@ -2,8 +2,7 @@
 // silent, only a client that tries it first has to wait for a timeout. So a scenario can fix the choice:
 // `world.firstBroker` is the index of the broker to try first, and with `world.inOrder` the others follow as listed.
 //
-// This file reads those two fields, and declares the inputs with which the user edits them. An input that `isShared`
-// has one value for all variants, and its `path` is the place of that value in a scenario file.
+// This file reads those two fields, and declares the inputs with which the user edits them.
 
 import { firstBrokerField, inOrderField } from '../../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../../base/scenario/inputs/input.ts'

@@ -5,10 +5,6 @@
 //
 // periods.ts passes each event of the trace to this class, in order. BLOCKED and UNBLOCKED are the start and the end of
 // a call. ATTEMPT and ATTEMPTED are the start and the end of one attempt within it.
-//
-// `periods.arm(timer, event, deadline, waitsFor)` starts a period of a timer at an event, and returns undefined if the
-// deadline is infinite. `waitsFor` completes the words "waits for". `periods.end` marks a period as `expired`, or by
-// default as `stopped`. It ignores undefined, and also a period that has already ended.
 
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {

@@ -1,15 +1,8 @@
 // Describes each timer of a variant's client and of its kernel: its name, who runs it, and the `input` that decides its
-// length. An input is something that the user can edit, such as a setting. For example, the timer `request` is named
-// "Request timeout", and its input is request.timeout.ms.
+// length. For example, the timer `request` is named "Request timeout", and its input is request.timeout.ms.
 //
 // Every variant gets every timer, so that variants can be compared. If one lacks a timer, `absence` says why, such as
-// "not in this release" for the setup timeout of Kafka 2.6. The other fields are:
-// - `owner`: whether a setting or the kernel decides its length.
-// - `within`: the id of a timer that encloses it, and ends the wait whatever this one has left.
-// - `isInterval`: it only spaces out attempts or messages, so its expiry is no failure.
-// - `term`: its name within a sentence. `title`: its heading, if `name` would only repeat the key.
-// - `otherKeys` and `rules`: further setting keys and rule ids by which events refer to this timer.
-// - `withoutWait` and `withoutPeriod`: what the page says if nothing waits for it, or if it never runs.
+// "not in this release" for the setup timeout of Kafka 2.6.
 
 import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
 import type { DeclaredTimer } from '../../../../base/core/timerOutline.ts'

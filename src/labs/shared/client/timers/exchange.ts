@@ -4,9 +4,6 @@
 // A timeout closes the connection, so a late response has no event. For example, a broker needs 40 s for a request with a
 // timeout of 30 s. The request's REACHED event records when the response would reach the client. Subtracting the link's
 // latency gives the time at which the broker sends it.
-//
-// A period is one time that a timer runs. It starts at `armedAt` with the event `armedRow`, would expire at its
-// `deadline`, and is over at `endedAt`. Its `peer` is the name of the broker that it waits for.
 
 import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { memoize } from '../../../../base/core/memoize.ts'

@@ -4,12 +4,6 @@
 // It is not enough that a batch is shorter than max.poll.interval.ms, because that is also the rebalance timeout. For
 // example, 500 records of 400 ms each take 200 s, which fits into 300 s. But in a rebalance, a member may need 3 s to
 // hear of it, and then two batches to do its part. That takes 403 s, so the coordinator removes the member.
-//
-// The protocols `eager` and `cooperative` are the classic ones, with JoinGroup and SyncGroup. `consumer` is that of
-// KIP-848. `behavior` has the switches of the consumer's release.
-//
-// `commitsSync` means that the application calls commitSync() after each batch, instead of using auto-commit. A `slow
-// batch` fault makes one batch last as long as the fault does.
 
 import { ceilToSeconds } from '../../../../base/core/time.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'

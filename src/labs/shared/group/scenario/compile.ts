@@ -3,10 +3,6 @@
 //
 // For example, the session timeout is the consumer's session.timeout.ms in the classic protocol, but a setting of the
 // broker with group.protocol=consumer (KIP-848). The simulation gets one `sessionTimeout`. Times are in ms.
-//
-// There are three protocols: `eager` and `cooperative` are the classic ones, and `consumer` is that of KIP-848.
-// `setting(key)` returns the value in force, or undefined if the release lacks the key. Only librdkafka has the
-// switches `fetchesInBackground` and `commitsInBackground`.
 
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
