@@ -2,8 +2,8 @@
 // record(s)" and the cause "a broker is paused" give a run with the user's delivery timeout, in which a broker pauses and
 // a batch expires.
 //
-// An occurrence is a known message with all of its lines. The message lists its symptoms, which are the events of a trace
-// that stand for it. causeScenarios.ts builds the scenarios, and this file runs them until one has such an event.
+// A known message lists its symptoms, which are the events of a trace that stand for it. causeScenarios.ts builds the
+// scenarios, and this file runs them until one has such an event.
 
 import {
   declarationOf,

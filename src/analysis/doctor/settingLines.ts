@@ -1,9 +1,6 @@
 // Builds the table that shows what Kafka makes of each setting of a user's file. A line has a status, the given value,
 // the value that Kafka uses, and a remark (`says`). For example, `lingre.ms=5` gets the status `unknown`, and the remark
 // "Kafka ignores it. Did you mean linger.ms?"
-//
-// A section is the part of the file for one client, broker or topic. The verdict is what our model of Kafka rejects,
-// ignores or adjusts in it. A hidden value, such as a password, was replaced by a stand-in when the file was read.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'

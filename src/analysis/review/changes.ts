@@ -161,7 +161,7 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
   const notes = new Map<Chosen, string>()
   const metNeeds = probes.needs.filter((need) => !unmet.includes(need))
   for (const { remedy, changes } of candidatesIn(probes.model, system)) {
-    // A remedy is a change that the lab proposes. If it is an upgrade, `fixes` names the switch that its bug fix turns on.
+    // If a remedy is an upgrade, `fixes` names the switch that its bug fix turns on.
     const bugFix = remedy.fixes
     if (!bugFix) continue
     const [upgrade] = changes

@@ -1,8 +1,8 @@
 // Chooses the runs that the picture of a review's row shows. rowLanes.ts has what they draw, and rowTexts.ts what they say.
 //
-// A row, such as "A follower stalls", is tested in many cases. A case is one timing: a seed, and a start of the faults. The
-// picture shows one case in up to two bands: with today's settings, and with the proposal. So only the changes differ. A case
-// can start its faults later than the row declares them, such as at 24.2 s in place of 10 s. It is drawn that much earlier.
+// A row, such as "A follower stalls", is tested in many cases. The picture shows one case in up to two bands: with
+// today's settings, and with the proposal. So only the changes differ. A case can start its faults later than the row
+// declares them, such as at 24.2 s in place of 10 s. It is drawn that much earlier.
 //
 // A band is run like the trial that gave the row its value: for as long, and with the same reduction of a large system.
 // A run in the lab can be exact, or end sooner, and so have another figure.

@@ -96,7 +96,6 @@ export function createWorkerClient(
     if (response.kind !== 'ran' || warmLabs.has(request.plan.lab)) return
     // A request with a `trial` draws a run of a review. The review's own workers need all cores, so there is no warm-up.
     if (request.trial) return
-    // `rows` is the number of events in a trace.
     const eventCount = response.outcome.traces.reduce((sum, trace) => sum + trace.rows, 0)
     if (eventCount < WARM_UP_MIN_EVENTS || eventCount > WARM_UP_MAX_EVENTS) return
     warmLabs.add(request.plan.lab)

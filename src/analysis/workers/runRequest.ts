@@ -100,14 +100,12 @@ function takeStateLanes(run: RunOutput, longerRun: RunOutput): RunOutput {
  */
 function keepSharedEvents(lane: Lane, trace: Trace, longerTrace: Trace): Lane {
   function isShared(event: EventIndex): boolean {
-    // `rows` is the number of events in a trace.
     const isInTrace = event >= 0 && event < trace.rows
     if (!isInTrace) return false
     const hasSameTime = timeOfRow(trace, event) === timeOfRow(longerTrace, event)
     return hasSameTime && kindOf(trace, event) === kindOf(longerTrace, event)
   }
 
-  // A track is a series of marks in a lane. Its array `row` has the index of each mark's event.
   const tracks = lane.tracks.map((track) => {
     const eventsOfMarks = track.row.map((event) => (isShared(event) ? event : NO_EVENT))
     return { ...track, row: eventsOfMarks }

@@ -30,7 +30,7 @@ type GivenValue = { readonly label: string; readonly text: string; readonly isEd
 /** The values that these variants have in common. */
 type GivenGroup = { readonly name: string; readonly variants: readonly number[]; readonly values: GivenValue[] }
 
-/** What to list for each variant. An input is a named value of the scenario, such as a setting or the latency. */
+/** What to list for each variant. */
 type WantedIds = {
   readonly timerIds: ReadonlySet<string>
   readonly inputIds: ReadonlySet<string>

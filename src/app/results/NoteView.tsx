@@ -29,7 +29,6 @@ export function NoteView({ run, note, isEditable }: Props) {
 function ActionButton({ run, action }: { readonly run: StoredRun; readonly action: NoteAction }) {
   switch (action.kind) {
     case 'case':
-      // A case is a run of the same scenario with another timing.
       return (
         <button type="button" className="link" onClick={() => showCase(action.show)}>
           {action.isUsual ? 'Show a usual run' : 'Show such a run'}

@@ -25,8 +25,8 @@ export function filterUsualKinds(lab: Lab, kinds: readonly string[], currentKind
 }
 
 /**
- * Returns the subject that the menu starts with: the first host of the site that has no fault at the time `at`, or else the
- * site's first subject. A host is a broker or a node of a quorum.
+ * Returns the subject that the menu starts with: the first host of the site that has no fault at the time `at`, or else
+ * the site's first subject.
  */
 export function preselectSubject(scenario: Scenario, site: FaultSite, at: number): SubjectWithKinds | undefined {
   const subjects = listFaultSubjects(scenario).filter(({ id }) => site.subjects.includes(id))

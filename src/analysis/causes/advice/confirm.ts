@@ -1,7 +1,6 @@
 // Goes through a list of remedies, and keeps the first option of each that runs confirm.
 //
-// A remedy is a change that a lab suggests, such as a shorter request timeout. Its options are the values to try, the
-// smallest change first. If a request timeout of 10 s is already confirmed, another remedy does not offer 5 s as well.
+// If a request timeout of 10 s is already confirmed, another remedy does not offer 5 s as well.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'

@@ -2,7 +2,7 @@
 // together. For example, "09:16:12 Expiring 14 record(s) for t-3:120001 ms has passed since batch creation" gives 14
 // records, an elapsed time of 120001 ms, and a start at 09:14:12.
 //
-// An occurrence is a known message with all of its lines. Durations are in ms.
+// Durations are in ms.
 
 import type { Log, Occurrence } from '../log/log.ts'
 import { formatClock, type LogTimeline } from '../timeline/timeline.ts'

@@ -1,8 +1,7 @@
 // Decides whether keys are worth checking when nothing proves that they reach Kafka (see conventions.ts).
 //
-// An application's own file can have `kafka.producer.retries`, which is probably for Kafka, next to `redis.retries`, which
-// is not. The key is `retries` in both, so the words around it must decide. A pair is one key with its value. Its `key` is
-// Kafka's name, `written` is the file's spelling, and `within` has the names of the enclosing blocks.
+// An application's own file can have `kafka.producer.retries`, which is probably for Kafka, next to `redis.retries`,
+// which is not. The key is `retries` in both, so the words around it must decide.
 
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { newestVersion } from '../../../base/kafka/versions.ts'

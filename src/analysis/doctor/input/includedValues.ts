@@ -1,7 +1,7 @@
 // Handles the settings that a container takes from another file, as with `env_file: kafka.env` in Compose.
 //
 // If the user has given that file too, its values are known. Otherwise, it could set anything, such as
-// min.insync.replicas, so each setting that the container leaves out is unknown. A pair is one key with its value.
+// min.insync.replicas, so each setting that the container leaves out is unknown.
 
 import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'

@@ -50,7 +50,6 @@ export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultInd
 
 /** Returns the event at which a fault began, or undefined if it never did. */
 export function findFaultStartEvent(trace: Trace, faultIndex: number): EventIndex | undefined {
-  // `trace.rows` is the number of events.
   for (let event = 0; event < trace.rows; event++) {
     if (kindOf(trace, event) === FAULT && fieldOf(trace, event, 'fault') === faultIndex) return event
   }

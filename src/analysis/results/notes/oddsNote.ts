@@ -69,7 +69,7 @@ export function stateOdds({ scenario }: Run, { id, reading }: Sometimes): string
 
 /**
  * Returns the action that opens a run with the other outcome. If the shown run has the problem, that is a `usual` run
- * without it. Otherwise it is an `example` of the problem. A case is one seed with one timing of the faults.
+ * without it. Otherwise it is an `example` of the problem.
  */
 export function toOtherRunAction({ usual, example }: Sometimes): Extract<NoteAction, { kind: 'case' }> {
   return { kind: 'case', show: usual ?? example, isUsual: usual !== undefined }

@@ -1,8 +1,8 @@
 // Writes the captions of a result's lane: its figure, and where the time of a wait goes. For example, "254 s, spent on 2
 // kernel timeouts", or "Fails after 30 s". Each time in them has passed, so none is a mere limit.
 //
-// Each function returns several forms from long to short, and the picture draws one that fits. A wait is divided into
-// parts by what ends them, and waitCauses.ts chooses the parts that a caption names.
+// Each function returns several forms from long to short, and the picture draws one that fits. waitCauses.ts chooses
+// the parts of a wait that a caption names.
 
 import { failureWords } from '../../../base/core/measure.ts'
 import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'

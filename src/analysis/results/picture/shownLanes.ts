@@ -117,8 +117,7 @@ export function withRevealed(
 /** Returns the id of the first lane that draws an event, and for an arrow also that of its destination. May be empty. */
 function findLanesWithEvent({ lanes }: LaneGroup, event: EventIndex): readonly string[] {
   for (const lane of lanes) {
-    // A track is one series of marks. `row` has the event of each mark, and `arrival` the event at the head of each
-    // arrow.
+    // A track's `row` has the event of each mark, and `arrival` the event at the head of each arrow.
     const track = lane.tracks.find(({ row, arrival }) => row.includes(event) || arrival?.includes(event))
     if (!track) continue
     const destinationIndex = track.other

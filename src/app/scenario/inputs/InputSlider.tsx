@@ -1,4 +1,4 @@
-// One slider of the input bar. An input is a named value of the scenario, such as a setting of Kafka or the latency.
+// One slider of the input bar.
 //
 //   Kafka 4.4                          the variants that it edits, unless it edits all that are drawn
 //   Request timeout     30 s → 10 s    its label, the value before the user's edits, and a field to type in

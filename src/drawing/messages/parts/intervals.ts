@@ -30,7 +30,7 @@ export function findIntervalParts(history: MessageHistory, step: StoryStep): Int
   // The role `change` is that of a step in which a state changes. A step without an event in the trace has the index -1.
   if (!timer || step.role !== 'change' || event < 0) return undefined
 
-  // This is the node at which the event happens. `armedRow` and `endRow` are the events that start and end a period.
+  // This is the node at which the event happens.
   const node = participantAt(history, event)
   const periods = listPeriodsOfNode(timer, node, at)
   const isEventOfTimer = periods.some((period) => period.armedRow === event || period.endRow === event)

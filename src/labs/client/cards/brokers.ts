@@ -58,7 +58,7 @@ export class Brokers {
       ...identity,
       place: 'middle',
       cardAt: (at) => this.buildCard(at),
-      // A click on the card selects the latest change of a connection's state. `row` is the index of that event in the trace.
+      // A click on the card selects the latest change of a connection's state.
       rowAt: (at) => Math.max(NO_EVENT, ...this.connectionsAt(at).map(({ row }) => row)),
     }
 

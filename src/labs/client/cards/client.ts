@@ -135,8 +135,8 @@ export class Client {
       return connection.lostBy !== undefined && brokersWithUnackedData.includes(connection.broker)
     }
 
-    // The leader of the oldest record comes first, and a connection that waits comes before one that fails. Of those that
-    // wait, the one whose state has changed last comes first. `row` is the index of that event in the trace.
+    // The leader of the oldest record comes first, and a connection that waits comes before one that fails. Of those
+    // that wait, the one whose state has changed last comes first.
     const compareImportance = (a: Connection, b: Connection): number => {
       if (isToLeader(a) !== isToLeader(b)) return isToLeader(a) ? -1 : 1
       const isAFailing = this.isFailing(a, at)

@@ -81,7 +81,7 @@ export function endingInputOf({ scenario, measure, readings }: DrawnRun, key: st
   const isCount = reading?.noun !== undefined
   if (isCount || !isFinal(reading)) return undefined
 
-  // An input is a control of the page. Without one for this key, the user cannot change the setting.
+  // Without an input for this key, the user cannot change the setting.
   const inputValue = inputOf(scenario, key)?.get(scenario, ONLY_VARIANT)
   if (inputValue === undefined) return undefined
   // Kafka can derive another value than the one that is set, as for a delivery timeout below the request timeout.

@@ -1,6 +1,5 @@
-// Lists the inputs that a failover has besides Kafka's settings. An input is one value that the user can edit, such as
-// the number of partitions, with functions that get and set it in a scenario. Inputs that cannot affect a scenario are
-// left out. For example, ZooKeeper's `tickTime` only appears if a variant runs with ZooKeeper.
+// Lists the inputs that a failover has besides Kafka's settings. Inputs that cannot affect a scenario are left out. For
+// example, ZooKeeper's `tickTime` only appears if a variant runs with ZooKeeper.
 
 import { withValueGiven } from '../../../base/scenario/edit/openSettings.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'

@@ -162,8 +162,8 @@ function listPossibleChanges(source: GroupSource): number[] {
   const stateChanges = ascending([...history.instants(), ...faultEdges])
   const recordedPeriods = timers.flatMap(({ periods }) => periods)
 
-  // A period is one time that a timer runs. The trace only sums up routine ones, such as the usual heartbeats, and
-  // `routineWithin` works them out. That is only needed while the reads wait.
+  // The trace only sums up routine periods, such as the usual heartbeats, and `routineWithin` works them out. That is
+  // only needed while the reads wait.
   const routinePeriods = stateChanges.flatMap((from, index) => {
     if (from > trace.until || !describeReads(source, from).wait) return []
     const range = { from, to: Math.min(stateChanges[index + 1] ?? Infinity, trace.until) }

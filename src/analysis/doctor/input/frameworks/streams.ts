@@ -5,9 +5,6 @@
 //   request.timeout.ms=10000
 //   consumer.request.timeout.ms=20000
 //   main.consumer.request.timeout.ms=30000
-//
-// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix. `placeInLayer`
-// removes the prefix and records the component, which is `clients` for a key without a prefix.
 
 import { streamsValues } from '../../../../base/kafka/platforms.ts'
 import type { PairGroup } from '../components.ts'

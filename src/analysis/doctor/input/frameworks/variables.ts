@@ -1,8 +1,8 @@
 // Turns environment variables into Kafka's settings, as a container image or a framework does.
 //
 // For example, `KAFKA_MIN_INSYNC_REPLICAS=2` becomes `min.insync.replicas=2`. But each image reads only its own prefix:
-// Bitnami's ignores that variable, and needs `KAFKA_CFG_MIN_INSYNC_REPLICAS`. The image is known only later, so there are
-// two steps. A pair is one key with its value, and its field `written` keeps the name of the variable.
+// Bitnami's ignores that variable, and needs `KAFKA_CFG_MIN_INSYNC_REPLICAS`. The image is known only later, so there
+// are two steps. A pair's field `written` keeps the name of the variable.
 
 import { type FrameworkId, frameworkNames } from '../context.ts'
 import { hasKey, isChecked } from '../keys.ts'

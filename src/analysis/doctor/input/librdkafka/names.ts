@@ -1,8 +1,8 @@
 // Finds the name and the value that librdkafka gets for a line of the user's file.
 //
-// librdkafka is a C library, and an application uses it through a binding for its own language. So the same setting can be
-// `KAFKA_AUTO_OFFSET_RESET=earliest` in a file of variables, or `AutoOffsetReset = AutoOffsetReset.Earliest` in C#. Both
-// mean auto.offset.reset with the value `earliest`. A pair is one key with its value, and `written` is the key's spelling.
+// librdkafka is a C library, and an application uses it through a binding for its own language. So the same setting can
+// be `KAFKA_AUTO_OFFSET_RESET=earliest` in a file of variables, or `AutoOffsetReset = AutoOffsetReset.Earliest` in C#.
+// Both mean auto.offset.reset with the value `earliest`.
 
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { strategies } from '../../../../base/kafka/librdkafka/rules.ts'

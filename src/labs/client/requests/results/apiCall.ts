@@ -48,7 +48,7 @@ function describeCallEnd(trace: Trace, endEvent: EventIndex): TextPiece[] {
 
 /** Returns `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
 function describeAttempts(trace: Trace, endEvent: EventIndex): TextPiece[] {
-  // `trace.rows` is the number of events, so a call that still blocks is followed to the end of the run.
+  // A call that still blocks is followed to the end of the run.
   const beforeEvent = endEvent === NO_EVENT ? trace.rows : endEvent
   const attemptCount = attemptsBefore(trace, beforeEvent)
   const { disconnectedCount, unsentCount, metadataCount, errors } = tallyAttempts(trace, beforeEvent)

@@ -2,9 +2,8 @@
 // tests. For example, a producer.properties with `acks=1` sets acks in each variant, and a consumer's file adds
 // consumers to a system that had none.
 //
-// A source is the part of a file that configures one producer, consumer, topic or server. No setting may get lost
-// silently, so each step records in `remarks` what it has applied, and what the user must be told. A setting is "open"
-// if it could change a result but the run lacks it, and "harmless" if it cannot change one.
+// No setting may get lost silently, so each step records in `remarks` what it has applied, and what the user must be
+// told.
 
 import type { ConfiguredSystem } from '../../../../analysis/review/configured.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'

@@ -27,7 +27,7 @@ export function brokenFindingsOf(file: ReadFile, { variants }: Scenario): Broken
 
 function findBrokenSettings(file: ReadFile, kafka: string): BrokenSetting[] {
   const brokenSettings: BrokenSetting[] = []
-  // `quickReport` runs the checks that need no simulation. A section is the part of the file for one client or server.
+  // `quickReport` runs the checks that need no simulation.
   for (const { section, findings } of quickReport(file.input, { kafka }).sections) {
     const { component } = section
     if (component === 'admin') continue

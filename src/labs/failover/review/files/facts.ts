@@ -136,7 +136,6 @@ export function withNewTopic(file: ReadFile): ReadFile[] {
   const [topic] = factsIn([file], 'new topic').toSorted((a, b) => (a.replicas ?? 0) - (b.replicas ?? 0))
   if (!topic) return [file]
   const topicFile = buildTopicFile(file, topic)
-  // A section is the part of a file that configures one client, server or topic.
   const hasOwnSettings = file.input.sections.length > 0
   return hasOwnSettings ? [file, topicFile] : [topicFile]
 }

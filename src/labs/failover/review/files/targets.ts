@@ -2,8 +2,6 @@
 // change, so that the user can paste it. For example, a Strimzi resource gives `{ brokers: 'strimzi' }`, and Spring
 // Boot's application.yml with a producer gives `{ producerFile: 'spring' }`. For other frameworks, a "place" has the
 // syntax and the prefixes of Kafka's keys.
-//
-// A source is the part of a file that configures one process or topic, its `owner`.
 
 import { joinedPlace } from '../../../../analysis/doctor/input/place.ts'
 import type { springFiles } from '../../../../base/scenario/declared/optional.ts'

@@ -30,8 +30,7 @@ export function firstMetadataRow(trace: Trace): EventIndex {
 export function findLeaderWaitEnd(trace: Trace, leader: string): EventIndex {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
   const readyAttempts = attempts.filter(({ readyAt }) => readyAt !== undefined)
-  // An attempt is one connection, from its start (`at`) to its end. `readyRow` and `endRow` are the events at which it
-  // becomes ready and ends. The lost attempt is the first that has ended.
+  // The lost attempt is the first that has ended.
   const lostAttempt = firstEndedAttempt(attempts)
 
   // If nothing was lost, the wait ends when a connection is ready.
