@@ -1,6 +1,6 @@
 // Checks the sections of a configuration file, and puts the report together.
 
-import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import { hasComponent, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import { allOf } from '../../base/scenario/labs.ts'
@@ -14,8 +14,9 @@ import { conflictFindings } from './conflicts.ts'
 import { controllerFindings } from './controllerSettings.ts'
 import { type Examined, examine, examineLibrdkafka, withDiff } from './examine.ts'
 import { bySeverity, rankFindings } from './findings.ts'
-import { componentNames, writeSectionHeadline } from './headline.ts'
+import { writeSectionHeadline } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
+import { componentNames } from './input/componentNames.ts'
 import { shown } from './input/context.ts'
 import {
   type ConfigInput,
@@ -38,7 +39,7 @@ import { transactionFindings } from './transactions.ts'
 import { withoutHarm } from './trial.ts'
 import { unknownKeyFindings } from './unknownKeys.ts'
 import { unpinnedImageFindings } from './unpinnedImage.ts'
-import { hasComponent, isNewer } from './upgrade/releases.ts'
+import { isNewer } from './upgrade/releases.ts'
 import { settingChanges } from './upgrade/settings.ts'
 import { judgeAsWritten } from './writtenRejections.ts'
 

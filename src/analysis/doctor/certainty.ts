@@ -9,19 +9,18 @@
 //   as `app.lingerMs` does. They may never reach Kafka, so its findings are at most risky too.
 // - An unresolved key: its value is not in the file, as with `acks=${ACKS}`. A finding that depends on it is left out.
 
-import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import { hasComponent, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { type ConfigComponent, configComponents, type GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, FindingSeverity } from './check.ts'
 import { codeDoubtsOf, restsOnOverridable } from './codeDoubts.ts'
 import { findHarmInGuessedSection } from './guessedKeys.ts'
-import { componentWithArticle } from './headline.ts'
+import { componentWithArticle } from './input/componentNames.ts'
 import { type Fact, type FrameworkId, frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import { hasExactKey, hasKey } from './input/keys.ts'
 import { type ConfigInput, type InputNote, isGuessed, type Section } from './input/types.ts'
 import type { MayBeBroken, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
 import { unknownKeyTexts } from './unknownKeys.ts'
-import { hasComponent } from './upgrade/releases.ts'
 
 /** What the reader has found out about the file as a whole. */
 type FileReading = Pick<ConfigInput, 'context' | 'notes'>

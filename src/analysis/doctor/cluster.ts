@@ -12,6 +12,7 @@ import { numberIn } from '../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Configuration } from './check.ts'
 import { isSetByFile } from './frameworkDefaults.ts'
+import { mayHaveRole } from './input/serverRoles.ts'
 
 export const MIN_ISR = 'min.insync.replicas'
 export const OFFSETS_FACTOR = 'offsets.topic.replication.factor'
@@ -32,12 +33,6 @@ export const USUAL_NODES = 3
 export function brokerFor({ kafka, others }: Configuration): GivenConfig {
   const brokerInFile = others.find(({ component }) => component === 'broker')
   return brokerInFile ?? { component: 'broker', kafka, given: {} }
-}
-
-/** Returns whether a server may have a role. A file without process.roles may be a fragment of any server's configuration. */
-export function mayHaveRole({ given }: GivenConfig, role: 'broker' | 'controller'): boolean {
-  const roles = given['process.roles']
-  return !roles || roles.includes(role)
 }
 
 /** Returns whether the release or a setting shows KRaft. */

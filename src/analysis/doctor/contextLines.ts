@@ -9,7 +9,7 @@
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
-import { componentNames } from './headline.ts'
+import { componentNames } from './input/componentNames.ts'
 import { type Fact, frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import { isGuessed, releaseOfSection, type Section } from './input/types.ts'
 import type { Report } from './report.ts'

@@ -5,10 +5,11 @@
 // The headline names the worst result, and says what limits it. It never gives an all-clear, because the check simulates
 // only a few faults. A finding is broken, risky, notable or fine. The verdict is that of Kafka's own validation.
 
-import { formatCount, formatList, withArticle } from '../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
-import type { ConfigComponent, GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { FindingSeverity } from './check.ts'
+import { componentNames } from './input/componentNames.ts'
 import { type FrameworkId, frameworkNames } from './input/context.ts'
 import { canBeOverridden, isForLibrdkafka, isGuessed, type Section } from './input/types.ts'
 import { hasSkipped } from './noteGroups.ts'
@@ -29,17 +30,6 @@ type SectionResults = Pick<SectionReport, 'section' | 'verdict' | 'findings' | '
  */
 type FileResults = Omit<Report, 'sections'>
 type WithSeverity = { readonly severity: FindingSeverity }
-
-/** The names of the components within a sentence. */
-export const componentNames: { readonly [component in ConfigComponent]: string } = {
-  producer: 'producer',
-  consumer: 'consumer',
-  admin: 'admin client',
-  broker: 'broker',
-  topic: 'topic',
-  'old-producer': 'Scala producer',
-  'old-consumer': 'Scala consumer',
-}
 
 /** These frameworks have their own validation, poll loop or releases. */
 const APPROXIMATED_FRAMEWORKS: readonly FrameworkId[] = ['streams', 'quarkus', 'strimzi', 'connect', 'mirror-maker']
@@ -226,9 +216,6 @@ export function subjectOf({ given, component }: GivenConfig): string {
   const isOnlyController = given['process.roles']?.trim() === 'controller'
   return isOnlyController ? 'controller' : componentNames[component]
 }
-
-/** Returns words such as "a producer" or "an admin client". */
-export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
 
 /** Returns what Kafka gets from a section: the defaults of its framework, overridden by the values in the file. */
 export function givenConfigOf({ component, defaults, entries }: Section, kafka: string): GivenConfig {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { ABOUT_GUESSES, unreadNotes } from '../../analysis/doctor/certainty.ts'
-import { componentWithArticle } from '../../analysis/doctor/headline.ts'
+import { componentWithArticle } from '../../analysis/doctor/input/componentNames.ts'
 import { type InputNote, isGuessed } from '../../analysis/doctor/input/types.ts'
 import { groupNotes, hasSkipped, MAX_FIRST_NOTES } from '../../analysis/doctor/noteGroups.ts'
 import { hasSeveralFixes, type Report, type SectionReport } from '../../analysis/doctor/report.ts'

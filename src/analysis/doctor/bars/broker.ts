@@ -5,7 +5,8 @@
 // Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value is invalid.
 
 import type { Configuration } from '../check.ts'
-import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../cluster.ts'
+import { hasOneVoter, usesZooKeeper } from '../cluster.ts'
+import { mayHaveRole } from '../input/serverRoles.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, groupBars, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 

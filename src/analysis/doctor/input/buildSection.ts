@@ -12,7 +12,7 @@
 
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
-import { componentNames } from '../headline.ts'
+import { componentNames } from './componentNames.ts'
 import type { PairGroup } from './components.ts'
 import { chosen, type Fact, type FrameworkId, noFramework } from './context.ts'
 import { SAMPLE_KEYS } from './deployment/image.ts'

@@ -8,7 +8,7 @@
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
-import { componentWithArticle } from '../headline.ts'
+import { componentWithArticle } from './componentNames.ts'
 import { type Fact, type FrameworkId, guessed, shown } from './context.ts'
 import { findComponentInName, hasKey, intendedKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'

@@ -3,9 +3,9 @@
 // An application that has a name of its own for a setting binds it to a type of its own, and gives Kafka the right word.
 // A map with Kafka's exact keys is usually passed on as it is, so its values stay as they are written.
 
+import { hasComponent } from '../../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
-import { hasComponent } from '../upgrade/releases.ts'
 import { isChecked } from './keys.ts'
 import type { AddNote, Pair } from './pair.ts'
 import { wordsOf } from './products.ts'

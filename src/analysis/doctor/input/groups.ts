@@ -6,7 +6,7 @@
 // Without one, the group is only a guess.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { componentNames } from '../headline.ts'
+import { componentNames } from './componentNames.ts'
 import type { PairGroup } from './components.ts'
 import { type ConventionId, chosen, type Fact, type FrameworkId } from './context.ts'
 import { applyUserChoice, findConvention, type SectionCandidate } from './conventions.ts'

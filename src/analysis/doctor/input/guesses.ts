@@ -3,9 +3,9 @@
 // An application's own file can have `kafka.producer.retries`, which is probably for Kafka, next to `redis.retries`,
 // which is not. The key is `retries` in both, so the words around it must decide.
 
+import { hasComponent } from '../../../base/kafka/verdicts/definitions.ts'
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { newestVersion } from '../../../base/kafka/versions.ts'
-import { hasComponent } from '../upgrade/releases.ts'
 import { guessComponent } from './components.ts'
 import type { ReadOptions } from './context.ts'
 import { hasExactKey, isAnySetting, isPartitionCount } from './keys.ts'

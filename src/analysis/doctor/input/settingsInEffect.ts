@@ -4,10 +4,9 @@
 // dropped, and the user gets a note about line 3. A default that a log merely lists is dropped too, and so is a setting
 // whose validity depends on a value that is not in the file.
 
-import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
+import { definitionOf, hasComponent } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent, GivenConfig } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
-import { hasComponent } from '../upgrade/releases.ts'
 import type { AddNote, Pair } from './pair.ts'
 import type { Entry } from './types.ts'
 

@@ -1,5 +1,6 @@
 // The behavior that an upgrade changes for a configuration, with runs of both releases.
 
+import { hasComponent } from '../../../base/kafka/verdicts/definitions.ts'
 import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from '../../results/compare.ts'
@@ -11,7 +12,7 @@ import { repair } from '../repair.ts'
 import type { UpgradeChange } from '../report.ts'
 import { scenarioOf } from '../trial.ts'
 import { releaseNotesOf } from './releaseNotes.ts'
-import { bisectChangePoint, hasComponent } from './releases.ts'
+import { bisectChangePoint } from './releases.ts'
 
 async function compareRuns(
   setup: Setup,

@@ -1,7 +1,5 @@
 // The releases that an upgrade passes.
 
-import { releasesOf } from '../../../base/kafka/verdicts/definitions.ts'
-import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
 import { compareVersions, exactVersions, lastPatchOf, patchesOf, seriesOf } from '../../../base/kafka/versions.ts'
 
 type ChangePoint = { readonly before: string; readonly since: string }
@@ -11,12 +9,6 @@ const exactOf = (version: string): string => patchesOf(version).at(-1) ?? versio
 
 /** A version such as `3.9` means its last patch release. */
 export const isNewer = (a: string, b: string): boolean => compareVersions(exactOf(a), exactOf(b)) > 0
-
-/** Whether the release has the component. */
-export const hasComponent = ({ component, kafka }: GivenConfig): boolean =>
-  releasesOf(component)
-    .map(seriesOf)
-    .includes(seriesOf(lastPatchOf(kafka)))
 
 /**
  * The release since which a condition holds, and the one before it: `4.0` and `3.9`, or `3.0.1` and `3.0.0`.

@@ -2,14 +2,14 @@
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { code, type RichText } from '../../../base/core/text/richText.ts'
-import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
+import { hasComponent, keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { Definition, GivenConfig, Rejection } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf, valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { FindingSeverity } from '../check.ts'
 import { definitionIn } from '../definition.ts'
-import { componentNames } from '../headline.ts'
+import { componentNames } from '../input/componentNames.ts'
 import type { UpgradeChange } from '../report.ts'
-import { changePoint, hasComponent } from './releases.ts'
+import { changePoint } from './releases.ts'
 
 const copies = new WeakMap<GivenConfig, Map<string, GivenConfig>>()
 

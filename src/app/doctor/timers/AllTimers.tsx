@@ -2,7 +2,7 @@
 
 import { lazy, type ReactNode, useMemo, useState } from 'react'
 import { formatLimit } from '../../../analysis/doctor/bars/parts.ts'
-import { componentNames } from '../../../analysis/doctor/headline.ts'
+import { componentNames } from '../../../analysis/doctor/input/componentNames.ts'
 import type { Bar, BarGroup, Report, SectionReport } from '../../../analysis/doctor/report.ts'
 import { timerFiguresOf } from '../../../analysis/learn/figures/ofFile.ts'
 import { Lazy } from '../../controls/Lazy.tsx'

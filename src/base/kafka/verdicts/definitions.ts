@@ -1,8 +1,8 @@
 // Looks up what a release declares about its settings.
 
-import { compareVersions, lastPatchOf } from '../versions.ts'
+import { compareVersions, lastPatchOf, seriesOf } from '../versions.ts'
 import { recorded, recordedReleases } from './recorded.ts'
-import type { ConfigComponent, Definition } from './types.ts'
+import type { ConfigComponent, Definition, GivenConfig } from './types.ts'
 
 /** The recorded release whose rules a version has: 3.9.2 for 3.9, and 3.9.0 for 3.9.1. */
 export function recordedReleaseOf(kafka: string): string {
@@ -18,6 +18,12 @@ export const isWithin = (release: string, from: string, to: string): boolean =>
 /** The recorded releases that have a component, oldest first. */
 export const releasesOf = (component: ConfigComponent): readonly string[] =>
   recordedReleases.filter((release) => component === 'topic' || isWithin(release, ...recorded[component].present))
+
+/** Whether the release has the component. */
+export const hasComponent = ({ component, kafka }: GivenConfig): boolean =>
+  releasesOf(component)
+    .map(seriesOf)
+    .includes(seriesOf(lastPatchOf(kafka)))
 
 /** The recorded keys of a component in any release. */
 export const keysOf = (component: ConfigComponent): readonly string[] => Object.keys(recorded[component].settings)

@@ -1,7 +1,8 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
 import type { AllReadings, Check, Configuration, FindingSeverity } from '../../../analysis/doctor/check.ts'
-import { hasOneBroker, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { hasOneBroker } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial, withChanges, withSecondFault } from '../../../analysis/doctor/trial.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'

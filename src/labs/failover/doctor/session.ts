@@ -24,9 +24,9 @@ import {
   canReplaceController,
   hasOneBroker,
   hasOneVoter,
-  mayHaveRole,
   USUAL_NODES,
 } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'

@@ -1,7 +1,8 @@
 // Checks whether a broker's timeouts outlast a pause and a follower's stall.
 
 import type { Check } from '../../../analysis/doctor/check.ts'
-import { hasOneBroker, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { hasOneBroker } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import { shortTimeoutCheck } from '../../../analysis/doctor/shortTimeout.ts'
 import { keys, sessionKeyOf } from '../../../simulation/cluster/input/settingKeys.ts'
 import { LEAST_LAG_MS, leastSessionOf } from '../remedies.ts'

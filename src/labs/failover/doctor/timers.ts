@@ -8,7 +8,8 @@
 // `keys.session` and `keys.heartbeat` are the two settings above. A file without process.roles may have either role.
 
 import type { Configuration } from '../../../analysis/doctor/check.ts'
-import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
+import { showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import { repair } from '../../../analysis/doctor/repair.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'

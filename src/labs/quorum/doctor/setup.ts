@@ -1,7 +1,8 @@
 // The quorum on which configurations are tried: up to 3 voters at the assumed latency. Times are in ms.
 
 import type { AllReadings, Configuration, Setup } from '../../../analysis/doctor/check.ts'
-import { hasOneVoter, mayHaveRole, usesZooKeeper, votersInRun } from '../../../analysis/doctor/cluster.ts'
+import { hasOneVoter, usesZooKeeper, votersInRun } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { ceilToSeconds } from '../../../base/core/time.ts'
 import { idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'

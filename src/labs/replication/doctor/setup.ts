@@ -6,10 +6,10 @@ import {
   countBrokersForFindings,
   givenFactor,
   MIN_ISR,
-  mayHaveRole,
   minIsrOf,
   topicSettings,
 } from '../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
 import type { CheckPlan } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'

@@ -6,7 +6,7 @@
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
 import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
-import { componentNames, componentWithArticle } from '../../headline.ts'
+import { componentNames, componentWithArticle } from '../componentNames.ts'
 import { noteComputed } from '../computedValues.ts'
 import { type ConventionId, type Fact, noFramework } from '../context.ts'
 import { applyUserChoice, findConvention } from '../conventions.ts'

@@ -1,6 +1,6 @@
 // Finds what becomes of a setting of a file in the system.
 
-import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../../analysis/doctor/input/serverRoles.ts'
 import type { Client } from '../../../../base/kafka/clients.ts'
 import { settingInAnyRelease, settingKeysIn } from '../../../../base/kafka/settings/form.ts'
 import { settingIdOf } from '../../../../base/kafka/settings/librdkafkaKeys.ts'

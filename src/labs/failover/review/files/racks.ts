@@ -5,7 +5,7 @@
 // racks`. If the files show nothing, the system keeps its placement, which the review lists as an assumption. The
 // placement `in order` always stays.
 
-import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
+import { mayHaveRole } from '../../../../analysis/doctor/input/serverRoles.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { failoverOf, withKafkaPlacement } from '../../scenario/types.ts'
 import { factsIn } from './facts.ts'

@@ -1,7 +1,8 @@
 // What the settings of servers and topics tell about the cluster: its mode, its size and its controllers.
 
-import { mayHaveRole, showsKRaft } from '../../../../analysis/doctor/cluster.ts'
+import { showsKRaft } from '../../../../analysis/doctor/cluster.ts'
 import { INCLUDED } from '../../../../analysis/doctor/input/includedValues.ts'
+import { mayHaveRole } from '../../../../analysis/doctor/input/serverRoles.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import {
   CONTROLLER_ADDRESSES,

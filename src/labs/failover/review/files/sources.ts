@@ -1,7 +1,7 @@
 // Chooses the sections of the files that describe the system, which has 1 producer, 1 topic and 1 group of consumers.
 
 import { unreadNotes } from '../../../../analysis/doctor/certainty.ts'
-import { componentWithArticle } from '../../../../analysis/doctor/headline.ts'
+import { componentWithArticle } from '../../../../analysis/doctor/input/componentNames.ts'
 import { COMPUTED } from '../../../../analysis/doctor/input/computedValues.ts'
 import { isJavaClientKey } from '../../../../analysis/doctor/input/keys.ts'
 import { PROFILE_FILE } from '../../../../analysis/doctor/input/otherSources.ts'
