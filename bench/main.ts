@@ -3,8 +3,7 @@
 
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
-import { quickReport } from '../src/analysis/doctor/buildReport.ts'
-import { readInput } from '../src/analysis/doctor/input/read.ts'
+import { readInput } from '../src/analysis/configFiles/read.ts'
 import { EventQueue } from '../src/base/core/engine/eventQueue.ts'
 import { buildLanes } from '../src/base/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/base/core/random.ts'
@@ -20,6 +19,7 @@ import type { Scenario } from '../src/base/scenario/scenario.ts'
 import { replayRecording } from '../src/entry/cli/replay/layers.ts'
 import { readRecordings } from '../src/entry/cli/replay/read.ts'
 import { provideAllLabs } from '../src/labs/headless.ts'
+import { quickReport } from '../src/tools/doctor/buildReport.ts'
 
 provideAllLabs()
 

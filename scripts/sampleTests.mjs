@@ -37,12 +37,12 @@ export const SAMPLE_TESTS = [
   'test/drawing/timeline/picture.',
   // The other features
   'test/entry/cli/confirm/plan.',
-  'test/analysis/diagnose/wholeLog.',
-  'test/analysis/doctor/harm.',
-  'test/analysis/doctor/input/frameworks.',
+  'test/tools/diagnose/wholeLog.',
+  'test/tools/doctor/harm.',
+  'test/analysis/configFiles/frameworks.',
   'test/analysis/documents/claims.',
   'test/analysis/export/',
-  'test/analysis/review/documents.',
+  'test/tools/review/documents.',
   'test/analysis/sweep/question.',
   // The command, the library and the workers
   'test/entry/cli/inputs.',

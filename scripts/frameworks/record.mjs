@@ -1,4 +1,4 @@
-// Records what Spring, Quarkus and Micronaut load from the files of test/analysis/review/frameworkFiles.test.ts. It needs Maven and a JDK.
+// Records what Spring, Quarkus and Micronaut load from the files of test/tools/review/frameworkFiles.test.ts. It needs Maven and a JDK.
 
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'

@@ -4,12 +4,12 @@
 import { act, fireEvent, waitFor } from '@testing-library/react'
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
-import { openRun } from '../../src/app/review/openRun.ts'
 import { navigateToCourse, navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { appState, isReview } from '../../src/app/state/state.ts'
 import { setSeed, setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { encode } from '../../src/base/scenario/link/link.ts'
+import { openRun } from '../../src/tools/review/screen/openRun.ts'
 import { currentScenario } from '../support/page.ts'
 import { latestScenario } from '../support/run.ts'
 import { sampledRuns } from '../support/sample.ts'
@@ -18,8 +18,8 @@ import { openPage, reload } from '../support/wholePage.tsx'
 // The browser tests have the contents of the screens, and their buttons that open a run.
 vi.mock('../../src/app/learn/Learn.tsx', () => ({ default: () => <main className="lesson" /> }))
 vi.mock('../../src/app/presets/Examples.tsx', () => ({ default: () => null }))
-vi.mock('../../src/app/doctor/Doctor.tsx', () => ({ default: () => null }))
-vi.mock('../../src/app/review/ReviewScreen.tsx', () => ({ ReviewScreen: () => null }))
+vi.mock('../../src/tools/doctor/screen/Doctor.tsx', () => ({ default: () => null }))
+vi.mock('../../src/tools/review/screen/ReviewScreen.tsx', () => ({ ReviewScreen: () => null }))
 vi.mock('../../src/app/timeline/Timelines.tsx', () => ({ Timelines: () => null }))
 vi.mock('../../src/app/frame/SideColumn.tsx', () => ({ SideColumn: () => null }))
 

@@ -1,8 +1,8 @@
 // Tests a check of the configuration check with a table of cases.
 
 import { expect, test } from 'vitest'
-import type { Configuration, FindingSeverity } from '../../src/analysis/doctor/check.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import type { Configuration, FindingSeverity } from '../../src/tools/doctor/check.ts'
 import { applyFix, examine, formatChanges } from './doctor.ts'
 
 /** Without a severity, the check does not apply. `fix` is written as `key=value key=value`. */

@@ -1,17 +1,17 @@
 // Runs a single check of the configuration check.
 
+import { runTrialsHere } from '../../src/analysis/results/runScenario.ts'
+import type { ConfigComponent } from '../../src/base/kafka/verdicts/types.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import {
   type Assumptions,
   type CheckResult,
   type Configuration,
   defaultAssumptions,
-} from '../../src/analysis/doctor/check.ts'
-import { withTradeOffs } from '../../src/analysis/doctor/sentences.ts'
-import { withChanges } from '../../src/analysis/doctor/trial.ts'
-import { unitCheck } from '../../src/analysis/doctor/units.ts'
-import { runTrialsHere } from '../../src/analysis/results/runScenario.ts'
-import type { ConfigComponent } from '../../src/base/kafka/verdicts/types.ts'
-import type { Scenario } from '../../src/base/scenario/scenario.ts'
+} from '../../src/tools/doctor/check.ts'
+import { withTradeOffs } from '../../src/tools/doctor/sentences.ts'
+import { withChanges } from '../../src/tools/doctor/trial.ts'
+import { unitCheck } from '../../src/tools/doctor/units.ts'
 import { doctors } from './labParts.ts'
 import { runOf } from './run.ts'
 

@@ -1,8 +1,8 @@
 // Writes a configuration file again with the same meaning. Each function returns undefined if it does not fit the file.
 
 import { isMap, parseAllDocuments, stringify, visit } from 'yaml'
-import { readProperties } from '../../src/analysis/doctor/input/syntax/properties.ts'
-import type { ConfigurationFile } from '../../src/analysis/review/configured.ts'
+import { readProperties } from '../../src/analysis/configFiles/syntax/properties.ts'
+import type { ConfigurationFile } from '../../src/tools/review/configured.ts'
 
 /** `pick(n)` is a random integer below n. */
 type Retype = (file: ConfigurationFile, pick: (n: number) => number) => ConfigurationFile | undefined

@@ -16,6 +16,5 @@ export const smallSystem = (ids: readonly string[], rest = {}) => ({
 /** With these, records fail if a broker crashes. */
 export const SHORT_TIMEOUTS = { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 }
 
-/** A file of test/analysis/review/systems. What the tests expect of these is model-labelled. */
-export const systemFile = (name: string) =>
-  JSON.parse(readFileSync(`test/analysis/review/systems/${name}.json`, 'utf8'))
+/** A file of test/tools/review/systems. What the tests expect of these is model-labelled. */
+export const systemFile = (name: string) => JSON.parse(readFileSync(`test/tools/review/systems/${name}.json`, 'utf8'))

@@ -4,7 +4,7 @@ import { errorMessage } from '../../base/core/errorMessage.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
 import { runTrials } from '../../base/runs/trials.ts'
 import { loadPart } from '../../base/scenario/labs.ts'
-import { doctorJobs } from './doctorJobs.ts'
+import { doctorJobs } from '../../tools/doctor/jobs.ts'
 import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
 import { runSlice, yieldToMessages } from './slices.ts'
 

@@ -3,7 +3,7 @@
 import type { Outcome } from '../../base/runs/outcome.ts'
 import type { Plan } from '../../base/runs/plan.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
-import type { doctorJobs } from './doctorJobs.ts'
+import type { doctorJobs } from '../../tools/doctor/jobs.ts'
 
 type JobsOf<Starters> = {
   [Name in keyof Starters]: Starters[Name] extends (

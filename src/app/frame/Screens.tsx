@@ -14,7 +14,9 @@ const screenTitles: { readonly [screen in Screen]: string } = {
 
 const contents = {
   examples: lazy(() => loadAll('lab', 'presetTexts', 'choices').then(() => import('../presets/Examples.tsx'))),
-  check: lazy(() => loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../doctor/Doctor.tsx'))),
+  check: lazy(() =>
+    loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../../tools/doctor/screen/Doctor.tsx')),
+  ),
 }
 
 /** The examples or the configuration check. Escape returns to what was shown before. */

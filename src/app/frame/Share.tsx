@@ -8,7 +8,9 @@ import { isReview, useAppState } from '../state/state.ts'
 
 const ShareMenu = lazy(() => loadWithLabs('clusterOf').then(() => import('../share/ShareMenu.tsx')))
 
-const ReviewShareMenu = lazy(() => loadAll('review').then(() => import('../review/ReviewShareMenu.tsx')))
+const ReviewShareMenu = lazy(() =>
+  loadAll('review').then(() => import('../../tools/review/screen/ReviewShareMenu.tsx')),
+)
 
 /** How long a confirmation is shown. */
 const CONFIRMED_MS = 6000

@@ -1,8 +1,6 @@
 // Finds presets, timers and parts of the page by words, settings and pasted error messages.
 
 import { keyOfChoice, nameOfChoice } from '../../analysis/choose/choices.ts'
-import { readLog } from '../../analysis/diagnose/readLog.ts'
-import { examples } from '../../analysis/doctor/examples.ts'
 import { addressOfDocument, entryTitleOf } from '../../analysis/documents/address.ts'
 import type { KafkaDocument } from '../../analysis/documents/document.ts'
 import { documents } from '../../analysis/documents/documents.ts'
@@ -11,6 +9,8 @@ import { presetGroupsOf, presetTextOf } from '../../base/scenario/findPreset.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { allOf, labOf, loadAll } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
+import { readLog } from '../../tools/diagnose/readLog.ts'
+import { examples } from '../../tools/doctor/examples.ts'
 import { openChoice } from '../choose/openChoice.ts'
 import type { LabPage } from '../labPage.ts'
 import { destinationsOf, visibleDestinations } from '../sections/list.ts'
@@ -189,7 +189,7 @@ const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): S
 export function openCheck(text: string): void {
   void navigateToScreen('check')
   void loadAll('lab', 'doctor', 'releaseNotes')
-    .then(() => import('../state/doctor.ts'))
+    .then(() => import('../../tools/doctor/screen/state.ts'))
     .then(({ checkText }) => checkText(text), reportLoadError)
 }
 

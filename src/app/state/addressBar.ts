@@ -101,7 +101,7 @@ async function readLink(link: string, onLab?: (lab: string) => void): Promise<De
 
 /** The system that "Review a system" opens. Rejects if a script cannot be fetched. */
 export const loadSystem = async (onLab?: (lab: string) => void): Promise<Scenario> =>
-  (await import('./chooseSystem.ts')).chooseSystem(onLab)
+  (await import('../../tools/review/screen/state/chooseSystem.ts')).chooseSystem(onLab)
 
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
 export async function withLab(lab: string, open: (page: LabPage) => unknown): Promise<void> {

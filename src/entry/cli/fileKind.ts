@@ -3,11 +3,11 @@
 // Each command reads one of these kinds. If a user writes `run app.log`, this file finds lines with a time and a level, so
 // the command can suggest `diagnose` instead. The guess only adds such a hint, and never rejects a file.
 
-import { readLog } from '../../analysis/diagnose/readLog.ts'
-import { readInput } from '../../analysis/doctor/input/read.ts'
+import { readInput } from '../../analysis/configFiles/read.ts'
 import { readExport } from '../../analysis/export/reopen.ts'
 import { fromFile } from '../../base/scenario/file.ts'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
+import { readLog } from '../../tools/diagnose/readLog.ts'
 import type { FileKind } from './command.ts'
 import { startsWithCase } from './replay/read.ts'
 

@@ -3,10 +3,10 @@
 import { createReadStream } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { isGzip, whyNotText } from '../../analysis/diagnose/log/fileType.ts'
 import { textOfStart } from '../../analysis/export/reopen.ts'
 import { textOfFile, utf16Of } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
+import { isGzip, whyNotText } from '../../tools/diagnose/log/fileType.ts'
 import { InputError, systemCodeOf, type Terminal } from './command.ts'
 
 /** Enough for a list of many thousand scenarios. */

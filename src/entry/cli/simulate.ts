@@ -1,7 +1,6 @@
 // Runs a scenario for a command, and reports progress and limits on stderr.
 
 import { analysisOf } from '../../analysis/causes/analyze.ts'
-import type { CheckRunner } from '../../analysis/doctor/check.ts'
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { comparedOf } from '../../analysis/results/measures.ts'
@@ -11,6 +10,7 @@ import { formatStop } from '../../analysis/results/text/instants.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { type Experiment, performWith } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { CheckRunner } from '../../tools/doctor/check.ts'
 import { checkRunner } from '../checkRunner.ts'
 import type { Terminal } from './command.ts'
 import { createTrialRunner } from './threads.ts'

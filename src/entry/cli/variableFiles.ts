@@ -2,9 +2,9 @@
 
 import { stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
-import type { FileAt, OptionsWithFiles } from '../../analysis/doctor/input/context.ts'
-import { isReferenceTo } from '../../analysis/doctor/input/givenFiles.ts'
-import { hasNoSettings, readInput } from '../../analysis/doctor/input/read.ts'
+import type { FileAt, OptionsWithFiles } from '../../analysis/configFiles/context.ts'
+import { isReferenceTo } from '../../analysis/configFiles/givenFiles.ts'
+import { hasNoSettings, readInput } from '../../analysis/configFiles/read.ts'
 import { InputError, type Terminal } from './command.ts'
 import { openInput, readText } from './readText.ts'
 

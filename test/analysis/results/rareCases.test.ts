@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readInput } from '../../../src/analysis/doctor/input/read.ts'
+import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { summarizeRange } from '../../../src/analysis/results/text/rangeSummary.ts'
 import { curveQuestionOf, describePoint } from '../../../src/analysis/sweep/curve.ts'
 import { differsOnlyInOwnValue, readQuestion } from '../../../src/analysis/sweep/question.ts'
@@ -103,7 +103,7 @@ test.for([
 })
 
 test('the logged settings show a release that the log does not name', () => {
-  const text = readFileSync('test/analysis/diagnose/logs/producer-1.txt', 'utf8')
+  const text = readFileSync('test/tools/diagnose/logs/producer-1.txt', 'utf8')
   const [named, guessed] = [text, text.replace(/.*(Kafka version|kafka-clients).*/g, '')].map(
     (each) => readInput(each).context.kafka,
   )

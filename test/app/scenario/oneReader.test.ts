@@ -2,15 +2,15 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { readInput } from '../../../src/analysis/doctor/input/read.ts'
+import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { withPastedSettings } from '../../../src/app/scenario/drawer/pastedSettings.ts'
 import { consumerKey } from '../../../src/base/kafka/settings/consumerKeys.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
-import { withWorkload } from '../../../src/labs/failover/review/files/servers.ts'
+import { withWorkload } from '../../../src/tools/review/labs/failover/files/servers.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/propertySeed.ts'
-import { withReadFiles } from '../../../src/labs/failover/review/files/apply.ts'
+import { withReadFiles } from '../../../src/tools/review/labs/failover/files/apply.ts'
 
 const system = withWorkload(withOnlyVariant(presetOfLink('frozen', 1).scenario, 0), { consumers: 2 })
 const between = (min, max) => fc.integer({ min, max })

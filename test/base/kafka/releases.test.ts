@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { releaseNotesOf } from '../../../src/analysis/doctor/upgrade/releaseNotes.ts'
 import { clientReleases, lookupByRelease } from '../../../src/base/kafka/releases.ts'
+import { releaseNotesOf } from '../../../src/tools/doctor/upgrade/releaseNotes.ts'
 import '../../support/labParts.ts'
 
 test('a release has the value of the last shipped change', () => {

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { diagnosisOf } from '../../../src/analysis/diagnose/diagnosis.ts'
-import { readLog } from '../../../src/analysis/diagnose/readLog.ts'
 import { compareReadings, thresholds } from '../../../src/analysis/results/compare.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -9,6 +7,8 @@ import { librdkafkaKeyOf } from '../../../src/base/kafka/settings/librdkafkaKeys
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf, setInput } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
+import { diagnosisOf } from '../../../src/tools/diagnose/diagnosis.ts'
+import { readLog } from '../../../src/tools/diagnose/readLog.ts'
 import { helps, timersIn } from './helps.ts'
 
 const distinct = <Case>(cases: (readonly [string, Case])[]) => [...new Map(cases)]

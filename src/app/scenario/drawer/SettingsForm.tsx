@@ -33,7 +33,7 @@ import { findGroups, findInputs } from './search.ts'
 import '../../styles/forms.css'
 import './settings.css'
 
-const RequirementsForm = lazy(() => import('../../review/system/RequirementsForm.tsx'))
+const RequirementsForm = lazy(() => import('../../../tools/review/screen/system/RequirementsForm.tsx'))
 
 export default function SettingsForm() {
   const { scenario, page } = useAppState((state) => state.draft)

@@ -15,10 +15,10 @@
 // have it in this scenario. In an account, `given` is the setting as it was pasted, and `key` is its name in the
 // scenario.
 
-import { hasKey, isKafkaKey } from '../../../analysis/doctor/input/keys.ts'
-import { readInput } from '../../../analysis/doctor/input/read.ts'
-import { mayHaveRole } from '../../../analysis/doctor/input/serverRoles.ts'
-import { type ConfigInput, isForLibrdkafka, type Section } from '../../../analysis/doctor/input/types.ts'
+import { hasKey, isKafkaKey } from '../../../analysis/configFiles/keys.ts'
+import { readInput } from '../../../analysis/configFiles/read.ts'
+import { mayHaveRole } from '../../../analysis/configFiles/serverRoles.ts'
+import { type ConfigInput, isForLibrdkafka, type Section } from '../../../analysis/configFiles/types.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'

@@ -4,7 +4,7 @@
 // of this page, and is read here. The rest is a configuration of Kafka, in any format, which pastedConfiguration.ts reads.
 // assignValues.ts then sets the latency and the timeout. The user is told that the third is not simulated.
 
-import { isKafkaKey } from '../../../analysis/doctor/input/keys.ts'
+import { isKafkaKey } from '../../../analysis/configFiles/keys.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

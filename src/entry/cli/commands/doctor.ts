@@ -1,23 +1,23 @@
-import { countingSeverity, unreadNotes } from '../../../analysis/doctor/certainty.ts'
+import { frameworkIds, libraries, type ReadOptions, syntaxes } from '../../../analysis/configFiles/context.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
+import { newestLibrdkafka, recordedLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
+import { configComponents } from '../../../base/kafka/verdicts/types.ts'
+import { exactVersions, kafkaVersionIn, knownPatchOf, newestVersion } from '../../../base/kafka/versions.ts'
+import { countingSeverity, unreadNotes } from '../../../tools/doctor/certainty.ts'
 import {
   type Assumptions,
   defaultAssumptions,
   isAtLeast,
   MAX_ASSUMED_MS,
   severities,
-} from '../../../analysis/doctor/check.ts'
-import { toMarkdown, toText } from '../../../analysis/doctor/formats/document.ts'
-import type { CheckedFile } from '../../../analysis/doctor/formats/format.ts'
-import { toJson } from '../../../analysis/doctor/formats/json.ts'
-import { toSarif } from '../../../analysis/doctor/formats/sarif.ts'
-import { frameworkIds, libraries, type ReadOptions, syntaxes } from '../../../analysis/doctor/input/context.ts'
-import { checkIds, nameOf, namesCheck } from '../../../analysis/doctor/names.ts'
-import type { Options, Report } from '../../../analysis/doctor/report.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
-import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
-import { newestLibrdkafka, recordedLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
-import { configComponents } from '../../../base/kafka/verdicts/types.ts'
-import { exactVersions, kafkaVersionIn, knownPatchOf, newestVersion } from '../../../base/kafka/versions.ts'
+} from '../../../tools/doctor/check.ts'
+import { toMarkdown, toText } from '../../../tools/doctor/formats/document.ts'
+import type { CheckedFile } from '../../../tools/doctor/formats/format.ts'
+import { toJson } from '../../../tools/doctor/formats/json.ts'
+import { toSarif } from '../../../tools/doctor/formats/sarif.ts'
+import { checkIds, nameOf, namesCheck } from '../../../tools/doctor/names.ts'
+import type { Options, Report } from '../../../tools/doctor/report.ts'
 import { choiceOf, choices, describeOptions, formatOption, type OptionValues, parseArguments } from '../arguments.ts'
 import { checkFile } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'

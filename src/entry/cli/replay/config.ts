@@ -1,6 +1,6 @@
 // Replays a configuration in every recorded release. Compares every field of the verdict except Kafka's message.
 
-import { readProperties } from '../../../analysis/doctor/input/syntax/properties.ts'
+import { readProperties } from '../../../analysis/configFiles/syntax/properties.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import { hasConfigDef } from '../../../base/kafka/verdicts/judgment.ts'
 import { recordedReleases } from '../../../base/kafka/verdicts/recorded.ts'

@@ -1,12 +1,12 @@
 // The maximum lifetime of a record under a release's settings.
 
 import { expect, test } from 'vitest'
-import { barsOf } from '../../../../src/analysis/doctor/bars.ts'
 import type { Variant } from '../../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { OWN_TIMEOUT, worstCaseOf } from '../../../../src/labs/client/requests/results/worstCase.ts'
 import type { ApiWorkload } from '../../../../src/labs/shared/client/scenario/types.ts'
 import type { ProducerBehavior } from '../../../../src/simulation/client/input/producerBehavior.ts'
+import { barsOf } from '../../../../src/tools/doctor/bars.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
 import { configOf } from '../../../support/doctor.ts'
 

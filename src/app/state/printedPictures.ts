@@ -1,8 +1,0 @@
-import { create } from 'zustand'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { RowImage } from '../../drawing/image/rowImages.ts'
-
-/** The pictures of the failing rows of `system`, or why they could not be drawn. */
-type Printed = { readonly system?: Scenario; readonly images?: readonly RowImage[]; readonly error?: string }
-
-export const usePrintedPictures = create<Printed>()(() => ({}))

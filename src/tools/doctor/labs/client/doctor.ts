@@ -1,0 +1,17 @@
+// The checks of a client's connection settings.
+
+import type { LabDoctor } from '../../check.ts'
+import { hasSecondServer } from '../../cluster.ts'
+import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
+import { firstCallCheck } from './firstCall.ts'
+import { growthChecks } from './growth.ts'
+import { handshakeCheck, shortSetupCheck } from './handshake.ts'
+
+export const doctor: LabDoctor = {
+  checks: [handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks, shortSetupCheck],
+  smokeTests: () => [],
+  baseline: (config) =>
+    config.component === 'producer' && !config.librdkafka && hasSecondServer(config)
+      ? unreachableBootstrapServer(config)
+      : undefined,
+}

@@ -1,0 +1,125 @@
+// The review of a checked file: its system, and a first run of the rows that most often fail.
+//
+// A check tries one setting with one record or one partition, so it can miss what a review finds. For example,
+// delivery.timeout.ms=15000 outlasts a killed leader, but not a stalled follower. A whole review takes a minute, so
+// the check runs only 1 case of a few rows. That can show that a row fails, but never that it holds.
+
+import { canBeOverridden, type Section } from '../../../../analysis/configFiles/types.ts'
+import { Cases } from '../../../../analysis/trials/cases.ts'
+import { formatList, lowerFirst } from '../../../../base/core/text/grammar.ts'
+import { clusterReleases, listedRelease } from '../../../../base/kafka/releases.ts'
+import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
+import { openOf, withOpenSettings } from '../../../../base/scenario/edit/openSettings.ts'
+import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
+import { type Scenario, withWorld } from '../../../../base/scenario/scenario.ts'
+import { model } from '../../../../labs/failover/model.ts'
+import { compile } from '../../../../labs/failover/scenario/compile.ts'
+import { seededPhases } from '../../../../simulation/cluster/input/phases.ts'
+import { withReadFiles } from '../../../review/labs/failover/files/apply.ts'
+import { listOpenSettingsFromFacts, withNewTopic } from '../../../review/labs/failover/files/facts.ts'
+import { withRelease } from '../../../review/labs/failover/files/release.ts'
+import { withWorkload } from '../../../review/labs/failover/files/servers.ts'
+import { review } from '../../../review/labs/failover/system.ts'
+import { asReview } from '../../../review/rows.ts'
+import { failureScenarioOf } from '../../../review/rowTest.ts'
+import type { Failure } from '../../../review/types.ts'
+import type { CheckRunner, LabDoctor } from '../../check.ts'
+import { worstStallAt } from './replicaLag.ts'
+
+/** The rows that are run, each with the IDs of the checks that ask the same. */
+const ROWS: { readonly [id: string]: readonly string[] } = {
+  'broker-crashes': ['broker-session'],
+  'broker-pauses': [],
+  'broker-drops-packets': ['failover'],
+  'follower-stalls': ['M20'],
+  'zone-drops-packets': [],
+}
+
+const MEASURES = ['lost', 'failed']
+
+/** A stall lasts up to 15 s longer, depending on when it starts. */
+function worstDelayOf(scenario: Scenario): number {
+  const input = compile(scenario, 0)
+  const [{ at }] = scenario.world.faults
+  return worstStallAt(at, { ...input.config, ...seededPhases(input, 0) }) - at
+}
+
+/**
+ * Whether the runs could show a failure. Most files have so much room that they need not wait for them. Writes stop for at
+ * most a stall, or for a failover, a request timeout and a connection attempt in a row.
+ */
+function couldFail(system: Scenario): boolean {
+  const numberOf = (key: string): number => Number(inputOf(system, key)?.get(system, 0) ?? 0)
+  const { config, workload, election } = compile(system, 0)
+  const failover = config.sessionTimeout + election.least + election.spread
+  const wait = Math.max(
+    1.5 * config.lagTime,
+    failover + numberOf('request.timeout.ms') + (numberOf('socket.connection.setup.timeout.ms') || Infinity),
+  )
+  const isSpread = workload.zones === 3 && workload.replicas === 3 && config.minIsr < 3
+  const keepsMemory = !['buffer.memory', 'max.block.ms', 'batch.size', 'linger.ms'].some(
+    (key) => key in (system.variants[0].config.cluster ?? {}),
+  )
+  const hasTime = numberOf('retries') === INT_MAX && 2 * wait < numberOf('delivery.timeout.ms')
+  return !(config.waitsForIsr && !config.allowsUnclean && isSpread && keepsMemory && hasTime)
+}
+
+/** The consumers are left out. They take most of the time, and do not change what becomes of a write. */
+async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[]> {
+  const writers = withWorkload(system, { consumers: 0 })
+  if (!couldFail(writers)) return []
+  const rows = review.failuresOf(writers, new Map()).filter(({ id }) => id in ROWS)
+  const trials = rows.map((row) => {
+    const cases = new Cases(model, failureScenarioOf(writers, row))
+    const delay = row.id === 'follower-stalls' ? worstDelayOf(cases.scenario) : 0
+    return cases.trialOf({ ...cases.first(1)[0], delay }, cases.scenario, MEASURES)
+  })
+  const results = await run.trials(trials)
+  return rows.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
+}
+
+/** The file is the only source of this system, so even a guessed number of brokers fits better than our usual one. */
+function withGuessedSize(section: Section): Section {
+  const { brokers } = section.context
+  if (brokers?.basis !== 'guess') return section
+  return { ...section, context: { ...section.context, brokers: { ...brokers, basis: 'file' } } }
+}
+
+const lacksFinalValues = ({ unseen, entries }: Section): boolean =>
+  unseen !== undefined || entries.some(canBeOverridden)
+
+export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
+  if (!listedRelease(clusterReleases, kafka) || input.sections.some(lacksFinalValues)) return undefined
+  const file = { name: '', input: { ...input, sections: input.sections.map(withGuessedSize) } }
+  const usual = withWorld(withRelease(review.usualSystem, kafka), latency === undefined ? {} : { latency })
+  const {
+    system: read,
+    applied,
+    problems,
+  } = withReadFiles(usual, withNewTopic(file), undefined, ['partitions', 'replicas'])
+  // The zones are ours, so the check does not blame a file without broker.rack for them. Its review lets the user state them.
+  const system = withWorkload(read, { placement: 'kafka' })
+  const components = new Set(applied.map(({ component }) => component))
+  components.delete('cluster')
+  if (problems.length > 0 || components.size === 0) return undefined
+  components.delete('consumer')
+  const failing = components.size > 0 ? await failingRows(system, run) : []
+  const [{ detail: size }, { main: rate }] = review.factsOf(system)
+  const failures = formatList(
+    failing.map(({ title }) => lowerFirst(title)),
+    'or',
+  )
+  const marked = withOpenSettings(read, listOpenSettingsFromFacts([file], read))
+  const open = openOf(marked).flatMap(({ key, reason }) => (reason === 'ignored' ? key : []))
+  const lack =
+    open.length > 0 ? ` The review does not simulate your ${formatList(open)}, which can change a result.` : ''
+  return {
+    system: asReview(marked),
+    failing: failing.map(({ id }) => id),
+    overrules: failing.flatMap(({ id }) => ROWS[id]),
+    says:
+      failing.length > 0
+        ? `With ${rate} on ${size}, records fail or are lost if ${failures}. A review tests more failures, and proposes changes.${lack}`
+        : `These checks try only a few faults. A review tests a whole system against the usual failures, with ${rate} on ${size}.${lack}`,
+  }
+}

@@ -1,0 +1,278 @@
+// Checks whether a record has the time and the retries to outlast a change of leader.
+
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
+import { settingOf } from '../../../../base/kafka/settings/settings.ts'
+import { releasesOf } from '../../../../base/kafka/verdicts/definitions.ts'
+import { verdictOf } from '../../../../base/kafka/verdicts/verdict.ts'
+import { compareVersions, minorOf } from '../../../../base/kafka/versions.ts'
+import { DELIVERY, LINGER, REQUEST } from '../../../../labs/client/requests/presets/parts.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../check.ts'
+import { failoverTime, hasOneBroker } from '../../cluster.ts'
+import { deliveryTimeoutTexts } from '../../rejectionTexts.ts'
+import { settingIn } from '../../sentences.ts'
+import { changeTo, FIXED, type FixResult, GIVEN, runSmokeTest, runTrial, scenarioOf, withChanges } from '../../trial.ts'
+import { numberInForce, valueInForce } from '../../valuesInForce.ts'
+import { FIRST_WITH_SETUP_TIMEOUT } from '../client/parts.ts'
+import {
+  connectionReset,
+  describeRecord,
+  isDelivered,
+  lastRecordOf,
+  type RecordResult,
+  recordEvidenceOf,
+  recordSetup,
+  worstRecordOf,
+} from './recordTrial.ts'
+import { firstCallTest } from './smokeTests.ts'
+
+const RETRIES = 'retries'
+const STREAM_INTERVAL = 1000
+
+/** The leader drops all packets, and another broker takes over `lasts` ms later. */
+export const failoverSetup = (config: Configuration, lasts = failoverTime(config), every?: number): Setup =>
+  recordSetup(config, {
+    title: 'The leader goes offline, and another broker takes over',
+    lasts,
+    ...(every && { every }),
+    faults: (at) => [
+      { at, kind: 'black hole', node: 0, on: true },
+      { at: at + lasts, kind: 'take over', node: 1, on: true },
+    ],
+  })
+
+const attemptTime = (config: Configuration): number => numberInForce(config, LINGER) + numberInForce(config, REQUEST)
+
+/** Whether the delivery timeout leaves less than a failover after the first attempt. */
+const isTight = (config: Configuration): boolean =>
+  numberInForce(config, DELIVERY) - attemptTime(config) < failoverTime(config)
+
+const hasDeliveryTimeout = (config: Configuration): boolean => settingOf(config.kafka, DELIVERY) !== undefined
+
+/** Without a delivery timeout, the number of retries is the only limit, so it stays finite. */
+const moreRetries = (config: Configuration): SettingChange =>
+  hasDeliveryTimeout(config) ? { key: RETRIES } : changeTo(RETRIES, 200)
+
+/** Delivery timeouts above `time` ms, in round numbers. */
+const longerDeliveries = (config: Configuration, time: number): SettingChange[] =>
+  [5000, 15_000, 25_000, 45_000]
+    .map((margin) => Math.round((time + margin) / 5000) * 5000)
+    .filter((delivery) => delivery > numberInForce(config, DELIVERY))
+    .map((delivery) => changeTo(DELIVERY, delivery))
+
+/** Says what more retries cost a producer that is not idempotent. */
+function retryEvidenceOf(config: Configuration, trial: FixResult<RecordResult>): ReturnType<typeof recordEvidenceOf> {
+  const evidence = recordEvidenceOf(trial)
+  const changes = trial.fix?.changes ?? []
+  const isIdempotent = valueInForce(withChanges(config, changes), 'enable.idempotence') === 'true'
+  if (isIdempotent || !changes.some(({ key }) => key === RETRIES)) return evidence
+  return { ...evidence, cost: 'Without idempotence, retries can duplicate or reorder records.' }
+}
+
+export const upgradeCheck: Check = {
+  ...deliveryTimeoutTexts,
+  id: 'M1-upgrade',
+  components: ['producer'],
+  javaOnly: 'librdkafka does not compare these timeouts.',
+  async examine(config, run) {
+    if (!(DELIVERY in config.given) || !hasDeliveryTimeout(config)) return undefined
+    const keys = [DELIVERY, REQUEST, LINGER]
+    const delivery = settingIn(config, DELIVERY)
+    const kafka = releasesOf('producer')
+      .filter((release) => compareVersions(release, config.kafka) > 0)
+      .find((release) => verdictOf({ ...config, kafka: release }).rejections.some(({ shape }) => shape === 'X2'))
+    if (kafka === undefined) {
+      const sentence = [delivery, ` is at least linger.ms + request.timeout.ms (${attemptTime(config)}).`]
+      return { severity: 'fine', keys, sentence }
+    }
+    const sum = Math.min(attemptTime({ ...config, kafka }), INT_MAX)
+    const changes = [changeTo(DELIVERY, sum)]
+    const fixed = withChanges({ ...config, kafka }, changes)
+    const name = `Kafka ${minorOf(kafka)}`
+    const test = firstCallTest('producer')
+    const after = await runSmokeTest(test, fixed, run)
+    return {
+      severity: 'notable',
+      problem: `${name} will reject this delivery timeout`,
+      keys,
+      sentence: [
+        delivery,
+        ` is valid now, but ${name} and newer reject it. In those releases, linger.ms + request.timeout.ms is ${sum}.`,
+      ],
+      scenario: scenarioOf(test, { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
+      fix: { changes, verifiedBy: after?.works ? 'run' : 'verdict' },
+      withFix: [`${name} accepts the value.`, after ? ` ${after.statement}` : ''],
+    }
+  },
+}
+
+export const retryTimeCheck: Check = {
+  id: 'M2',
+  title: 'Time for a retry',
+  problem: 'The producer has no time to retry a record after the leader goes offline',
+  rule: 'If a request gets no response, the producer retries only after request.timeout.ms, and only if delivery.timeout.ms has not expired. If you do not set delivery.timeout.ms, Kafka raises it to at least linger.ms + request.timeout.ms, which is the time for one attempt.',
+  source: 'KafkaProducer.configureDeliveryTimeout, KIP-91',
+  components: ['producer'],
+  javaOnly:
+    'In librdkafka, a request times out together with its oldest record. The check "Leader failover" covers that.',
+  async examine(config, run) {
+    if (hasOneBroker(config)) return undefined
+    if (!hasDeliveryTimeout(config) || numberInForce(config, RETRIES) === 0 || valueInForce(config, 'acks') === '0')
+      return undefined
+    const trial = await runTrial(config, run, {
+      ...failoverSetup(config, 0),
+      measure: lastRecordOf,
+      avoids: ['failed', 'pending', 'unwritten'],
+      candidates: longerDeliveries(config, attemptTime(config)).map((change) => [change]),
+      mayReset: true,
+    })
+    if (!trial) return undefined
+    const isFine = isDelivered(trial.before)
+    if (!isFine && !(isTight(config) && trial.before.endedBy === DELIVERY)) return undefined
+    const delivery = settingIn(config, DELIVERY)
+    return {
+      severity: isFine ? 'fine' : 'notable',
+      keys: [DELIVERY, REQUEST, LINGER],
+      sentence: [
+        ...(DELIVERY in verdictOf(config).effective
+          ? ['Kafka raises the default to ', delivery, ', which']
+          : [delivery]),
+        ` leaves ${isFine ? 'enough' : 'too little'} time for a retry after `,
+        settingIn(config, REQUEST),
+        `. If the leader goes offline and another broker takes over immediately, a record ${describeRecord(trial.before)}.`,
+      ],
+      ...retryEvidenceOf(config, trial),
+    }
+  },
+}
+
+/**
+ * librdkafka does not count a retry after NOT_LEADER_OR_FOLLOWER (rd_kafka_handle_Produce_error), and a single broker has
+ * no change of leader.
+ */
+const retriesAfterReset = (config: Configuration): boolean => config.librdkafka !== undefined || hasOneBroker(config)
+
+/** The run, and the name of its fault. */
+function faultThatUsesRetries(config: Configuration): readonly [Setup, string] {
+  if (retriesAfterReset(config)) return [connectionReset(config), 'a connection reset']
+  const longest = hasDeliveryTimeout(config) ? Math.ceil(numberInForce(config, DELIVERY) / 2) : Infinity
+  const lasts = Math.min(failoverTime(config), longest)
+  const setup = recordSetup(config, {
+    title: 'The broker returns errors during a change of leader',
+    lasts,
+    faults: (at) => [
+      { at, until: at + lasts, kind: 'answer error', error: 'NOT_LEADER_OR_FOLLOWER', node: 0, on: true },
+    ],
+  })
+  return [setup, `a leader change of ${formatDuration(lasts)}`]
+}
+
+export const retriesCheck: Check = {
+  id: 'M3',
+  title: 'Number of retries',
+  problem: 'A record runs out of retries during a change of leader',
+  rule: 'A record fails when no retry is left or delivery.timeout.ms expires, whichever comes first. After an error response, the producer waits only for the retry backoff, so it can use up its retries quickly.',
+  source: 'Sender.canRetry, KIP-91',
+  components: ['producer'],
+  async examine(config, run) {
+    if (valueInForce(config, 'acks') === '0') return undefined
+    const keys = [RETRIES]
+    if (numberInForce(config, RETRIES) === INT_MAX)
+      return { severity: 'fine', keys, sentence: ['The number of retries is practically unlimited.'] }
+    const isBounded = hasDeliveryTimeout(config)
+    const [setup, fault] = faultThatUsesRetries(config)
+    const trial = await runTrial(config, run, {
+      ...setup,
+      measure: lastRecordOf,
+      avoids: ['failed', 'pending', 'unwritten'],
+      // The record that is now delivered late failed before.
+      mayRise: ['slowest'],
+      candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
+      mayReset: true,
+    })
+    if (!trial) return undefined
+    const { before } = trial
+    const isExhausted = before.endedBy === RETRIES
+    if (!isExhausted && !isDelivered(before)) return undefined
+    // A reset fails the record without a wait, so the picture shows no time either.
+    const outcome =
+      isExhausted && retriesAfterReset(config) ? `fails with ${before.outcome} after` : `${describeRecord(before)} and`
+    return {
+      severity: isExhausted ? 'risky' : 'fine',
+      ...(retriesAfterReset(config) && {
+        problem: 'The producer does not retry a record after it loses its connection',
+      }),
+      keys,
+      sentence: [
+        settingIn(config, RETRIES),
+        ` ${isExhausted ? 'is not enough' : 'is enough'} for ${fault}. `,
+        `A record ${outcome} ${formatCount(before.attempts, 'attempt')}`,
+        ...(isExhausted && isBounded && !config.unresolved?.includes(DELIVERY)
+          ? [', before ', settingIn(config, DELIVERY), ' expires.']
+          : ['.']),
+        // KafkaSink.writeMessageToKafka.
+        ...(isExhausted && config.framework === 'quarkus' && numberInForce(config, RETRIES) > 0
+          ? [
+              ' If you set the retries on a channel, SmallRye then resends the record that many times. The simulation leaves this out.',
+            ]
+          : []),
+      ],
+      ...retryEvidenceOf(config, trial),
+    }
+  },
+}
+
+function failoverCandidates(config: Configuration): SettingChange[][] {
+  const acks = valueInForce(config, 'acks') === '0' ? [changeTo('acks', 'all')] : []
+  const retries = numberInForce(config, RETRIES) === 0 ? [moreRetries(config)] : []
+  const needed = [...acks, ...retries]
+  const longer = longerDeliveries(config, Math.max(failoverTime(config), attemptTime(config))).map((change) => [
+    ...needed,
+    change,
+  ])
+  // librdkafka rejects a delivery timeout above transaction.timeout.ms. Such a producer can detect the failure sooner.
+  const sooner =
+    config.librdkafka && numberInForce(config, REQUEST) > 20_000 ? [[...needed, changeTo(REQUEST, 20_000)]] : []
+  return [...(needed.length > 0 ? [needed] : []), ...longer, ...sooner]
+}
+
+export const failoverCheck: Check = {
+  id: 'failover',
+  title: 'Leader failover',
+  problem: 'A record does not reach the new leader after a failover',
+  rule: 'The producer notices that the leader is offline when a request or a connection attempt times out. It then updates its metadata. The record reaches the new leader only if its delivery timeout has not expired and a retry is left.',
+  source: 'NetworkClient.handleTimedOutRequests, KIP-91',
+  components: ['producer'],
+  async examine(config, run) {
+    if (hasOneBroker(config)) return undefined
+    const attempt = (every?: number) =>
+      runTrial(config, run, {
+        ...failoverSetup(config, failoverTime(config), every),
+        measure: every ? worstRecordOf : lastRecordOf,
+        avoids: ['failed', 'pending', 'unwritten'],
+        candidates: failoverCandidates(config),
+        mayReset: true,
+        upgrades: [FIRST_WITH_SETUP_TIMEOUT],
+      })
+    const single = await attempt()
+    if (!single) return undefined
+    // Each further record starts a new poll of up to request.timeout.ms, so the producer can notice a timeout late.
+    const stream = isDelivered(single.before) && isTight(config) ? await attempt(STREAM_INTERVAL) : undefined
+    const trial = stream && !isDelivered(stream.before) ? stream : single
+    const { before } = trial
+    const isFine = isDelivered(before)
+    const key = before.outcome === 'ok' ? 'acks' : before.endedBy
+    const blamed = isFine || key === undefined ? [] : [key]
+    return {
+      severity: isFine ? 'fine' : 'notable',
+      keys: [...new Set([...blamed, DELIVERY, REQUEST])],
+      sentence: [
+        `If the leader goes offline and another broker takes over after ${formatDuration(failoverTime(config))}, ${trial === single ? 'a record' : 'one record in a stream of one record per second'} ${describeRecord(before)}`,
+        ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
+        '.',
+      ],
+      ...retryEvidenceOf(config, trial),
+    }
+  },
+}

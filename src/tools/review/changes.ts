@@ -1,0 +1,207 @@
+// Explains the changes that a review proposes: what each one gains, what it costs, and whether an upgrade would do too.
+// For example, a longer delivery timeout gets the result
+// "Benefit: if a follower stalls, no records fail (today, 21 records fail)".
+//
+// The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`.
+//
+// The system has one variant, with index 0.
+
+import { describeMove, writeBenefit } from '../../analysis/causes/effects.ts'
+import type { Probes, RowRequirement } from '../../analysis/causes/probes.ts'
+import { adviceOfSearch, type SearchedAdvice } from '../../analysis/causes/searchedAdvice.ts'
+import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
+import type { Advice, Cost } from '../../analysis/results/analysis.ts'
+import { applyValueChanges } from '../../analysis/results/applied.ts'
+import { holds } from '../../analysis/trials/requirement.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
+import { fixesBetween } from '../../base/kafka/fixes.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { setSwitch } from '../../base/scenario/switches.ts'
+import type { ComparedRow } from './rowComparison.ts'
+import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
+import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import type { Unmet } from './types.ts'
+import { explainUnmetNeed } from './unmet.ts'
+import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
+
+/** The advice names this many costs for each measure. The list of rows shows the others. */
+const COSTS_PER_MEASURE = 2
+
+type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }
+
+/** Returns an advice for each change of the search. `rows` have the full tests without any change and with all of them. */
+export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<Advice[]> {
+  const listedRows = rows.filter(isListed)
+  const largestCosts = shownMeasuresOf(rows).flatMap((id) => costsInRows(listedRows, id).slice(0, COSTS_PER_MEASURE))
+  const costsWithCauses = yield* together(largestCosts.map((cost) => findCauseOfCost(search, cost)))
+  const drafts = yield* draftAdvice(search, rows)
+  const upgradeNotes = yield* findUpgradeNotes(search)
+  const warning = describeNewlyUntested(listedRows)
+
+  return drafts.map((draft): Advice => {
+    const { need: draftedNeed, chosen, gain: draftedGain, ...draftedAdvice } = draft
+    // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
+    // so the largest one can be shown.
+    const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
+    const { before, after } = rows[need.row]
+    const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draftedGain
+    const benefit = writeBenefit([gain], describeAsCondition(before.failure))
+    const heldToday = before.statusAt(need.index) === 'holds'
+    const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
+    const causedCosts = costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
+    const isVerified = !warning && after.statusAt(need.index) === 'holds'
+    return {
+      ...draftedAdvice,
+      result: `${benefit}${describeBasis(draft, drafts, heldToday)}`,
+      shortResult: writeBenefit([gain]),
+      note: notes.join(' ') || undefined,
+      ...(isVerified && {
+        verified: 'This change was tested in every failure, together with any other proposed changes.',
+      }),
+      costs: [...causedCosts, ...draft.costs],
+    }
+  })
+}
+
+/** Returns the requirements that still fail. `testsWithChanges` has a test for each row. */
+export function* findUnmetRequirements(search: ValueSearch, testsWithChanges: readonly RowTest[]): Experiment<Unmet[]> {
+  const failingNeeds = search.probes.failingIn(testsWithChanges)
+  return yield* together(failingNeeds.map((need) => explainUnmetNeed(search, need, testsWithChanges[need.row])))
+}
+
+/** Returns the search's own advice. It gets the worst values of the full tests, which its few probes can miss. */
+function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<SearchedAdvice[]> {
+  const listedRows = rows.filter(isListed)
+  const shownMeasures = shownMeasuresOf(rows)
+  return adviceOfSearch(search, {
+    // The worst value of a need with all changes. A need that still fails has no gain to show.
+    worstOf({ row, index, requirement }) {
+      const { after } = rows[row]
+      if (after.statusAt(index) === 'fails') return undefined
+      return after.worst.get(requirement.id)?.reading
+    },
+    costsOf(row, measureId) {
+      // `adviceOfReview` adds the costs in the shown measures by itself. A row that the review does not list has no costs.
+      if (shownMeasures.includes(measureId) || !listedRows.includes(rows[row])) return []
+      return costsInRows([rows[row]], measureId).map(({ cost }) => cost)
+    },
+  })
+}
+
+/** Returns a clause about what improves. Returns undefined unless the need fails today and has a gain to show. */
+function describeGainOverToday(
+  system: Scenario,
+  { requirement, index }: RowRequirement,
+  { before, after }: ComparedRow,
+): string | undefined {
+  if (before.statusAt(index) !== 'fails') return undefined
+  const { id } = requirement
+  const was = before.worst.get(id)?.reading
+  const is = after.worst.get(id)?.reading
+  // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
+  // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
+  const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
+  if (lacksUsefulFigure) return describeRequirement(requirement)
+  if (!was || !is || was.value === is.value) return undefined
+  return describeMove(system, { id, was, is }, 'today')
+}
+
+/** Returns a sentence to add to a result whose gain is not simply that of this one change over today, or an empty string. */
+function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
+  // The need holds today, and only the other changes would break it. So the earlier figure is not today's.
+  if (heldToday) return '. This comparison assumes that you make the other changes'
+  const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
+  return sharesNeed ? '. This result also needs another of the proposed changes' : ''
+}
+
+/**
+ * Returns the need that shows a single change best. Such a change explains each gain, so this is the need that was worst
+ * in the same measure as `draftedNeed`, and that now holds.
+ */
+function findLargestGain(
+  { probes }: ValueSearch,
+  draftedNeed: RowRequirement,
+  rows: readonly ComparedRow[],
+): RowRequirement {
+  const measureId = draftedNeed.requirement.id
+  const worstValueToday = (need: RowRequirement): number =>
+    rows[need.row].before.worst.get(measureId)?.reading.value ?? 0
+
+  let largest = draftedNeed
+  for (const need of probes.failingIn(rows.map((row) => row.before))) {
+    const isFixed = need.requirement.id === measureId && rows[need.row].after.statusAt(need.index) === 'holds'
+    if (isFixed && worstValueToday(need) > worstValueToday(largest)) largest = need
+  }
+  return largest
+}
+
+/** Repeats the run of a cost without each change in turn. The cause is the change without which that run is best. */
+function* findCauseOfCost(
+  { system, chosen }: ValueSearch,
+  { cost, id: measureId, test, worst }: RowCost,
+): Experiment<CostWithCause> {
+  if (chosen.length === 1) return { cause: chosen[0], cost }
+  // For each change, run the worst case (`where`) of the cost with all the other changes.
+  const results = yield chosen.map((omitted) => {
+    const otherChanges = chosen.filter((change) => change !== omitted)
+    const scenario = failureScenarioOf(applyValueChanges(system, 0, stepsOf(otherChanges)), test.failure)
+    return test.cases.trialOf(worst.where, scenario, [measureId])
+  })
+  const values = results.map(({ measured }) => measured?.readings[measureId]?.value ?? Infinity)
+  const bestIndex = values.indexOf(Math.min(...values))
+  return { cause: chosen[bestIndex], cost }
+}
+
+/**
+ * Returns a sentence for each change that only works around a bug of the release. An upgrade also brings other defaults,
+ * so without that change the probes must pass both with the bug fix alone and with the whole upgrade.
+ */
+function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Experiment<Map<Chosen, string>> {
+  const notes = new Map<Chosen, string>()
+  const metNeeds = probes.needs.filter((need) => !unmet.includes(need))
+  for (const { remedy, changes } of candidatesIn(probes.model, system)) {
+    // If a remedy is an upgrade, `fixes` names the switch that its bug fix turns on.
+    const bugFix = remedy.fixes
+    if (!bugFix) continue
+    const [upgrade] = changes
+    const newRelease = upgrade.scenario.variants[0].kafka
+    const bugs = formatList(fixesBetween(bugFix, system.variants[0].kafka, newRelease))
+    const note = `This change works around ${bugs}. After an upgrade to Kafka ${newRelease}, the worst runs pass without the change.`
+
+    for (const change of chosen) {
+      // Without a need of its own, nothing shows what the change is for.
+      if (!change.need) continue
+      // Changes that already have a note are left out too, so that the user can drop all of them after the upgrade.
+      const remainingChanges = chosen.filter((other) => other !== change && !notes.has(other))
+      const withoutChange = applyValueChanges(system, 0, stepsOf(remainingChanges))
+      const fixedSystems = [setSwitch(withoutChange, 0, bugFix, true), upgrade.apply(withoutChange, 0)]
+      // The change's own need takes fewer runs than all needs, so it comes first.
+      if (!(yield* meetAll(probes, fixedSystems, [change.need]))) continue
+      if (yield* meetAll(probes, fixedSystems, metNeeds)) notes.set(change, note)
+    }
+  }
+  return notes
+}
+
+/** Returns whether each of the systems meets each of the needs in the probes. */
+function* meetAll(probes: Probes, systems: readonly Scenario[], needs: readonly RowRequirement[]): Experiment<boolean> {
+  const resultsBySystem = yield* together(systems.map((system) => probes.probe(system, needs)))
+  return resultsBySystem.flat().every(({ isMet }) => isMet)
+}
+
+/** Returns a warning if a requirement holds today, but is not tested with the changes. */
+function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
+  const conditions = rows.filter(isNewlyUntested).map(({ after }) => describeAsCondition(after.failure))
+  if (conditions.length === 0) return undefined
+  return `The changes may not be safe. With them, the review can no longer confirm your requirements ${formatList(conditions, 'or')}. Find out why before you apply them.`
+}
+
+/**
+ * Returns whether a row, or one of its measures, holds today and is not tested with the changes. Without an id, `statusFor`
+ * is about the whole row.
+ */
+function isNewlyUntested({ before, after }: ComparedRow): boolean {
+  if (before.statusFor() === 'holds' && after.statusFor() === 'not tested') return true
+  return after.required.some(({ id }) => before.statusFor(id) === 'holds' && after.statusFor(id) === 'not tested')
+}

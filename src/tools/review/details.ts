@@ -1,0 +1,283 @@
+// Adds three details to a failure of a review, once the failure has its verdict.
+//
+//   notes       what else a reader must know about the worst run, such as records that fail although no requirement says so.
+//   cause       why a requirement fails, and what decides the result, such as `request.timeout.ms 30 s`.
+//   near miss   for a row that holds, the limit that it comes closest to.
+//
+// The test of a failure keeps only readings, so each detail repeats a worst run with its trace.
+
+import { findCauseCandidates } from '../../analysis/causes/candidates.ts'
+import { findCause } from '../../analysis/causes/cause.ts'
+import { writeCauseExplanation } from '../../analysis/causes/explanation.ts'
+import { type CauseSubject, subjectOfTrial } from '../../analysis/causes/subject.ts'
+import type { DecidingInput, Explanation, NearMiss } from '../../analysis/results/analysis.ts'
+import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
+import type { LabModel } from '../../analysis/results/labModel.ts'
+import { asNotes, type LabNote } from '../../analysis/results/notes/note.ts'
+import { settingValue } from '../../analysis/results/settingValue.ts'
+import { describeDecidingInput, withKafkaKey } from '../../analysis/results/text/decidedBy.ts'
+import { describeUnrequired } from '../../analysis/sweep/runs.ts'
+import type { Case, Cases } from '../../analysis/trials/cases.ts'
+import { NOTICED_MS } from '../../analysis/trials/fix.ts'
+import { nearMissesOf } from '../../analysis/trials/nearMiss.ts'
+import { Tester } from '../../analysis/trials/tester.ts'
+import type { Reading } from '../../base/core/measure.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { resumable } from './resumable.ts'
+import { labReviewOf } from './rows.ts'
+import type { RowCause, RowTest, WorstRun } from './rowTest.ts'
+
+/** The search for the main cause of a failing row may simulate this many events. */
+const CAUSE_EVENTS = 1_000_000
+/** Any search for a cause may take this many trials, however large they are. */
+const MIN_CAUSE_TRIALS = 12
+/** A cause is also tried in this many other cases, to tell a real effect from luck. */
+const OTHER_CASES = 2
+
+/** The work for each detail of a test. It runs only once, however many callers ask for it. */
+const detailWorkOf = memoize((test: RowTest) => ({
+  addNotes: resumable(function* () {
+    test.notes = yield* findNotes(test)
+  }),
+  addCause: resumable(function* () {
+    test.cause = yield* findRowCause(test)
+  }),
+  addNearMiss: resumable(function* () {
+    test.nearMiss = yield* findNearMiss(test)
+  }),
+}))
+
+/** Stores the notes in a test, which must be final. */
+export function addNotes(test: RowTest): Experiment<void> {
+  return detailWorkOf(chooseTestToExplain(test)).addNotes()
+}
+
+/** Stores the cause in a final test. It adds the notes too, because both start from the same trace. */
+export function addCause(test: RowTest): Experiment<unknown> {
+  return together([addNotes(test), detailWorkOf(chooseTestToExplain(test)).addCause()])
+}
+
+/** Stores the near miss in a final test. */
+export function addNearMiss(test: RowTest): Experiment<void> {
+  return detailWorkOf(test).addNearMiss()
+}
+
+/**
+ * Returns the test whose runs give a row its notes and its cause. Each proposal is compared with a copy of today's test.
+ * A copy with about the same results uses the details of its original, so that they are not tested again each time.
+ */
+function chooseTestToExplain(test: RowTest): RowTest {
+  const { original, main: mainMeasure, scenario } = test
+  if (!original || original.main !== mainMeasure) return test
+
+  const isAsInOriginal = (id: string, { reading }: WorstRun): boolean => {
+    const originalReading = original.worst.get(id)?.reading
+    if (!originalReading || original.statusFor(id) !== test.statusFor(id)) return false
+    // A note can state the number of failed records, so that must be equal. Of the other measures, only the main one must
+    // have about the same value.
+    if (isCountOfFailures(reading)) return originalReading.value === reading.value
+    if (id !== mainMeasure) return true
+    return compareReadings(labOf(scenario).measures[id], originalReading, reading, thresholds.sameCase) === 'same'
+  }
+  return [...test.worst].every(([id, worstRun]) => isAsInOriginal(id, worstRun)) ? original : test
+}
+
+/** Returns whether a reading counts failures, such as lost records. Only a count has a `noun`, such as `record`. */
+function isCountOfFailures(reading: Reading): boolean {
+  return Boolean(reading.noun) && reading.severity === 'failure'
+}
+
+/** Runs one case of a row with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
+export function* traceRowCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
+  const trial = { ...cases.trialOf(where), withTrace: true }
+  const [{ events, measured }] = yield [trial]
+  if (!measured?.trace) return undefined
+  const { trace, isSettled } = measured
+  // The search for a cause repeats this run with other values. If it has settled, those trials may each go on until they
+  // settle too. If not, they all get its length, so that they can be compared.
+  const length = { until: isSettled ? trial.plan.until : measured.until, extend: isSettled }
+  const scenario = cases.shown(where)
+  const subject = subjectOfTrial({ index: 0, scenario, measure, base: measured, length, trace, cost: events })
+  // `repeats` says that a count would go on growing in a longer run.
+  return { ...subject, repeats: !isSettled && !subject.isTime }
+}
+
+function* traceMainRun({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
+  if (!main || !worstOfMain) return undefined
+  return yield* traceRowCase(cases, worstOfMain.where, main)
+}
+
+function* findNotes(test: RowTest): Experiment<LabNote[]> {
+  const mainRun = yield* traceMainRun(test)
+  if (!mainRun) return []
+  const { scenario } = mainRun
+  const sentences: string[] = []
+  // `failure.measures` limits a row to a few measures, such as lost records. Other harm is expected there, and gets no
+  // note.
+  const testsAllMeasures = !test.failure.measures
+  for (const [id, { reading }] of test.worst) {
+    // A measure has no status if no requirement is about it.
+    const isUnrequiredHarm = isCountOfFailures(reading) && test.statusFor(id) === undefined
+    if (isUnrequiredHarm && testsAllMeasures) sentences.push(describeUnrequired(scenario, id, reading))
+  }
+  sentences.push(...labReviewOf(scenario).caveatsAbout(scenario))
+  const labNotes = yield* findLabNotes(test, mainRun)
+  return [...asNotes(sentences), ...labNotes]
+}
+
+/**
+ * Returns the lab's notes on a row's main run. Each figure of the row is from its own worst run. So if the main run loses
+ * no record and another one does, the notes about lost records are those of the other run.
+ */
+function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experiment<readonly LabNote[]> {
+  const readNotes = ({ trace, scenario }: CauseSubject): readonly LabNote[] =>
+    cases.model.notes?.(trace, scenario, 0) ?? []
+  let notes = readNotes(mainRun)
+  for (const [id, { reading, where }] of worst) {
+    const isCountAboveZero = reading.noun !== undefined && reading.value !== 0
+    const occursInMainRun = Boolean(mainRun.base.readings[id]?.value)
+    if (!isCountAboveZero || occursInMainRun) continue
+
+    const otherRun = yield* traceRowCase(cases, where, id)
+    // A note's `counts` has the ids of the measures that decide it by being 0 or not.
+    const isAboutCount = ({ counts = [] }: LabNote): boolean => counts.includes(id)
+    const notesAboutCount = otherRun ? readNotes(otherRun).filter(isAboutCount) : []
+    notes = [...notes.filter((note) => !isAboutCount(note)), ...notesAboutCount]
+  }
+  return notes
+}
+
+/** Returns what decides the row's main result, and a sentence about the cause of each measure that fails. */
+function* findRowCause(test: RowTest): Experiment<RowCause> {
+  const { cases, worstOfMain } = test
+  const isWorthExplaining = worstOfMain && (test.statusFor() === 'fails' || worstOfMain.reading.value >= NOTICED_MS)
+  if (!isWorthExplaining) return { why: new Map() }
+  const mainRun = yield* traceMainRun(test)
+  if (!mainRun) return { why: new Map() }
+
+  // A row that fails gets a large budget for the search. Any other row gets only the minimum.
+  const explanation = yield* explain(cases, mainRun, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
+  const decidingInput =
+    findSettingOfFailedRule(test) ??
+    findWhatClusterLacks(cases.model, mainRun, explanation) ??
+    explanation.decidingInputs.at(0)
+
+  const causeByMeasure = new Map<string, string>()
+  // A rule about the settings can fail a requirement whose measure is 0 in each run. No run shows a cause then.
+  if (test.statusFor() === 'fails' && worstOfMain.reading.value > 0)
+    causeByMeasure.set(mainRun.measure, describeCause(cases.model, mainRun, explanation))
+  for (const [id, { where, reading }] of test.worst) {
+    const needsCause = test.statusFor(id) === 'fails' && reading.value > 0 && !causeByMeasure.has(id)
+    if (!needsCause) continue
+    const otherRun = yield* traceRowCase(cases, where, id)
+    if (!otherRun) continue
+    const otherExplanation = yield* explain(cases, otherRun)
+    causeByMeasure.set(id, describeCause(cases.model, otherRun, otherExplanation))
+  }
+  return { why: withoutRepeats(causeByMeasure), decidedBy: decidingInput && nameDecidingInput(decidingInput) }
+}
+
+/** Finds the cause of a run's result by trials with other values. `cases` are those of the run's row. */
+export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0): Experiment<Explanation> {
+  const { model, scenario } = cases
+  const budgetEvents = Math.max(MIN_CAUSE_TRIALS * subject.cost, allowedEvents)
+  const tester = new Tester(model, subject.length, subject.cost, budgetEvents)
+
+  const otherCases = cases.first(OTHER_CASES)
+  const results = yield otherCases.map((where) => cases.trialOf(where))
+  // `arrange` puts a changed scenario into the same case, so that the search can try its changes there too.
+  const otherRuns = otherCases.map((where, index) => ({
+    ...where,
+    index,
+    readings: results[index].measured?.readings ?? {},
+    arrange: (changed: Scenario) => cases.arranged(where, changed),
+  }))
+  // Another run has the same problem if it has at least half the worst value.
+  const worstValue = subject.base.readings[subject.measure]?.value ?? 0
+  const samples = otherRuns.filter(({ readings }) => 2 * (readings[subject.measure]?.value ?? 0) >= worstValue)
+
+  // The suspects are the inputs that the search varies. A timeout that has not expired is taken out, or it would get the
+  // blame: lowered from 30 s to 15 s, it shortens the wait in a pause of 25 s, but at 30 s it had no part in that wait.
+  const candidates = findCauseCandidates(model, subject)
+  const suspects = candidates.suspects.filter((input) => !candidates.unexpired.includes(input))
+  const cause = yield* findCause(subject, tester, { scenario, samples }, { ...candidates, suspects })
+  return writeCauseExplanation(model, subject, cause)
+}
+
+/** Returns the setting because of which a rule fails the main measure, although its worst run passes. */
+function findSettingOfFailedRule(test: RowTest): DecidingInput | undefined {
+  for (const [index, requirement] of test.required.entries()) {
+    if (requirement.id !== test.main) continue
+    // A doubt is something that overrides the readings of a run. If it is a rule that fails the requirement, its `cause` is
+    // the key of the setting.
+    const key = test.tallyOf(index).worst.doubts?.find((doubt) => doubt.cause)?.cause
+    if (key) return { key, value: String(settingValue(test.scenario, 0, key)?.value), text: '' }
+  }
+  return undefined
+}
+
+/**
+ * Returns what the cluster lacks, such as `the controllers’ majority`, as the lab reads it from the trace. That is used if
+ * the trials blame a fault for a wait that does not end (`atLeast`), or if they found no cause. Such runs are long, so the
+ * budget can end before the faults are confirmed as the cause.
+ */
+function findWhatClusterLacks(model: LabModel, run: CauseSubject, { cause }: Explanation): DecidingInput | undefined {
+  const { trace, scenario, measure, base } = run
+  const isEndlessAfterFault = cause.kind === 'fault' && base.readings[measure]?.atLeast
+  if (cause.kind !== 'none' && !isEndlessAfterFault) return undefined
+  const text = model.statements(trace, scenario, measure).at(0)?.lacking
+  return text ? { text } : undefined
+}
+
+/** Returns the sentence about a cause. If the trials found none, it says what the trace shows. */
+function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: Explanation): string {
+  if (cause.kind !== 'none') return toPlainText(sentence)
+  const [observation] = model.statements(run.trace, run.scenario, run.measure)
+  return toPlainText(observation ? asSentence(observation.text) : sentence)
+}
+
+/**
+ * Replaces each text by the longest one that contains it. A wait and the records that fail in it have one cause, and the
+ * row shows equal texts only once.
+ */
+function withoutRepeats(causeByMeasure: ReadonlyMap<string, string>): Map<string, string> {
+  const longestFirst = [...causeByMeasure.values()].sort((a, b) => b.length - a.length)
+  const merged = new Map<string, string>()
+  for (const [id, text] of causeByMeasure) merged.set(id, longestFirst.find((other) => other.includes(text)) ?? text)
+  return merged
+}
+
+/**
+ * Returns the name of the input, with `(consumers)` if it is theirs. The producer has settings with the same names, and
+ * only the consumers' keys have a prefix.
+ */
+function nameDecidingInput(input: DecidingInput): RichText {
+  const name = describeDecidingInput(withKafkaKey(input))
+  const isOfConsumers = input.key !== undefined && withoutPrefix(input.key) !== input.key
+  return isOfConsumers ? [...name, ' (consumers)'] : name
+}
+
+/** Looks for near misses in the cases with the longest waits. Returns the smallest margin of the first setting found. */
+function* findNearMiss(test: RowTest): Experiment<NearMiss | undefined> {
+  if (test.statusFor() !== 'holds') return undefined
+  const { cases, scenario, worst } = test
+  const requiredIds = test.required.map(({ id }) => id)
+  // A shortcut is a cheaper scenario, without consumers, that has the same values of some measures. If the requirements
+  // have one, they do not depend on the consumers. A wait that needs consumers, such as a stop of reads, then cannot bring
+  // them closer to a limit, and is left out.
+  const hasShortcut = (ids: readonly string[]): boolean => cases.model.shortcutFor?.(scenario, ids) !== undefined
+  const waitIds = labReviewOf(scenario).waits.filter((id) => !hasShortcut(requiredIds) || hasShortcut([id]))
+  const worstWaits = waitIds.map((id) => worst.get(id)).filter((run) => run !== undefined)
+  const longWaits = worstWaits.filter(({ reading }) => reading.value >= NOTICED_MS)
+
+  const knownReadings = [...worst.values()].map(({ readings }) => readings)
+  const searches = longWaits.map(({ where }) => nearMissesOf(cases, where, knownReadings, requiredIds))
+  const nearMisses = (yield* together(searches)).flat()
+  const ofFirstSetting = nearMisses.filter(({ key }) => key === nearMisses[0].key)
+  return ofFirstSetting.sort((a, b) => a.margin - b.margin).at(0)
+}

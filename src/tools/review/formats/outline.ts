@@ -1,0 +1,218 @@
+// What the document of a review says, and in which order.
+//
+// The document is for a meeting: the verdict, the changes, one table, the pictures, what still fails, and the assumptions. It leaves
+// out what the table shows, and the method. The page and the JSON have that.
+
+import { differencesOf } from '../../../analysis/export/differences.ts'
+import { type Block, heading, paragraph } from '../../../analysis/export/document/blocks.ts'
+import { version } from '../../../analysis/export/version.ts'
+import type { Advice } from '../../../analysis/results/analysis.ts'
+import { ownerOf, realKeyOf } from '../../../analysis/results/applied.ts'
+import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { code, joinRichText, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
+import { partOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { assumedSizesOf } from '../assumedSizes.ts'
+import { headlineOf, uncountedNotesOf } from '../headline.ts'
+import { labReviewOf } from '../rows.ts'
+import { sharedSystemOf } from '../sharedDraft.ts'
+import { changedRowsOf, listedRowsOf } from '../shownRows.ts'
+import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
+import {
+  describeRequirements,
+  describeSample,
+  describeUpgrade,
+  describeWhere,
+  formatRowCount,
+  SCOPE,
+} from '../words.ts'
+import type { DocumentOptions, Pictures } from './blocks.ts'
+import { reasonsOf, type Topic } from './reasons.ts'
+import { comparisonTable, resultsTable } from './tables.ts'
+
+type Level = 2 | 3
+
+const list = (items: readonly RichText[]): Block[] =>
+  items.length > 0 ? [{ kind: 'list', items: items.map((text) => ({ text })) }] : []
+const labeled = (label: string, text: RichText): RichText => [strong(`${label}:`), ' ', ...text]
+const sentences = (texts: readonly string[]): RichText[] => texts.map((text) => [text])
+
+type Part = Block | Pictures
+
+const section = (level: Level, title: string, blocks: readonly Part[]): Part[] =>
+  blocks.length > 0 ? [heading(level, title), ...blocks] : []
+
+/** For a format without pictures. */
+export const outlineOf = (review: Review, options: DocumentOptions): Block[] =>
+  outlineWithPicturesOf(review, options).filter((part) => part.kind !== 'pictures')
+
+/** The review must be complete. */
+export function outlineWithPicturesOf(review: Review, options: DocumentOptions): Part[] {
+  const { date, notes = [], problems = [] } = options
+  const { system, variants } = review
+  const upgrade = describeUpgrade(review)
+  const hasVariants = variants.length > 1
+  const ofVariants = (itemsOf: (variant: VariantReview) => readonly RichText[]): RichText[] =>
+    saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) })))
+  const facts = labReviewOf(system)
+    .factsOf(system)
+    .map(({ main, detail }) => `${capitalize(main)} (${detail}).`)
+  const settings = ofVariants((variant) => changedSettingsOf(variant.system))
+  const assumed = ofVariants((variant) => sentences(variant.assumed))
+  const leftOut = ofVariants((variant) => {
+    const reasons = reasonsOf(variant)
+    return sentences(variant.leftOut.filter((sentence) => !reasons.some(({ text }) => text.includes(sentence))))
+  })
+  const described = system.title ? labeled(system.title, [facts.join(' ')]) : [facts.join(' ')]
+  return [
+    { kind: 'heading', level: 1, text: headlineOf(review) },
+    ...uncountedNotesOf(review).map((text) => paragraph(...labeled('Not counted', [text]))),
+    ...sizeBlocks(system),
+    paragraph(`${describeRequirements(review)} ${SCOPE}`),
+    ...section(2, 'Parts of the configuration that could not be used', list(sentences(problems))),
+    ...(hasVariants
+      ? section(2, 'Comparison', [comparisonTable(review), ...(upgrade ? [paragraph(upgrade)] : [])])
+      : []),
+    ...variants.flatMap((variant) =>
+      hasVariants
+        ? section(2, variant.name, variantBlocks(review, variant, 3, options))
+        : variantBlocks(review, variant, 2, options),
+    ),
+    ...variants
+      .flatMap((variant) => premiseLinksOf(partOf(system.lab, 'model'), variant.system))
+      .map(({ label, scenario }): Block => ({ kind: 'link', text: label, scenario })),
+    ...section(2, 'System', list([described, ...settings])),
+    ...section(2, 'Assumed', list(assumed)),
+    ...section(2, 'Not simulated', list(leftOut)),
+    ...section(2, 'Configuration files', list(sentences(notes))),
+    { kind: 'link', text: 'Open the review', scenario: sharedSystemOf(review) },
+    paragraph(`Simulated with Timeout Lab ${version} on ${date}. ${describeSample(review)}`),
+  ]
+}
+
+/** The verdict is about these sizes, so they stand next to it. */
+function sizeBlocks(system: Scenario): Block[] {
+  if (system.example) return [paragraph(...labeled('Example', ['This is the example system of Timeout Lab.']))]
+  const sizes = assumedSizesOf(system).map(({ text }) => text)
+  return sizes.length > 0
+    ? [paragraph(...labeled('Assumed, because you did not state it', [`${formatList(sizes)}.`]))]
+    : []
+}
+
+/** Each item once. One that only some of the sources have starts with their names. */
+function saidOnce(sources: readonly { readonly name: string; readonly items: readonly RichText[] }[]): RichText[] {
+  const all = sources.flatMap(({ name, items }) => items.map((item) => ({ name, item })))
+  return [...groupBy(all, ({ item }) => toPlainText(item)).values()].map((same) =>
+    same.length < sources.length ? labeled(formatList(same.map(({ name }) => name)), same[0].item) : same[0].item,
+  )
+}
+
+/** A line for each owner. `system` has 1 variant. */
+function changedSettingsOf(system: Scenario): RichText[] {
+  // The first row is the release.
+  const changed = differencesOf({ scenario: system, model: partOf(system.lab, 'model') }).slice(1)
+  const byOwner = groupBy(changed, ({ label, isKey }) =>
+    isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior',
+  )
+  return [...byOwner].map(([owner, own]) => {
+    const items = own.map(({ label, isKey, values: [value] }) => [
+      isKey ? code(`${realKeyOf(label)}=${value}`) : `${label} (${value})`,
+    ])
+    return [`${owner}: `, ...joinRichText(items, ', ')]
+  })
+}
+
+/** The near misses and the caveats of a row with the changes, and then today's. */
+const notesOf = (today: FailureResult, changed: FailureResult): string[] =>
+  [changed, today].flatMap(({ nearMiss, caveats }) => [...(nearMiss ? [nearMiss.text] : []), ...caveats])
+
+/** Notes have numbers, which the rows refer to. So one that many rows share is written once. */
+function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: DocumentOptions): Block[] {
+  const changedRows = changedRowsOf(variant)
+  const last = changedRows ?? variant.rows
+  const ofRows = variant.rows.map((row, n) => notesOf(row, last[n]))
+  const notes = [...new Set(listedRowsOf(variant).flatMap((row) => ofRows[variant.rows.indexOf(row)]))]
+  const common = notes.filter((text) => ofRows.every((own) => own.includes(text)))
+  const numbered = notes.filter((text) => !common.includes(text))
+  const numbers = ofRows.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
+  const hasFailingRow = [...variant.rows, ...last].some(({ status }) => status === 'fails')
+  const item = (label: string, text: string): RichText =>
+    labeled(last.some((row) => notesOf(row, row).includes(text)) ? label : `${label}, today`, [text])
+  return [
+    paragraph(
+      'Each value is the worst that the runs of that failure found.',
+      isPlainText && hasFailingRow ? ' A value with "!" misses a requirement.' : '',
+      changedRows
+        ? ' An arrow leads from today’s value to the value with the changes. The review stops testing a failure once a requirement is missed, so the real worst value can be higher.'
+        : '',
+    ),
+    resultsTable(review, variant, numbers),
+    ...list([
+      ...numbered.map((text, n) => item(`Note ${n + 1}`, text)),
+      ...common.map((text) => item('All failures', text)),
+    ]),
+  ]
+}
+
+function variantBlocks(review: Review, variant: VariantReview, level: Level, options: DocumentOptions): Part[] {
+  const { rejection, changes } = variant
+  const changedRows = changedRowsOf(variant)
+  const first = [
+    ...section(level, 'Kafka does not start', rejection === undefined ? [] : [paragraph(rejection)]),
+    ...section(level, 'Changes', changes ? [...ownershipBlocks(changes), ...changes.advice.flatMap(adviceBlocks)] : []),
+  ]
+  if (rejection !== undefined && !changedRows) return first
+  const reasons = reasonsOf(variant)
+  const about = (topic: Topic): Block[] =>
+    list(reasons.filter((each) => each.topic === topic).map(({ rows, text }) => labeled(rows, [text])))
+  const said = [...reasons.map(({ text }) => text), rejection ?? '']
+  const pictures: Pictures = { kind: 'pictures', variant: review.variants.indexOf(variant), said }
+  // The user's proposal can make a row fail that holds today.
+  const failsWithChanges = changes?.isOwn ? 'What fails with the changes' : 'What still fails'
+  return [
+    ...first,
+    ...section(level, 'Results', [...resultBlocks(review, variant, options), pictures]),
+    ...section(level, changedRows ? failsWithChanges : 'What fails', about('fails')),
+    ...section(level, 'What was not tested', about('untested')),
+    ...section(level, 'What fails without the changes', about('fixed')),
+    ...section(level, 'Also recommended, but not tested', list(sentences(changes?.recommended ?? []))),
+  ]
+}
+
+/** Says that the changes are the user's proposal, and what its test found. */
+function ownershipBlocks({ isOwn, rejection, advice, rows }: Changes): Block[] {
+  if (!isOwn) return []
+  const whose = 'This is the user’s own proposal, so the review did not search for changes.'
+  if (rejection !== undefined) return [paragraph(whose), paragraph(...labeled('It was not tested', [rejection]))]
+  if (advice.length === 0) return [paragraph(`${whose} The proposal is to change nothing.`)]
+  const verdicts = VERDICT_VERBS.flatMap(([status, verb]) => {
+    const withStatus = rows.filter((row) => row.status === status)
+    return withStatus.length > 0 ? `${verb} in ${formatRowCount(withStatus)}` : []
+  })
+  const inPart = rows.filter(({ status, uncounted }) => status === 'holds' && uncounted)
+  const part = inPart.length > 0 ? ` They hold only in part ${describeWhere(inPart)}.` : ''
+  return [paragraph(`${whose} With the proposal, the requirements ${verdicts.join(', and ')}.${part}`)]
+}
+
+const VERDICT_VERBS = [
+  ['fails', 'are missed'],
+  ['not tested', 'are not tested'],
+  ['holds', 'hold'],
+] as const
+
+/** A change has 1 heading, because its result and costs are those of all its parts. */
+const adviceBlocks = ({ applied, result, note, costs }: Advice): Block[] => [
+  paragraph(strong(applied.map(({ heading }) => heading).join('. '))),
+  ...applied
+    .filter(({ lines }) => lines.length > 0)
+    .map(
+      ({ owner, lines, syntax }): Block => ({
+        kind: 'code',
+        lines: applied.length > 1 ? [`# ${capitalize(owner)}`, ...lines] : lines,
+        syntax,
+      }),
+    ),
+  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(({ text }) => `Drawback: ${text}`)])),
+]

@@ -1,0 +1,83 @@
+// A review as plain data, for JSON and the library.
+
+import { changeReportsOf, measureReportsOf } from '../../../analysis/export/report.ts'
+import { version } from '../../../analysis/export/version.ts'
+import { normalizeSpaces } from '../../../analysis/results/text/transcript.ts'
+import { formatRequirement } from '../../../analysis/trials/requirement.ts'
+import { toPlainText } from '../../../base/core/text/richText.ts'
+import { encode } from '../../../base/scenario/link/link.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { assumedSizesOf } from '../assumedSizes.ts'
+import { headlineOf } from '../headline.ts'
+import { failureScenarioOf } from '../rowTest.ts'
+import { sharedSystemOf } from '../sharedDraft.ts'
+import type { FailureResult, Review, VariantReview } from '../types.ts'
+import { describeUncounted } from '../uncounted.ts'
+import { describeTests, statusOfReview, statusOfRows } from '../words.ts'
+import type { FailureReport, ReviewedVariant, ReviewReport } from './reportTypes.ts'
+
+/** The review must be complete. */
+export function reviewReportOf(review: Review, notes: readonly string[] = []): ReviewReport {
+  const variants = review.variants.map(variantReportOf)
+  const { name: _, kafka: __, status: ___, ...first } = variants[0]
+  const assumedSizes = assumedSizesOf(review.system).map(({ text }) => normalizeSpaces(text))
+  return {
+    version,
+    link: `#${encode(sharedSystemOf(review))}`,
+    headline: normalizeSpaces(toPlainText(headlineOf(review))),
+    status: statusOfReview(review),
+    ...(assumedSizes.length > 0 && { assumedSizes }),
+    requirements: review.requirements.map(formatRequirement).map(normalizeSpaces),
+    ...first,
+    tested: normalizeSpaces(describeTests(review).join(' ')),
+    notes,
+    variants,
+  }
+}
+
+function variantReportOf(variant: VariantReview): ReviewedVariant {
+  const { name, system, rejection, rows, changes, assumed, method, leftOut } = variant
+  const [status, changedRows] = [statusOfRows(rows), changes?.rows ?? rows]
+  return {
+    name,
+    kafka: system.variants[0].kafka,
+    status,
+    holds: status === 'holds',
+    ...(rejection !== undefined && { rejection }),
+    failures: rows.map((row) => failureReportOf(system, row)),
+    changes: changeReportsOf(changes?.advice ?? []),
+    ...(changes?.isOwn && { isOwnProposal: true }),
+    ...(changes?.rejection !== undefined && { proposalProblem: normalizeSpaces(changes.rejection) }),
+    holdsWithChanges: statusOfRows(changedRows) === 'holds',
+    failuresWithChanges: changedRows.map((row) => failureReportOf(changes?.system ?? system, row)),
+    unmet: (changes?.unmet ?? []).map(({ failure, requirement, sentences }) => ({
+      failure,
+      requirement: normalizeSpaces(requirement),
+      text: normalizeSpaces(sentences.join(' ')),
+    })),
+    recommended: changes?.recommended ?? [],
+    assumed: [...assumed, ...method].map(normalizeSpaces),
+    notSimulated: leftOut.map(normalizeSpaces),
+  }
+}
+
+function failureReportOf(system: Scenario, row: FailureResult): FailureReport {
+  const { failure, status = 'not tested', scenario, nearMiss, decidedBy, uncounted } = row
+  const readings = Object.entries(row.outcomes).map(([id, outcome]) => [id, outcome?.reading])
+  return {
+    id: failure.id,
+    title: normalizeSpaces(failure.title),
+    detail: normalizeSpaces(failure.detail),
+    holds: status === 'holds',
+    status,
+    measures: measureReportsOf(scenario, Object.fromEntries(readings)),
+    link: `#${encode({ ...failureScenarioOf(system, failure), requirements: scenario.requirements ?? [] })}`,
+    worst: `#${encode(scenario)}`,
+    runs: row.runs,
+    problems: row.problems.map(normalizeSpaces),
+    caveats: row.caveats.map(normalizeSpaces),
+    ...(uncounted && { notCounted: normalizeSpaces(describeUncounted(uncounted)) }),
+    ...(nearMiss && { nearMisses: [{ key: nearMiss.key, margin: nearMiss.margin, measure: nearMiss.measure }] }),
+    ...(decidedBy && { decidedBy: normalizeSpaces(toPlainText(decidedBy)) }),
+  }
+}

@@ -1,0 +1,105 @@
+// Builds the tables of a review's document, in a form that is the same for text, Markdown and HTML. The table of results
+// has a row for each failure. A cell that the proposed changes alter also has today's content, in `before`:
+//
+//   Failure             Result          Failed     Decided today by
+//   A follower stalls   fails → holds   801 → 0    request.timeout.ms 30 s
+//
+// A review of several variants also gets a table that compares them.
+
+import type { DocumentCell, DocumentTable } from '../../../analysis/export/document/blocks.ts'
+import { isEqual } from '../../../base/core/isEqual.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { toPlainText } from '../../../base/core/text/richText.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { labReviewOf } from '../rows.ts'
+import { changedRowsOf, comparedValuesOf, findWaitScaleMs, hasArrow, listedRowsOf, waitBarOf } from '../shownRows.ts'
+import type { FailureResult, Review, VariantReview } from '../types.ts'
+import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
+
+/** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.rows`. */
+export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
+  const { measures } = labOf(review.system)
+  const changedRows = changedRowsOf(variant)
+  // A cell with a wait has a bar. This is the wait that fills it.
+  const barScaleMs = findWaitScaleMs(review)
+  const measureHeadings = review.columns.map((id) => capitalize(measures[id].column))
+  const header = ['Failure', 'Result', ...measureHeadings, changedRows ? 'Decided today by' : 'Decided by']
+
+  const rows = listedRowsOf(variant).map((today) => {
+    const index = variant.rows.indexOf(today)
+    const changed = changedRows?.[index] ?? today
+    const cells: DocumentCell[] = [
+      { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
+      { ...compareVerdicts(today, changed), note: formatNoteNumbers(noteNumbers[index]) },
+      ...review.columns.map((id) => compareValues(review, today, changed, id, barScaleMs)),
+      { text: today.decidedBy ?? [] },
+    ]
+    return { cells }
+  })
+  return { kind: 'table', header, rows }
+}
+
+/** Returns a column for each variant. A cell has the verdict, and the values that fail or in which the variants differ. */
+export function comparisonTable(review: Review): DocumentTable {
+  const header = ['Failure', ...review.variants.map(({ name }) => name)]
+  const rows = comparisonOf(review).map(({ failure, rows: resultByVariant }) => {
+    const valuesByVariant = comparedValuesOf(review, resultByVariant)
+    const variantCells = resultByVariant.map((result, variant): DocumentCell => {
+      if (!result) return { text: ['does not apply'] }
+      return { ...buildVerdictCell(result), note: valuesByVariant[variant] }
+    })
+    return { cells: [{ text: [failure.title] }, ...variantCells] }
+  })
+  return { kind: 'table', header, rows }
+}
+
+/** Returns the cell with a row's verdicts. A verdict that the changes leave as it is stands once. */
+function compareVerdicts(today: FailureResult, changed: FailureResult): DocumentCell {
+  const todayCell = buildVerdictCell(today)
+  const changedCell = buildVerdictCell(changed)
+  const isSame = toPlainText(todayCell.text) === toPlainText(changedCell.text)
+  return isSame ? changedCell : { ...changedCell, before: todayCell }
+}
+
+function buildVerdictCell(row: FailureResult): DocumentCell {
+  const verdict = verdictOf(row)
+  if (row.status === 'fails') return { text: [verdict], tone: 'failed' }
+  if (row.status !== 'holds') return { text: [verdict], tone: 'near' }
+  // The row holds, but its runs miss a requirement that it does not count. For example, records fail in a row that only
+  // tests that none are lost.
+  if (row.uncounted) return { text: [verdict, ' in part'], tone: 'near' }
+  return { text: [verdict], tone: 'plain' }
+}
+
+/** Returns the cell with the worst value of a measure. It has both values if they clearly differ. */
+function compareValues(
+  review: Review,
+  today: FailureResult,
+  changed: FailureResult,
+  measureId: string,
+  barScaleMs: number,
+): DocumentCell {
+  const todayCell = buildValueCell(review, today, measureId, barScaleMs)
+  const changedCell = buildValueCell(review, changed, measureId, barScaleMs)
+  // `hasArrow` is true if the changes clearly alter the value. Today has no runs if Kafka rejects its settings.
+  const showsBoth = hasArrow(review, measureId, today, changed) || today.runs === 0
+  // `earlier` is the bar of today's wait, which is drawn with the new one.
+  if (showsBoth) return { ...changedCell, before: todayCell, earlier: todayCell.bar }
+  // The two values are about equal. If they read differently, today's stands for both, as in the page.
+  return isEqual(todayCell.text, changedCell.text) ? changedCell : todayCell
+}
+
+function buildValueCell(review: Review, row: FailureResult, measureId: string, barScaleMs: number): DocumentCell {
+  const cell = buildReviewCell(review, row, measureId)
+  const note = row.uncounted?.measures.includes(measureId) ? 'not counted' : cell.note
+  const reading = row.outcomes[measureId]?.reading
+  const isWait = labReviewOf(review.system).waits.includes(measureId)
+  const bar = reading && isWait ? waitBarOf(reading, barScaleMs) : undefined
+  return { ...cell, note, text: [cell.text], bar }
+}
+
+/** Returns `note 1`, `notes 1, 3`, or an empty string. */
+function formatNoteNumbers(numbers: readonly number[]): string {
+  if (numbers.length === 0) return ''
+  return numbers.length > 1 ? `notes ${numbers.join(', ')}` : `note ${numbers[0]}`
+}

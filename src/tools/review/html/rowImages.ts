@@ -1,0 +1,104 @@
+// The picture of each failing row of a review, as SVG for a document. It has the same bands as the page's picture.
+//
+// The pictures of one failure have the same axis in all variants, so that 2 releases can be compared by eye. They take
+// their colors and their font from the HTML around them.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { bandsBlock } from '../../../drawing/image/bands.ts'
+import { sheetOf } from '../../../drawing/image/sheet.ts'
+import { element } from '../../../drawing/svg/xml.ts'
+import { type KeptLanes, type RowLanes, rowLanesOf } from '../rowLanes.ts'
+import {
+  bandOf,
+  type DrawnCase,
+  type DrawnRow,
+  drawnCaseOf,
+  drawnRowsOf,
+  type PlannedBand,
+  type RanBand,
+} from '../rowPicture.ts'
+import { bandHeadOf, describeDrawnCase } from '../rowTexts.ts'
+import { listedRowsOf, mainMeasureOf } from '../shownRows.ts'
+import type { Failure, Review } from '../types.ts'
+import { requiredIn } from '../words.ts'
+
+/** In pixels. On A4 paper, the smallest text is then still 8 pt. */
+export const ROW_IMAGE_WIDTH = 780
+
+export type RowImage = {
+  /** The index of the variant. */
+  readonly variant: number
+  readonly failure: Failure
+  /** Which case is drawn: `This is the worst of 62 runs.` */
+  readonly runs: string
+  /** An `<svg>` element for an HTML document. */
+  readonly svg: string
+}
+
+type Subject = Pick<RowImage, 'variant' | 'failure'> & {
+  readonly measure: string
+  readonly rows: readonly DrawnRow[]
+  readonly drawn: DrawnCase
+}
+
+/** The rows that fail today or with the changes, in the order of the list. A system that Kafka rejects has no run to draw. */
+function subjectsOf(review: Review): Subject[] {
+  return review.variants.flatMap((reviewed, variant) =>
+    listedRowsOf(reviewed).flatMap((today) => {
+      const rows = drawnRowsOf(reviewed, today)
+      const failing = rows.find(({ row }) => row.status === 'fails')
+      if (!failing) return []
+      const measure = mainMeasureOf(review, failing.row)
+      return { variant, failure: today.failure, measure, rows, drawn: drawnCaseOf(review, rows, measure) }
+    }),
+  )
+}
+
+/** The review must have its verdicts. `run` gets one band at a time, and only the runs of one failure are kept at once. */
+export async function rowImagesOf(
+  review: Review,
+  run: (band: PlannedBand) => RanBand | Promise<RanBand>,
+): Promise<RowImage[]> {
+  const subjects = subjectsOf(review)
+  const images: RowImage[] = []
+  for (const same of groupBy(subjects, ({ failure }) => failure.id).values()) {
+    const ran: RanBand[][] = []
+    for (const { rows, drawn } of same) {
+      const own: RanBand[] = []
+      for (const { name, row } of rows) own.push(await run(bandOf(name, row.declared, drawn.where)))
+      ran.push(own)
+    }
+    const lanesOf = ({ variant, failure, measure }: Subject, n: number, kept?: KeptLanes): RowLanes => {
+      const proposal = review.variants[variant].changes?.proposal
+      return rowLanesOf(failure, ran[n], measure, { kept, proposal, required: requiredIn(review, failure) })
+    }
+    const lanes = same.map((subject, n) => lanesOf(subject, n))
+    const until = Math.max(...lanes.map((each) => each.until))
+    for (const [n, subject] of same.entries())
+      images[subjects.indexOf(subject)] = imageOf(review, subject, ran[n], lanesOf(subject, n, { ...lanes[n], until }))
+  }
+  return images
+}
+
+function imageOf(
+  review: Review,
+  { rows, drawn, variant, failure }: Subject,
+  bands: readonly RanBand[],
+  lanes: RowLanes,
+): RowImage {
+  const sheet = sheetOf('inherited', ROW_IMAGE_WIDTH)
+  const heads = bands.map((band, n) => bandHeadOf(review, rows[n].row, band, lanes.measures))
+  const { xml, height } = bandsBlock({ ...lanes, scenario: lanes.declared, heads }, sheet)
+  const label = bands
+    .map((band, n) => bandHeadOf(review, rows[n].row, band, []))
+    .map(({ name, release, figures }) => [`${name}: ${release}`, ...figures.map(({ words }) => words.join(''))])
+    .flatMap((sentences) => sentences.map((sentence) => `${sentence}.`))
+    .join(' ')
+  const root = { viewBox: `0 0 ${sheet.width} ${height}`, role: 'img', 'aria-label': label }
+  return {
+    variant,
+    failure,
+    runs: describeDrawnCase(drawn, rows.length),
+    svg: element('svg', root, element('defs', {}, sheet.patterns.join('\n')) + xml),
+  }
+}

@@ -1,0 +1,78 @@
+// Reads configuration files, and gives their release and their settings to a system.
+
+import type { Library, ReadOptions } from '../../../../analysis/configFiles/context.ts'
+import { isReferenceTo } from '../../../../analysis/configFiles/givenFiles.ts'
+import { hasNoSettings, readInput } from '../../../../analysis/configFiles/read.ts'
+import type { ConfigInput } from '../../../../analysis/configFiles/types.ts'
+import { isEqual } from '../../../../base/core/isEqual.ts'
+import { unreadLines, withOpenSettings } from '../../../../base/scenario/edit/openSettings.ts'
+import { renameOutdatedVariants } from '../../../../base/scenario/edit/variantNames.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import type { ConfigurationFile, WithConfigurations } from '../../configured.ts'
+import { withReadFiles } from './files/apply.ts'
+import { withoutIdleConsumers, withZonesOfFiles } from './files/assumedSizes.ts'
+import { brokenFindingsOf } from './files/brokenFindings.ts'
+import { defaultsToLibrdkafka } from './files/clients.ts'
+import { withConcurrency } from './files/concurrency.ts'
+import { factsIn, listOpenSettingsFromFacts, withNewTopic } from './files/facts.ts'
+import { withReleaseOf } from './files/release.ts'
+import { type ReadFile, Remarks } from './files/remarks.ts'
+import { review } from './system.ts'
+
+/** A file that another one names, such as an `env_file`, need not have Kafka settings. */
+function readAll(system: Scenario, files: readonly ConfigurationFile[], options?: ReadOptions): ReadFile[] {
+  const named = new Set<ConfigurationFile | undefined>()
+  const read = files.map(({ name, text }) => {
+    const fileAt = (reference: string): string | undefined => {
+      const file = files.find((each) => isReferenceTo(each.name, name, reference))
+      named.add(file)
+      return file?.text
+    }
+    const readFor = (library?: Library): ConfigInput =>
+      readInput(text, { name: name.split(/[/\\]/).at(-1), fileAt, library, needsFinalValues: true, ...options })
+    return { name: name.replace(/\p{Cc}/gu, ''), input: readFor(), readFor }
+  })
+  const isForLibrdkafka = defaultsToLibrdkafka(system, read)
+  return read
+    .filter(({ input }, index) => !named.has(files[index]) || !hasNoSettings(input))
+    .map(({ name, input, readFor }) => ({ name, input: isForLibrdkafka(input) ? readFor('librdkafka') : input }))
+}
+
+export const withConfigurations: WithConfigurations = (given, files, { keepsRelease = false, omitted = [] } = {}) => {
+  const remarks = new Remarks()
+  const alone = readAll(given, files)
+  const system = withReleaseOf(given, alone, keepsRelease, remarks)
+  // The defaults of a framework depend on the release, and one file can define the placeholders of another.
+  const placeholders = factsIn(alone, 'placeholder').map(({ name }) => name)
+  const all = readAll(given, files, {
+    kafka: system.variants[0].kafka,
+    placeholders,
+    hasImplied: true,
+    isDeployed: true,
+  })
+  // Nobody has chosen the sizes of the usual system.
+  const isUsual = isEqual(given.world, review.usualSystem.world)
+  const zoned = omitted.includes('zones') ? withZonesOfFiles(system, all, remarks) : system
+  const configured = withReadFiles(
+    withConcurrency(zoned, all, omitted.includes('consumers'), remarks),
+    all.flatMap(withNewTopic),
+    remarks,
+    isUsual ? ['partitions', 'replicas'] : omitted,
+  )
+  // The link of a review must not hold either if a part of the files is missing.
+  const isIncomplete =
+    configured.problems.length > 0 &&
+    !remarks.open.some(({ key, reason }) => reason === 'rejected' || (reason === 'ignored' && key === 'acks'))
+  const broken = all
+    .filter(({ name }) => configured.problems.every(({ path }) => path !== name))
+    .flatMap((file) => brokenFindingsOf(file, system))
+  const guessesConsumers = omitted.includes('consumers') && factsIn(all, 'concurrency').length === 0
+  const sized = guessesConsumers ? withoutIdleConsumers(configured.system) : configured.system
+  const marked = withOpenSettings(sized, [
+    ...listOpenSettingsFromFacts(all, sized),
+    ...broken.map(({ open }) => open),
+    ...(isIncomplete ? [unreadLines] : []),
+  ])
+  const notes = [...configured.notes, ...broken.map(({ note }) => note)]
+  return { ...configured, notes, system: renameOutdatedVariants(given, marked) }
+}

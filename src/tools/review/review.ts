@@ -1,0 +1,185 @@
+// Runs a review, the most urgent work first. The order changes no result.
+//
+// A `ReviewWork` has all tests of one system: today's, the search, and those of the user's latest proposals. A review
+// continues the ones that its question needs. For example, the user proposes 20 s while the search runs. The next review
+// finds today's rows done, and tests only the proposal. If the user then returns to ours, the search continues.
+
+import { isBad } from '../../analysis/results/measures.ts'
+import { KnownTrials } from '../../base/runs/knownTrials.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { addCause, addNearMiss, addNotes } from './details.ts'
+import { withoutLocks } from './locks.ts'
+import { openQuestionsOf } from './openQuestions.ts'
+import { ownEntriesOf, proposedIn } from './proposal.ts'
+import { ProposalTest } from './proposalTest.ts'
+import type { ReviewQuestion } from './question.ts'
+import { isListed } from './rowCosts.ts'
+import { notesOfTest } from './rowResult.ts'
+import { labReviewOf } from './rows.ts'
+import { ROWS_AT_ONCE, type RowTest } from './rowTest.ts'
+import { Scheduler } from './scheduler.ts'
+import { ProposalSearch } from './search.ts'
+import { changedRowsOf } from './shownRows.ts'
+import { Today } from './today.ts'
+import type { FailureResult, Review, VariantReview } from './types.ts'
+import { pairRowTests, variantReviewOf } from './variantReview.ts'
+import { VariantWork } from './variantWork.ts'
+import { hasVerdicts, statusOfReview, verdictOf } from './words.ts'
+
+/** The tests of this many proposals are kept for Undo. */
+const MAX_PROPOSALS = 16
+/** About this share of the work comes before the last verdict. */
+const SHARE_OF_VERDICTS = 0.8
+/** A trial's key has about 1300 characters. A small system gets the most trials, about 15,000. */
+const MAX_KEY_CHARACTERS = 30_000_000
+/** A review with its causes has about 40 traces, of 1 MB each at 40 records per second. */
+const MAX_TRACE_BYTES = 100_000_000
+
+/** For reviews that follow each other as the user edits. It has room for all runs of a review, also those with a trace. */
+export const knownTrialsForEdits = (): KnownTrials => new KnownTrials(MAX_KEY_CHARACTERS, MAX_TRACE_BYTES)
+
+/** What the user is looking at. `row` is the id of the selected one. Without `needsAllCauses`, only that row gets its cause. */
+export type Focus = { readonly row?: string | undefined; readonly needsAllCauses: boolean }
+
+type Watcher = {
+  /** Gets the review as far as it is known, at once and then often. Without it, nobody would see a first draft, so there is none. */
+  readonly onProgress?: ((review: Review) => void) | undefined
+  /** It is read before each chunk of trials. */
+  readonly focus?: () => Focus
+}
+
+/** The lab's usual columns, and those that a requirement is about. */
+function columnsOf({ system, requirements }: ReviewQuestion, tests: readonly RowTest[]): string[] {
+  const { measures } = labOf(system)
+  const has = (id: string | undefined): boolean => tests.some(({ worst }) => worst.has(id ?? ''))
+  const occurs = (id: string): boolean => tests.some(({ worst }) => isBad(worst.get(id)?.reading))
+  const { waits } = labReviewOf(system)
+  const isUsual = (id: string): boolean =>
+    Boolean(measures[id].place) && has(id) && (!has(measures[id].yieldsTo) || occurs(id))
+  const placeOf = (id: string): number =>
+    waits.includes(id) ? waits.indexOf(id) - waits.length : (measures[id].place ?? Infinity)
+  return Object.keys(measures)
+    .filter((id) => isUsual(id) || requirements.some((each) => each.id === id))
+    .sort((a, b) => placeOf(a) - placeOf(b))
+}
+
+/** The questions of its methods may differ from the first one only in the proposals, in the locks, and in keys that change no result, such as the title. */
+export class ReviewWork {
+  private readonly todays: readonly Today[]
+  /** By the variant and its proposal, or else its locks. The least recently used comes first. */
+  private readonly works = new Map<string, VariantWork>()
+  private readonly scheduler: Scheduler
+
+  /** Reviews of similar systems can share `known`. For example, a new length of one failure leaves the other rows' runs as they are. */
+  constructor(question: ReviewQuestion, known = new KnownTrials()) {
+    this.todays = question.system.variants.map((_, variant) => new Today(question, variant))
+    this.scheduler = new Scheduler(known)
+  }
+
+  /** Shows entries such as `delivery.timeout.ms=60000` as our draft for a variant, unless it has changes already. */
+  startWith(question: ReviewQuestion, variant: number, entries: readonly string[]): void {
+    this.worksOf(question).at(variant)?.search?.startWith(entries)
+  }
+
+  /** What is known without a further run. */
+  knownReviewOf(question: ReviewQuestion): Review {
+    return resultOf(question, this.worksOf(question))
+  }
+
+  *review(question: ReviewQuestion, { onProgress, focus }: Watcher = {}): Experiment<Review> {
+    const works = this.worksOf(question)
+    let progress = 0
+    yield* this.scheduler.run(
+      () => inOrderOfUrgency(works, focus?.() ?? { needsAllCauses: true }, onProgress !== undefined),
+      () => {
+        if (!onProgress) return
+        const review = resultOf(question, works)
+        // New values of the search start their rows again.
+        progress = Math.max(progress, review.progress)
+        onProgress({ ...review, progress })
+      },
+    )
+    return { ...resultOf(question, works), activity: undefined, progress: 1 }
+  }
+
+  private worksOf(question: ReviewQuestion): VariantWork[] {
+    const { works } = this
+    const current = this.todays.map((today, variant) => {
+      const entries = ownEntriesOf(question.system, variant)
+      const key = JSON.stringify([variant, entries ?? { keep: question.system.keep }])
+      const own = (): ProposalTest =>
+        new ProposalTest(question, today, proposedIn(withoutLocks(question.system), variant, today.failures))
+      const work = works.get(key) ?? new VariantWork(today, entries ? own() : new ProposalSearch(question, today))
+      works.delete(key)
+      works.set(key, work)
+      return work
+    })
+    // A drag passes many values that are never tested. Searches are few and slow, so they all stay.
+    const others = [...works].filter(([, work]) => !work.search && !current.includes(work))
+    const latest = others.filter(([, { shown }]) => shown?.tests.some(({ runs }) => runs > 0)).slice(-MAX_PROPOSALS)
+    for (const [key] of others.filter((each) => !latest.includes(each))) works.delete(key)
+    return current
+  }
+}
+
+/** All work of a review. The scheduler starts it again after each chunk of trials. */
+function* inOrderOfUrgency(
+  works: readonly VariantWork[],
+  { row, needsAllCauses }: Focus,
+  wantsDraft: boolean,
+): Experiment<void> {
+  const searches = works.flatMap(({ search }) => search ?? [])
+  const selected = (): RowTest[] => (row === undefined ? [] : works.flatMap((work) => work.finishedTests(row)))
+  if (wantsDraft) yield* together(searches.map((search) => search.findDraft()))
+  yield* together(works.map((work) => work.begin()))
+  yield* together(works.map((work) => work.testRow(row)))
+  yield* together(works.map((work) => work.testAll()))
+  yield* together(searches.map((search) => search.explain()))
+  yield* together(selected().flatMap((test) => [addCause(test), addNearMiss(test)]))
+  const tests = works.flatMap((work) => work.finishedTests())
+  yield* together(tests.map(addNearMiss), 2 * ROWS_AT_ONCE)
+  yield* together(tests.map(needsAllCauses ? addCause : addNotes), 2 * ROWS_AT_ONCE)
+}
+
+/** The review as far as it is known. It also keeps today's values for the time after the next edit. */
+function resultOf(question: ReviewQuestion, works: readonly VariantWork[]): Review {
+  for (const { today, rows } of works)
+    for (const [row, { result }] of rows.entries()) today.lastCompared[row] = result ?? today.lastCompared[row]
+  const variants = works.map((work, variant) => variantReviewOf(question, variant, work))
+  const tests = [
+    ...new Set(
+      works
+        .flatMap(pairRowTests)
+        .filter(isListed)
+        .flatMap(({ before, after }) => [before, after]),
+    ),
+  ]
+  const shareOf = (isDone: (test: RowTest) => unknown): number => tests.filter(isDone).length / tests.length
+  return {
+    ...{ system: question.system, requirements: question.requirements, variants },
+    columns: columnsOf(question, tests),
+    openSettings: openQuestionsOf(
+      question.system,
+      works.map(({ today }) => today),
+    ),
+    activity: describeActivity(variants),
+    progress: SHARE_OF_VERDICTS * shareOf(({ isFinal }) => isFinal) + (1 - SHARE_OF_VERDICTS) * shareOf(notesOfTest),
+    runs: tests.reduce((sum, { runs }) => sum + runs, 0),
+  }
+}
+
+function describeActivity(variants: readonly VariantReview[]): string {
+  const done = (rows: readonly FailureResult[]): string =>
+    `${rows.filter((row) => verdictOf(row) !== 'testing').length} of ${rows.length} done`
+  if (variants.some(({ isTesting }) => isTesting.today))
+    return `Testing today’s settings: ${done(variants.flatMap(({ rows }) => rows))}`
+  if (hasVerdicts({ variants })) return 'Looking for causes and near misses'
+  const changed = variants.flatMap((variant) => changedRowsOf(variant) ?? [])
+  if (changed.some((row) => verdictOf(row) === 'testing')) return `Testing the changes: ${done(changed)}`
+  return statusOfReview({ variants }) === 'fails' ? 'Looking for changes' : 'Testing the worst runs'
+}
+
+/** The same question has the same review on every machine. `onProgress` gets it as far as it is known, at once and then often. */
+export const reviewOf = (question: ReviewQuestion, onProgress?: (review: Review) => void): Experiment<Review> =>
+  new ReviewWork(question).review(question, { onProgress })

@@ -1,0 +1,106 @@
+// Tests a row today and with changes, so that the 2 sides can be compared.
+//
+// Each side has its own test, and one that fails ends early. For example, today's test of a stall ends after 3 runs, in which
+// writes stop for up to 32 s. With a longer delivery timeout, it takes 41 runs, and finds 44 s. The change would seem to
+// cost 12 s. So the worst case of each measure on either side also runs on the other, and both sides then have 44 s.
+//
+// These runs go to copies of the tests. They can make the changes fail. They never change today's verdict, because that
+// decides the exit code, which must not depend on a proposal.
+
+import { type Case, keyOfCase } from '../../analysis/trials/cases.ts'
+import { formatRequirement } from '../../analysis/trials/requirement.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { resumable } from './resumable.ts'
+import type { RowTest } from './rowTest.ts'
+
+export type ComparedRow = {
+  readonly before: RowTest
+  readonly after: RowTest
+  /** The cases that both sides have run. */
+  readonly shared: readonly Case[]
+  /** A sentence, if such a case misses a requirement today although today's own test does not fail. */
+  readonly warning: string | undefined
+}
+
+export class RowComparison {
+  /** Undefined until `test` has ended. */
+  result: ComparedRow | undefined
+  readonly test = resumable(() => this.compare())
+
+  /** Without a change, both are the same test. */
+  constructor(
+    readonly before: RowTest,
+    readonly after: RowTest,
+  ) {}
+
+  private *compare(): Experiment<ComparedRow> {
+    // Today comes first, because its results can be reused for a longer delivery timeout (runs/knownTrials.ts).
+    const before = (yield* this.before.finish()).copy()
+    const after = this.after === this.before ? before : (yield* this.after.finish()).copy()
+    const shared = yield* shareWorstCases([...new Set([before, after])])
+    const keepsVerdict = before.statusFor() === this.before.statusFor()
+    this.result = keepsVerdict
+      ? { before, after, shared, warning: undefined }
+      : { before: withValuesOf(before, this.before), after, shared, warning: describeNewFailure(before) }
+    return this.result
+  }
+}
+
+/** A case that is the worst on one side, and the ids of the measures that both sides need in it. */
+type WorstCase = { readonly where: Case; readonly measures: readonly string[] }
+
+/** A picture draws a whole run. So a case that it can draw needs all measures, even if its test ran it without consumers. */
+function worstCasesOf({ worst, required, scenario }: RowTest): WorstCase[] {
+  const isDrawn = (id: string): boolean =>
+    Boolean(labOf(scenario).measures[id].place) || required.some((each) => each.id === id)
+  return [...worst].map(([id, { where }]) => ({ where, measures: isDrawn(id) ? [...worst.keys()] : [id] }))
+}
+
+/** Adds runs to the tests until each has the worst cases of all, and returns those cases. */
+function* shareWorstCases(tests: readonly RowTest[]): Experiment<Case[]> {
+  // A run that reaches a limit has no readings, so a case is tried again only if it needs more measures.
+  const tried = new Set<string>()
+  for (;;) {
+    const byCase = [...groupBy(tests.flatMap(worstCasesOf), ({ where }) => keyOfCase(where))]
+    const triedBefore = tried.size
+    for (const [side, test] of tests.entries()) {
+      const missing = byCase.flatMap(([key, same]) => {
+        const measures = [...new Set(same.flatMap((each) => each.measures))]
+        const attempt = [side, key, measures.length].join()
+        if (tried.has(attempt) || measures.every((id) => test.readingsByCase.get(key)?.[id])) return []
+        tried.add(attempt)
+        return { where: same[0].where, measures }
+      })
+      yield* addRuns(test, missing)
+    }
+    if (tried.size === triedBefore) return byCase.map(([, [{ where }]]) => where)
+  }
+}
+
+function* addRuns(test: RowTest, cases: readonly WorstCase[]): Experiment<void> {
+  const required = test.required.map(({ id }) => id)
+  const trials = cases.map(({ where, measures }) =>
+    test.cases.trialOf(where, test.scenario, [...measures, ...required]),
+  )
+  const results = yield trials
+  for (const [n, { where }] of cases.entries()) {
+    const isNew = !test.readingsByCase.has(keyOfCase(where))
+    if (isNew) test.record({ check: test, case: where }, results[n])
+    else test.recordValues(where, results[n])
+  }
+}
+
+/** A copy of `test` with its own verdict, and with the values of `extended`. */
+function withValuesOf(extended: RowTest, test: RowTest): RowTest {
+  return Object.assign(test.copy(), { worst: extended.worst, readingsByCase: extended.readingsByCase })
+}
+
+function describeNewFailure(test: RowTest): string | undefined {
+  const missed = test.required.filter((_, n) => test.statusAt(n) === 'fails').map(formatRequirement)
+  return missed.length > 0
+    ? `While it tested the changes, the review found an extra run in which today’s settings do not meet ${formatList(missed)}. Today’s result does not include that run.`
+    : undefined
+}

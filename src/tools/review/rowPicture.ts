@@ -1,0 +1,155 @@
+// Chooses the runs that the picture of a review's row shows. rowLanes.ts has what they draw, and rowTexts.ts what they say.
+//
+// A row, such as "A follower stalls", is tested in many cases. The picture shows one case in up to two bands: with
+// today's settings, and with the proposal. So only the changes differ. A case can start its faults later than the row
+// declares them, such as at 24.2 s in place of 10 s. It is drawn that much earlier.
+//
+// A band is run like the trial that gave the row its value: for as long, and with the same reduction of a large system.
+// A run in the lab can be exact, or end sooner, and so have another figure.
+
+import type { Requirement } from '../../analysis/results/requirementTypes.ts'
+import type { Run } from '../../analysis/results/run.ts'
+import type { ShownRun } from '../../analysis/results/view.ts'
+import { type Case, Cases } from '../../analysis/trials/cases.ts'
+import { isSameCase } from '../../analysis/trials/compare.ts'
+import { NOTICED_MS } from '../../analysis/trials/fix.ts'
+import { holds } from '../../analysis/trials/requirement.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import type { Trial } from '../../base/runs/trial.ts'
+import { labOf, partOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { labReviewOf } from './rows.ts'
+import { changedRowsOf } from './shownRows.ts'
+import type { FailureResult, Review, VariantReview } from './types.ts'
+import { requiredIn } from './words.ts'
+
+/** A band before it is run. */
+export type PlannedBand = {
+  readonly name: 'Today' | 'Proposed'
+  /** It has one variant. */
+  readonly scenario: Scenario
+  /** How much later than in the row's declaration its faults start, in ms. */
+  readonly delay: number
+}
+
+/** A band after it is run. */
+export type RanBand = PlannedBand & { readonly run: ShownRun }
+
+/** The results of the row with the settings of one band. */
+export type DrawnRow = { readonly name: PlannedBand['name']; readonly row: FailureResult }
+
+export type DrawnCase = {
+  readonly where: Case
+  /** The band whose worst case it is. It is absent while the row is being tested. */
+  readonly worstOf?: DrawnRow
+}
+
+/** What the simulation of a band returns. */
+type BandOutput = { readonly outcome: Omit<Run, 'model' | 'scenario'>; readonly variants: ShownRun['variants'] }
+
+/** Returns the row of each band. Today has no band if Kafka rejects its settings, and the proposal none without a change. */
+export function drawnRowsOf(variant: VariantReview, today: FailureResult): DrawnRow[] {
+  const rows: DrawnRow[] = []
+  if (variant.rejection === undefined) rows.push({ name: 'Today', row: today })
+  const proposed = changedRowsOf(variant)?.find(({ failure }) => failure.id === today.failure.id)
+  if (proposed) rows.push({ name: 'Proposed', row: proposed })
+  return rows
+}
+
+/**
+ * Returns whether today's settings and the proposal have each run the worst cases of both. Only then has a row
+ * `sharedRuns`.
+ */
+export function isCompared(rows: readonly DrawnRow[]): boolean {
+  return rows.length > 0 && rows.every(({ row }) => row.sharedRuns)
+}
+
+/**
+ * Returns the case to draw. That is the proposal's worst case, unless it holds and hides today's problem. Then it is
+ * today's worst. While the row is being tested, it is `keptCase`, such as the case before an edit, or else today's worst
+ * so far. `rows` must not be empty.
+ */
+export function drawnCaseOf(review: Review, rows: readonly DrawnRow[], measureId: string, keptCase?: Case): DrawnCase {
+  const [today, proposed = today] = rows
+  if (!isCompared(rows)) return { where: keptCase ?? findWorstCase(today.row, measureId) }
+
+  const todaysWorst = findWorstCase(today.row, measureId)
+  const proposalsWorst = findWorstCase(proposed.row, measureId)
+  // Today's band should show what is wrong today. Compare what today's settings miss in their own worst case with what they
+  // miss in the proposal's worst case.
+  const todaysProblems = findMissedRequirements(review, today.row, todaysWorst)
+  const visibleProblems = findMissedRequirements(review, today.row, proposalsWorst)
+  const hidesProblem = todaysProblems.some((requirement) => !visibleProblems.includes(requirement))
+  const proposalHolds = findMissedRequirements(review, proposed.row, proposalsWorst).length === 0
+  if (hidesProblem && proposalHolds) return { worstOf: today, where: todaysWorst }
+  return { worstOf: proposed, where: proposalsWorst }
+}
+
+/** Returns the case with the worst value of a measure. Before any run, that is the failure as it is declared. */
+function findWorstCase({ outcomes, declared }: FailureResult, measureId: string): Case {
+  const worstValueOf = (id: string): number => outcomes[id]?.reading.value ?? 0
+  // If a count is 0 in all runs, the worst run is the one with the longest wait.
+  const waitId = worstValueOf(measureId) === 0 ? findWaitBesideCount(declared, measureId, worstValueOf) : undefined
+  return outcomes[waitId ?? measureId]?.where ?? caseAsDeclared(declared)
+}
+
+/** Returns the case that changes nothing: the scenario's own cluster, fault times and seed. */
+function caseAsDeclared({ seed }: Scenario): Case {
+  return { arrangement: 0, delay: 0, seed }
+}
+
+/** Returns the requirements that a row's run misses in one of the cases that both bands have run. */
+function findMissedRequirements(review: Review, row: FailureResult, where: Case): Requirement[] {
+  const run = row.sharedRuns?.find((sharedRun) => isSameCase(sharedRun.where, where))
+  return requiredIn(review, row.failure).filter((requirement) => {
+    const reading = run?.readings[requirement.id]
+    return reading !== undefined && !holds(requirement, reading)
+  })
+}
+
+/**
+ * Returns the id of the wait that a picture draws beside a count, such as the stop of writes beside the failed records.
+ * Returns undefined if the measure is itself a time, or if no wait is long enough to be noticed.
+ */
+export function findWaitBesideCount(
+  scenario: Scenario,
+  measureId: string,
+  readValue: (measureId: string) => number,
+): string | undefined {
+  if (labOf(scenario).measures[measureId].unit !== 'count') return undefined
+  return labReviewOf(scenario).waits.find((waitId) => readValue(waitId) >= NOTICED_MS)
+}
+
+/** Returns the band for one case. `declared` is the scenario of the band's row, from which all its cases are made. */
+export function bandOf(name: PlannedBand['name'], declared: Scenario, where: Case): PlannedBand {
+  const cases = new Cases(partOf(declared.lab, 'model'), declared)
+  // `movable` has the faults that a case can start later. Without any, the delay has no effect, and nothing is drawn
+  // earlier.
+  const canMoveFaults = cases.movable.length > 0
+  return { name, scenario: cases.shown(where), delay: canMoveFaults ? where.delay : 0 }
+}
+
+/**
+ * Returns the trial that runs a band's scenario and keeps its trace. That scenario already has its case, so no other is
+ * applied.
+ */
+export const bandTrialOf = memoize((scenario: Scenario): Trial => {
+  const cases = new Cases(partOf(scenario.lab, 'model'), scenario)
+  return { ...cases.trialOf(caseAsDeclared(scenario)), withTrace: true }
+})
+
+/** Returns the band with the result of its simulation. */
+export function withRun(band: PlannedBand, { outcome, variants }: BandOutput): RanBand {
+  const { scenario } = band
+  return { ...band, run: { ...outcome, variants, model: partOf(scenario.lab, 'model'), scenario } }
+}
+
+/** Returns the scenario that opens a band in the lab, with the requirements, the note and the locked settings of its row. */
+export function labScenarioOf(band: PlannedBand, row: FailureResult, measure: string): Scenario {
+  const { requirements, note, keep } = row.scenario
+  let scenario: Scenario = { ...band.scenario, measure }
+  if (requirements) scenario = { ...scenario, requirements }
+  if (note) scenario = { ...scenario, note }
+  if (keep) scenario = { ...scenario, keep }
+  return scenario
+}

@@ -1,0 +1,231 @@
+// Tests one row of a review. A row holds only after the cases of `verify`, in the same order, so the two agree. That takes
+// 20 to 80 runs. The test of a row ends early once it fails.
+
+import type { NearMiss } from '../../analysis/results/analysis.ts'
+import { rankEnding } from '../../analysis/results/compare.ts'
+import { rankSeverity } from '../../analysis/results/measures.ts'
+import type { LabNote } from '../../analysis/results/notes/note.ts'
+import { statusOf, type TestedStatus } from '../../analysis/results/notes/untested.ts'
+import { MARGIN } from '../../analysis/results/remedy.ts'
+import type { Requirement } from '../../analysis/results/requirementTypes.ts'
+import { SAMPLE } from '../../analysis/sweep/findRanges.ts'
+import type { CaseBudget } from '../../analysis/trials/budget.ts'
+import { type Case, Cases, keyOfCase } from '../../analysis/trials/cases.ts'
+import { CaseCheck, type Job, runJobs, WHOLE_RUNS } from '../../analysis/trials/check.ts'
+import { holds, usualRequirementOf } from '../../analysis/trials/requirement.ts'
+import { statusOfTally, type Tally } from '../../analysis/trials/tally.ts'
+import type { Reading, Readings } from '../../base/core/measure.ts'
+import { type Experiment, type TrialResult, unless } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import { isAbout, type ReviewQuestion } from './question.ts'
+import { resumable } from './resumable.ts'
+import { labReviewOf } from './rows.ts'
+import type { Failure, FailureResult } from './types.ts'
+
+/** The last runs of a row's test depend on each other, so a row alone would leave the pool idle. */
+export const ROWS_AT_ONCE = 3
+
+const ONLY_QUICK =
+  'A quick review makes only a few runs, and these found no problem. Run a full review to confirm that the requirements hold.'
+export const NO_REQUIREMENT =
+  'None of your requirements applies here. Add a requirement that is not limited to certain faults, or remove this failure.'
+
+/** The run with the largest value of a measure. */
+export type WorstRun = {
+  readonly where: Case
+  readonly reading: Reading
+  readonly readings: Readings
+  readonly isOpen: boolean
+}
+
+/** `why` has the sentence about the cause, by the id of a measure. */
+export type RowCause = Pick<FailureResult, 'decidedBy'> & { readonly why: ReadonlyMap<string, string> }
+
+/** The scenario of a row. `system` has 1 variant. */
+export const failureScenarioOf = (system: Scenario, { faults, title }: Failure): Scenario => ({
+  ...withWorld(system, { faults }),
+  title: title.slice(0, limits.titleLength),
+  until: 'auto',
+})
+
+/** The id of a wait that does not end, if there is one. Such a run is long, and no timeout of a client can fix it. */
+const endlessWaitIn = (scenario: Scenario, readings: Readings): string | undefined =>
+  labReviewOf(scenario).waits.find((id) => readings[id]?.atLeast)
+
+const failuresIn = (tally: Tally | undefined): number => (tally ? tally.failed - tally.untested : 0)
+
+/** All runs of one failure with one set of values. It has one run for each case, and keeps only their readings. */
+export class RowTest extends CaseCheck {
+  /** The worst run for each measure, by the id of the measure. */
+  readonly worst = new Map<string, WorstRun>()
+  /** The runs that miss a requirement, and the same by the id of its measure. A rule does not count. */
+  failedRuns = 0
+  readonly failedRunsById = new Map<string, number>()
+  isFinal = false
+  /** The readings of each case that has run, by `keyOfCase`. Those of the lab's shortcut lack some measures. */
+  readonly readingsByCase = new Map<string, Readings>()
+  /** details.ts adds these after the verdict. */
+  notes: readonly LabNote[] | undefined
+  cause: RowCause | undefined
+  nearMiss: NearMiss | undefined
+  /** For a copy: the test that it was made from. */
+  original: RowTest | undefined
+
+  /** `required` apply to this row. */
+  constructor(
+    cases: Cases,
+    readonly failure: Failure,
+    readonly required: readonly Requirement[],
+    /** Why no run can show that the row holds. It then gets only a few. */
+    readonly obstacle: string | undefined,
+    budget: CaseBudget | undefined,
+  ) {
+    super(cases, required, { budget })
+  }
+
+  override record(job: Job, result: TrialResult): void {
+    const earlier = this.tallies
+    super.record(job, result)
+    const { readings = {} } = result.measured ?? {}
+    const missed = this.required.filter(
+      (each, n) => failuresIn(this.tallies[n]) > failuresIn(earlier[n]) && !holds(each, readings[each.id]),
+    )
+    this.failedRuns += Number(missed.length > 0)
+    for (const id of new Set(missed.map((each) => each.id)))
+      this.failedRunsById.set(id, (this.failedRunsById.get(id) ?? 0) + 1)
+    this.recordValues(job.case, result)
+  }
+
+  /** Takes the values of a run, which does not count for the verdict. */
+  recordValues(where: Case, { measured }: TrialResult): void {
+    const { readings = {}, isSettled } = measured ?? {}
+    this.readingsByCase.set(keyOfCase(where), { ...this.readingsByCase.get(keyOfCase(where)), ...readings })
+    for (const [id, reading] of Object.entries(readings))
+      if (reading && this.isWorst(id, reading)) this.worst.set(id, { where, reading, readings, isOpen: !isSettled })
+  }
+
+  /**
+   * The picture of a row runs the whole scenario, and must have the row's figure. A shortcut has the same values unless
+   * it never settles. For example, writes that never resume stop for at least 60 s in it, and for 230 s in the whole run.
+   */
+  override needsWholeRun({ measured }: TrialResult): boolean {
+    if (!measured || measured.isSettled) return false
+    return Object.entries(measured.readings).some(([id, reading]) => reading && this.isWorst(id, reading))
+  }
+
+  private isWorst(id: string, reading: Reading): boolean {
+    const known = this.worst.get(id)?.reading
+    return !known || (rankEnding(reading) - rankEnding(known) || reading.value - known.value) > 0
+  }
+
+  /** A test with the same runs. Further ones leave this test as it is. */
+  copy(): RowTest {
+    const copy = new RowTest(this.cases, this.failure, this.required, this.obstacle, this.budget)
+    copy.continueFrom(this)
+    for (const [id, run] of this.worst) copy.worst.set(id, run)
+    for (const [id, runs] of this.failedRunsById) copy.failedRunsById.set(id, runs)
+    for (const [key, readings] of this.readingsByCase) copy.readingsByCase.set(key, readings)
+    return Object.assign(copy, { failedRuns: this.failedRuns, isFinal: this.isFinal, original: this })
+  }
+
+  /** Of a requirement, by its index. */
+  statusAt(requirement: number): TestedStatus {
+    return statusOfTally(this.tallyOf(requirement))
+  }
+
+  /** Of the requirements about a measure, or of all. Undefined without a run or without such a requirement. */
+  statusFor(id?: string): TestedStatus | undefined {
+    const all =
+      this.runs > 0 ? this.required.flatMap((each, n) => (each.id === (id ?? each.id) ? this.statusAt(n) : [])) : []
+    if (all.length === 0) return id === undefined && this.runs > 0 ? 'holds' : undefined
+    return statusOf({
+      fails: all.includes('fails'),
+      isTested: !all.includes('not tested') && (id !== undefined || this.obstacle === undefined),
+    })
+  }
+
+  private get worstReadings(): Readings {
+    return Object.fromEntries([...this.worst].map(([id, { reading }]) => [id, reading]))
+  }
+
+  private get endlessWait(): string | undefined {
+    return endlessWaitIn(this.scenario, this.worstReadings)
+  }
+
+  /** The id of the measure that the row is about: a wait without an end, the most serious failure, or the longest wait. */
+  get main(): string | undefined {
+    const { measures } = labOf(this.scenario)
+    const ids = Object.keys(measures).filter((id) => this.worst.has(id))
+    const readingOf = (id: string): Reading => (this.worst.get(id) as WorstRun).reading
+    const failing = ids.filter((id) => this.statusFor(id) === 'fails')
+    const waits = labReviewOf(this.scenario).waits.filter((id) => ids.includes(id))
+    // The reads stop for a little longer than the writes that they wait for.
+    const longest = Math.max(...waits.map((id) => readingOf(id).value))
+    return (
+      this.endlessWait ??
+      failing.toSorted((a, b) => rankSeverity(readingOf(b)) - rankSeverity(readingOf(a))).at(0) ??
+      waits.find((id) => MARGIN * readingOf(id).value >= longest)
+    )
+  }
+
+  get worstOfMain(): WorstRun | undefined {
+    return this.worst.get(this.main ?? '')
+  }
+
+  /**
+   * The 3 stages of `verify`. Each includes those before it, and returns the test as it was at the end of that stage. So a
+   * caller gets the same result even if another one has taken the test further.
+   */
+  readonly runFirst = resumable(() => this.firstStage())
+  readonly runSample = resumable(() => this.sampleStage())
+  readonly finish = resumable(() => this.lastStage())
+
+  private *firstStage(): Experiment<RowTest> {
+    yield* runJobs(this.first())
+    return this.copy()
+  }
+
+  private *sampleStage(): Experiment<RowTest> {
+    yield* this.runFirst()
+    yield* runJobs(this.sample(...SAMPLE))
+    return this.copy()
+  }
+
+  private *lastStage(): Experiment<RowTest> {
+    yield* this.runSample()
+    const fails = (): boolean => this.statusFor() === 'fails'
+    const isOpen = this.required.some((_, n) => this.isUndecided(n))
+    if (this.obstacle === undefined && isOpen) yield* unless(fails, this.testFully([]))
+    else if (this.obstacle && !fails()) yield* runJobs(this.sample(WHOLE_RUNS, Infinity))
+    this.isFinal = true
+    return this
+  }
+}
+
+/** A row that no requirement is about is run for its values, but cannot hold. */
+export function rowTestsOf(
+  { model, requirements, isQuick, budget }: ReviewQuestion,
+  system: Scenario,
+  failures: readonly Failure[],
+): RowTest[] {
+  return failures.map((failure) => {
+    const own: Requirement[] = requirements
+      .filter((each) => isAbout(each, failure))
+      .map((each) => ({ ...each, faults: undefined }))
+    // Such a row exists for its own measures, which must be 0 unless the user says otherwise.
+    if (own.length === 0) own.push(...(failure.measures ?? []).map((id) => usualRequirementOf(system, id, 0)))
+    const measures = own.map(({ id }) => id)
+    const obstacle = labReviewOf(system).obstacleIn(system, failure, measures)
+    const cases = new Cases(model, failureScenarioOf(system, failure))
+    return own.length > 0
+      ? new RowTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined), budget)
+      : new RowTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT, budget)
+  })
+}
+
+const anyValueOf = (system: Scenario): Requirement => ({
+  ...usualRequirementOf(system, labReviewOf(system).waits[0], 0),
+  operator: '>=',
+})

@@ -1,0 +1,44 @@
+// The order of the list's rows.
+//
+// The review sorts its rows again with each result. The list follows that order only while nobody can be surprised by
+// it: it waits while the pointer or the keyboard focus is in the list, and until each row has a value. After an edit of
+// the proposal, it keeps its order until today's system changes. Rows that are added or removed come and go at once.
+
+import { encode } from '../../../../base/scenario/link/link.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import { withProposal } from '../../proposal.ts'
+import { listedRowsOf } from '../../shownRows.ts'
+import type { Review } from '../../types.ts'
+import { verdictOf } from '../../words.ts'
+
+export type ListOrder = {
+  /** The ids of the failures, from the top. */
+  readonly ids: readonly string[]
+  readonly system: Scenario
+  /** Whether the last edit changed only the proposal. */
+  readonly isFixed: boolean
+}
+
+const todayOf = (system: Scenario): string =>
+  encode(system.variants.reduce((each, _, variant) => withProposal(each, variant, undefined), system))
+
+/** The failures of all variants. Those that fail in any variant are first. */
+function sortedIdsOf({ variants }: Review): string[] {
+  const rows = variants.flatMap(listedRowsOf)
+  return [...new Set([...rows.filter((row) => verdictOf(row) === 'fails'), ...rows].map(({ failure }) => failure.id))]
+}
+
+/** `before` is the order on screen, and `isInUse` says that the pointer or the keyboard focus is in the list. */
+export function nextOrder(before: ListOrder | undefined, review: Review, isInUse: boolean): ListOrder {
+  const { system, variants } = review
+  const ids = sortedIdsOf(review)
+  if (!before) return { ids, system, isFixed: false }
+  const isFixed =
+    system === before.system || encode(system) === encode(before.system)
+      ? before.isFixed
+      : todayOf(system) === todayOf(before.system)
+  const hasValues = variants.every(({ rows }) => rows.every(({ status }) => status !== undefined))
+  if (hasValues && !isFixed && !isInUse) return { ids, system, isFixed }
+  const kept = before.ids.filter((id) => ids.includes(id))
+  return { ids: [...new Set([...kept, ...ids])], system, isFixed }
+}

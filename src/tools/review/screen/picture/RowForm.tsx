@@ -1,0 +1,62 @@
+import { Field } from '../../../../app/controls/Field.tsx'
+import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
+import { edit } from '../../../../app/state/edits.ts'
+import { goToFirst } from '../../../../app/state/panels.ts'
+import { applyInput } from '../../../../app/state/typing.ts'
+import { readableDuration, timeUnitOf } from '../../../../base/scenario/inputs/readableValue.ts'
+import { limits } from '../../../../base/scenario/limits.ts'
+import { type Parsed, parseField } from '../../../../base/scenario/parse/bounds.ts'
+import { NO_END, withoutRow, withRowLength } from '../../rows.ts'
+import type { Failure, FailureResult } from '../../types.ts'
+import { editFailure } from '../FailureDialog.tsx'
+import { KeyButton } from '../KeyButton.tsx'
+
+/** What the user can change in a row. */
+export function RowForm({ row: { failure, open } }: { readonly row: FailureResult }) {
+  const { own, length } = failure
+  const remove = (): void => {
+    edit((system) => withoutRow(system, failure))
+    goToFirst('.add-failure', 'nearest')
+  }
+  return (
+    <div className="row-form">
+      {open.map((key) => (
+        <KeyButton key={key} list="assume" name={key} />
+      ))}
+      <span className="row-detail quiet">How: {withNonBreakingSpaces(failure.detail)}</span>
+      {length !== undefined && <LengthField failure={failure} length={length} />}
+      {own && (
+        <button type="button" className="link" aria-haspopup="dialog" onClick={() => editFailure(own[0])}>
+          Edit the faults
+        </button>
+      )}
+      {failure.faults.length > 0 && (
+        <button type="button" className="link" onClick={remove}>
+          Remove this failure
+        </button>
+      )}
+    </div>
+  )
+}
+
+function LengthField({ failure, length }: { readonly failure: Failure; readonly length: number }) {
+  const path = `review.lengths.${failure.id}`
+  const bounds = { name: 'The length', unit: 'ms', min: 1, max: limits.untilMs / 2 } as const
+  const read = (text: string): Parsed<number> =>
+    ['', NO_END].includes(text.trim()) ? { value: Infinity } : parseField(bounds, text, path)
+  const hasEnd = Number.isFinite(length)
+  return (
+    <span className="row-value">
+      Length
+      <Field
+        label={`Length: ${failure.title}`}
+        path={path}
+        shown={hasEnd ? readableDuration(length) : ''}
+        plain={hasEnd ? String(length) : ''}
+        placeholder={NO_END}
+        timeUnit={hasEnd ? timeUnitOf(length) : 's'}
+        onText={(text) => applyInput(path, text, read(text), (ms) => (system) => withRowLength(system, failure, ms))}
+      />
+    </span>
+  )
+}

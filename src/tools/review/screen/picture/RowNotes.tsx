@@ -1,0 +1,40 @@
+import { RichTextView, withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import type { RowNote } from '../../rowTexts.ts'
+import type { FailureResult } from '../../types.ts'
+
+/** More caveats would push the row's form out of view, so the others are folded. */
+const OPEN_CAVEATS = 1
+
+const Note = ({ band, text }: RowNote) => (
+  <p>
+    {band && <b>{band}: </b>}
+    {withNonBreakingSpaces(text)}
+  </p>
+)
+
+/** Why a row fails or is not tested, and its caveats. */
+export function RowNotes({ row, notes }: { readonly row: FailureResult; readonly notes: readonly RowNote[] }) {
+  const [problems, caveats] = ['problem', 'caveat'].map((wanted) => notes.filter(({ kind }) => kind === wanted))
+  const folded = caveats.length > OPEN_CAVEATS + 1 ? caveats.slice(OPEN_CAVEATS) : []
+  const listOf = (some: readonly RowNote[]) => some.map((note) => <Note key={note.text} {...note} />)
+  return (
+    <div className="row-notes">
+      {listOf(problems)}
+      {row.decidedBy && problems.length === 0 && (
+        <p>
+          Today’s result is decided by <RichTextView richText={row.decidedBy} />.
+        </p>
+      )}
+      <div className="quiet">
+        {listOf(caveats.slice(0, caveats.length - folded.length))}
+        {folded.length > 0 && (
+          <details>
+            <summary>{formatCount(folded.length, 'more note')}</summary>
+            {listOf(folded)}
+          </details>
+        )}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,58 @@
+import type { Advice } from '../../../../analysis/results/analysis.ts'
+import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
+import { edit } from '../../../../app/state/edits.ts'
+import { goToElement } from '../../../../app/state/panels.ts'
+import { groupBy } from '../../../../base/core/groupBy.ts'
+import type { Review, VariantReview } from '../../types.ts'
+import { KeyButtons } from '../KeyButton.tsx'
+import { Sentences } from './Sentences.tsx'
+
+type Props = { readonly review: Review; readonly variant: VariantReview }
+
+/** What the proposal does not settle: requirements that still fail, open settings, and changes that were not tested. */
+export function Remaining({ review, variant }: Props) {
+  const { rows, changes } = variant
+  // A row that fails has its verdict, whatever the settings that the review lacks.
+  const untested = [...rows, ...(changes?.rows ?? [])].filter(({ status }) => status === 'not tested')
+  // The notice above the results asks about the others.
+  const open = untested.flatMap((row) => row.open).filter((key) => !review.openSettings.keys.includes(key))
+  const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
+  return (
+    <div className="proposal-remaining">
+      {changes && changes.unmet.length > 0 && (
+        <div className="review-sentences">
+          <h3>What still fails</h3>
+          {[...groupBy(changes.unmet, ({ sentences }) => sentences.join(' '))].map(([text, same]) => (
+            <p key={text}>
+              <b>{[...new Set(same.map(({ failure }) => titleOfRow(failure)))].join('; ')}.</b>{' '}
+              {withNonBreakingSpaces(text)}{' '}
+              {same[0].design && <DesignButton design={same[0].design} variant={review.variants.indexOf(variant)} />}
+            </p>
+          ))}
+        </div>
+      )}
+      {open.length > 0 && (
+        <Sentences
+          title="Settings that are not known or not simulated"
+          texts={['Some failures are not tested because of these settings. Select such a failure to see why.']}
+        >
+          <KeyButtons list="assume" names={open} />
+        </Sentences>
+      )}
+      <Sentences title="Also recommended, but not tested" texts={changes?.recommended ?? []} />
+    </div>
+  )
+}
+
+/** Another design is another system, so this edits the system and not the proposal. */
+function DesignButton({ design, variant }: { readonly design: Advice; readonly variant: number }) {
+  const apply = (): void => {
+    edit((system) => design.apply(system, variant))
+    goToElement('result')
+  }
+  return (
+    <button type="button" className="link" onClick={apply}>
+      Review this design
+    </button>
+  )
+}

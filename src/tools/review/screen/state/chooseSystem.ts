@@ -1,0 +1,66 @@
+// Decides which system "Review a system" opens. A system is a scenario that the review tests against a list of failures.
+//
+// A scenario that the user has made is a new system, but only once. For example, the user edits a preset of Broker
+// failover and opens its review. There they paste 3 files, look at a run in the lab, and choose "Review a system" again.
+// They then get the system with the 3 files, and neither the run nor the edited preset.
+
+import { readWithLab } from '../../../../app/state/loadPage.ts'
+import { type AppState, appState, isReview } from '../../../../app/state/state.ts'
+import { setTitle, setView } from '../../../../base/scenario/edit/edit.ts'
+import { differsFromPreset, relatedPresets, sourcePresetOf } from '../../../../base/scenario/findPreset.ts'
+import { allOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
+import { encode } from '../../../../base/scenario/link/link.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import { exampleOf } from '../../example.ts'
+import { asReview } from '../../rows.ts'
+
+let lastSystem: Scenario | undefined
+
+/** The links of the scenarios that are not new: those that were reviewed, and the runs that a review has opened. */
+const knownLinks = new Set<string>()
+
+/**
+ * Returns the user's new scenario, or else the last system, or else an example. It rejects if a script cannot be fetched.
+ * `onLab` is told the name of the example's lab before that lab is loaded.
+ */
+export async function chooseSystem(onLab?: (lab: string) => void): Promise<Scenario> {
+  await loadAll('review')
+  const system = takeNewSystem() ?? lastSystem
+  if (system) return system
+  // The example is that of the first lab that has a review. `readWithLab` loads that lab if it is not there yet.
+  return readWithLab(() => exampleOf(allOf('review')[0]), onLab)
+}
+
+export function rememberSystem(system: Scenario): void {
+  lastSystem = system
+}
+
+/** Records that a review has opened this scenario in the lab, so that it is not taken for a new system. */
+export function rememberRun(scenario: Scenario): void {
+  knownLinks.add(linkWithoutView(scenario))
+}
+
+/** Returns the scenario in the lab as a system, if the user has made it and it is new. From then on, it is not new. */
+function takeNewSystem(): Scenario | undefined {
+  // The draft holds the scenario that is being edited. There is none yet if the page starts at the address of the
+  // review.
+  const { draft }: Partial<AppState> = appState()
+  if (!draft || isReview({ draft })) return undefined
+  const { scenario } = draft
+  const canBeReviewed = partOf(scenario.lab, 'review')
+  if (!canBeReviewed) return undefined
+
+  const link = linkWithoutView(scenario)
+  if (knownLinks.has(link)) return undefined
+  const preset = sourcePresetOf(scenario)
+  const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
+  if (isUneditedPreset) return undefined
+
+  knownLinks.add(link)
+  // The title of a preset names one failure, such as "A zone fails". The review tests many, so such a title is removed.
+  const hasTitleOfPreset = relatedPresets(scenario).some(({ title }) => title === scenario.title)
+  return asReview(hasTitleOfPreset ? setTitle(scenario, '') : scenario)
+}
+
+/** Identifies a scenario by its link, so that a zoom or another tab does not make it a new one. */
+const linkWithoutView = (scenario: Scenario): string => encode(setView(scenario, undefined))

@@ -1,0 +1,38 @@
+// What a link keeps of a review, so that its recipient has the sender's picture at once. It has no verdict or figure.
+
+import type { Case } from '../../analysis/trials/cases.ts'
+import type { ReviewDraft } from '../../base/scenario/declared/view.ts'
+import { setView } from '../../base/scenario/edit/edit.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { entriesOfProposal } from './proposal.ts'
+import { drawnCaseOf, drawnRowsOf, isCompared } from './rowPicture.ts'
+import { listedRowsOf, mainMeasureOf } from './shownRows.ts'
+import type { FailureResult, Review, VariantReview } from './types.ts'
+
+/** The case that a draft has for the row with this id, if any. The cases of a review have no other arrangements. */
+export const caseOfDraft = (draft: ReviewDraft | undefined, row: string): Case | undefined =>
+  draft?.row === row && draft.seed !== undefined
+    ? { arrangement: 0, seed: draft.seed, delay: draft.delay ?? 0 }
+    : undefined
+
+/** Our changes, and the case that is drawn for `row`. Until that row has its worst cases, it keeps the case of the previous draft, `earlier`. */
+export function draftOf(
+  review: Review,
+  variant: VariantReview,
+  row: FailureResult,
+  measure: string,
+  earlier?: ReviewDraft,
+): ReviewDraft {
+  const { changes } = variant
+  const set = changes && !changes.isOwn ? entriesOfProposal(changes.proposal) : []
+  const rows = drawnRowsOf(variant, row)
+  const where = isCompared(rows) ? drawnCaseOf(review, rows, measure).where : caseOfDraft(earlier, row.failure.id)
+  return { ...(set.length > 0 && { set }), row: row.failure.id, ...(where && { seed: where.seed, delay: where.delay }) }
+}
+
+/** The scenario for a link to a complete review. It opens on the first row of the first variant. */
+export function sharedSystemOf(review: Review): Scenario {
+  const [variant] = review.variants
+  const [row] = listedRowsOf(variant)
+  return setView(review.system, { tab: 'review', draft: draftOf(review, variant, row, mainMeasureOf(review, row)) })
+}

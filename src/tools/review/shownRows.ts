@@ -1,0 +1,179 @@
+// Decides how the rows of a review are listed, so that the page and the documents agree: their order, their harms, the
+// bars of their waits, and where a value gets an arrow.
+//
+// For example, "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes
+// shorten its wait.
+
+import { median } from '../../analysis/causes/gain.ts'
+import type { WaitBar } from '../../analysis/export/document/blocks.ts'
+import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
+import { formatCounted } from '../../analysis/results/measures.ts'
+import { NOTICED_MS } from '../../analysis/trials/fix.ts'
+import type { Measure, Reading } from '../../base/core/measure.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { labReviewOf } from './rows.ts'
+import type { FailureResult, Review, VariantReview } from './types.ts'
+import { buildReviewCell, isGrowing, verdictOf } from './words.ts'
+
+/** A requirement that a row misses. `id` is that of its measure. */
+export type Harm = { readonly id: string; readonly text: string }
+
+/** A wait of this length is drawn in full even if most rows have none. A failover or a stall fits into it. */
+const UNCUT_WAIT_MS = 90_000
+/** A longer wait is drawn in full up to this multiple of the median wait. */
+const UNCUT_MEDIANS = 4
+/** A full bar stands for at least this time, so that a wait of a few milliseconds looks short. */
+const MIN_SCALE_MS = 10_000
+
+/** Returns the rows with the changes, or undefined if there is no change. */
+export function changedRowsOf({ changes }: VariantReview): readonly FailureResult[] | undefined {
+  return changes && changes.advice.length > 0 ? changes.rows : undefined
+}
+
+/** Returns the rows in the order of the list: those that fail, the other failures, and then normal operation. */
+export function listedRowsOf({ rows }: VariantReview): FailureResult[] {
+  return rows.toSorted((a, b) => rankInList(a) - rankInList(b))
+}
+
+function rankInList(row: FailureResult): number {
+  if (verdictOf(row) === 'fails') return 0
+  return row.failure.faults.length > 0 ? 1 : 2
+}
+
+/**
+ * Returns the id of the measure that a row is first shown with: the most serious harm that fails, or the longest wait that
+ * fails, or any measure that fails. If none fails, it is the longest wait.
+ */
+export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: FailureResult): string {
+  const { measures } = labOf(system)
+  const worstValueOf = (id: string): number => outcomes[id]?.reading.value ?? 0
+  const allIds = Object.keys(measures)
+  const harmIds = allIds.filter((id) => measures[id].harm && measures[id].place)
+  const waitIds = labReviewOf(system).waits.toSorted((a, b) => worstValueOf(b) - worstValueOf(a))
+  const failingIds = [...harmIds, ...waitIds, ...allIds].filter((id) => outcomes[id]?.status === 'fails')
+  if (failingIds.length === 0) return waitIds[0]
+  // If only a rule about the settings fails a measure, no run shows that failure.
+  return failingIds.find((id) => !outcomes[id]?.failsByRule) ?? failingIds[0]
+}
+
+/** Returns what a row misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
+export function harmsOf(review: Review, row: FailureResult): Harm[] {
+  const harms: Harm[] = []
+  for (const id of Object.keys(labOf(review.system).measures)) {
+    const outcome = row.outcomes[id]
+    if (outcome?.status === 'fails') harms.push({ id, text: describeHarm(review, row, id, outcome.reading) })
+  }
+  return harms
+}
+
+/** Returns a few words about a measure that fails in a row. */
+function describeHarm(review: Review, row: FailureResult, measureId: string, reading: Reading): string {
+  const { harm, harmOfOne, isLoss, isClause, column } = labOf(review.system).measures[measureId]
+  // No run has lost a record, so only a rule about the settings fails the measure. That is a risk, and has no count.
+  if (isLoss && harm && reading.value === 0) return `Risk that ${harm}`
+  // Records go on failing, so their count would only tell the length of the run.
+  if (harm && isGrowing(row.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
+  const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
+  if (isLoss && wordsAfterCount) return capitalize(`${formatCounted(reading)} ${wordsAfterCount}`)
+
+  const value = buildReviewCell(review, row, measureId).text
+  if (!isClause) return `${capitalize(column)}: ${value}`
+  return reading.isEndless ? `${column} forever` : `${column} for ${value}`
+}
+
+/** Returns the wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */
+export function findWaitScaleMs({ system, variants }: Review): number {
+  const endedWaitsMs: number[] = []
+  for (const { outcomes } of variants.flatMap(({ rows }) => rows)) {
+    for (const id of labReviewOf(system).waits) {
+      const reading = outcomes[id]?.reading
+      if (reading && !reading.atLeast) endedWaitsMs.push(reading.value)
+    }
+  }
+  if (endedWaitsMs.length === 0) return MIN_SCALE_MS
+  const longestUncutMs = Math.max(UNCUT_WAIT_MS, UNCUT_MEDIANS * median(endedWaitsMs))
+  return Math.max(MIN_SCALE_MS, ...endedWaitsMs.filter((waitMs) => waitMs <= longestUncutMs))
+}
+
+/** Returns the bar of a wait. It is full and cut off if the wait is longer than the scale, or if it outlasts its run. */
+export function waitBarOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>, scaleMs: number): WaitBar {
+  if (atLeast || value > scaleMs) return { share: 1, isCut: true }
+  return { share: value / scaleMs, isCut: false }
+}
+
+/** Returns whether the list has an arrow from today's value of a measure to the proposed one. */
+export function hasArrow(
+  review: Review,
+  measureId: string,
+  today: FailureResult,
+  proposed: FailureResult | undefined,
+): boolean {
+  // The values can be compared only once both rows have run the same timings, which `sharedRuns` lists.
+  if (!today.sharedRuns || !proposed?.sharedRuns) return false
+  const failsToday = buildReviewCell(review, today, measureId).tone === 'failed'
+  const failsWithProposal = buildReviewCell(review, proposed, measureId).tone === 'failed'
+  return failsToday !== failsWithProposal || differsIn(review, measureId, today, proposed)
+}
+
+/**
+ * Returns whether a measure clearly differs between two rows of one failure. Any change shifts the random timing a little,
+ * so a small difference does not count.
+ */
+export function differsIn(
+  { system }: Review,
+  measureId: string,
+  rowBefore: FailureResult | undefined,
+  rowAfter: FailureResult | undefined,
+): boolean {
+  const was = rowBefore?.outcomes[measureId]?.reading
+  const is = rowAfter?.outcomes[measureId]?.reading
+  if (!was || !is) return false
+  return compareWorst(labOf(system).measures[measureId], was, is) !== 'same'
+}
+
+/** Compares the worst values of the same timings. A count of records varies more with the timing than a wait does. */
+export function compareWorst(measure: Measure, was: Reading, is: Reading): ReturnType<typeof compareReadings> {
+  const threshold = measure.unit === 'ms' ? thresholds.worstCase : thresholds.sameCase
+  return compareReadings(measure, was, is, threshold)
+}
+
+/**
+ * Returns a text for each variant's row of one failure, such as `Writes stop: 32 s (worse)`. It has the values that fail,
+ * that are long waits, or in which the variants clearly differ. "Worse" compares with the first variant.
+ */
+export function comparedValuesOf(review: Review, rowByVariant: readonly (FailureResult | undefined)[]): string[] {
+  const { measures } = labOf(review.system)
+  const rows = rowByVariant.filter((row) => row !== undefined)
+
+  function isWorseThan(id: string, row: FailureResult, otherRow: FailureResult | undefined): boolean {
+    const reading = row.outcomes[id]?.reading
+    const otherReading = otherRow?.outcomes[id]?.reading
+    if (!reading || !otherReading) return false
+    return compareReadings(measures[id], otherReading, reading, thresholds.otherCase) === 'worse'
+  }
+
+  function isWorthShowing(id: string, row: FailureResult): boolean {
+    // A cell that is not plain fails, or only just passes.
+    if (buildReviewCell(review, row, id).tone !== 'plain') return true
+    const worstValue = row.outcomes[id]?.reading.value ?? 0
+    if (measures[id].unit === 'ms' && worstValue >= NOTICED_MS) return true
+    return rows.some((otherRow) => isWorseThan(id, row, otherRow))
+  }
+
+  function formatValue(id: string, row: FailureResult): string {
+    const { text, note } = buildReviewCell(review, row, id)
+    const remarks: string[] = []
+    if (isWorseThan(id, row, rowByVariant[0])) remarks.push('worse')
+    if (note) remarks.push(note)
+    const value = `${measures[id].column}: ${text}`
+    return remarks.length > 0 ? `${value} (${remarks.join(', ')})` : value
+  }
+
+  const shownIds = review.columns.filter((id) => rows.some((row) => isWorthShowing(id, row)))
+  return rowByVariant.map((row) => {
+    if (!row) return ''
+    const measuredIds = shownIds.filter((id) => row.outcomes[id])
+    return measuredIds.map((id) => formatValue(id, row)).join(', ')
+  })
+}

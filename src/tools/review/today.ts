@@ -1,0 +1,39 @@
+// The tests of a variant as it is today. They are the same for each proposal and each lock, so the page keeps them over their edits.
+
+import { describeRejectedClient, rejectedClientOf } from '../../analysis/results/notes/rejectedClient.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withoutLocks } from './locks.ts'
+import type { ReviewQuestion } from './question.ts'
+import { type ComparedRow, RowComparison } from './rowComparison.ts'
+import { removedFailuresOf, reviewedVariantOf } from './rows.ts'
+import { type RowTest, rowTestsOf } from './rowTest.ts'
+import type { Failure } from './types.ts'
+
+export class Today {
+  readonly system: Scenario
+  readonly failures: readonly Failure[]
+  /** The failures that the user has removed. */
+  readonly removed: readonly Failure[]
+  /** Why Kafka would not start it. No test is run then. */
+  readonly rejection: string | undefined
+  readonly tests: readonly RowTest[]
+  /** The rows of a review without changes. Empty if Kafka would not start. */
+  readonly unchanged: readonly RowComparison[]
+  /** By row, the last comparison that was shown. Today's values stay as they were there until the next one has ended. */
+  readonly lastCompared: (ComparedRow | undefined)[] = []
+
+  constructor(question: ReviewQuestion, variant: number) {
+    this.system = reviewedVariantOf(withoutLocks(question.system), variant)
+    this.failures = question.failures[variant]
+    this.removed = removedFailuresOf(question.system)
+    const rejected = rejectedClientOf(this.system, 0)
+    this.rejection = rejected && describeRejectedClient(rejected)
+    this.tests = rowTestsOf(question, this.system, this.failures)
+    this.unchanged = this.accepted.map((test) => new RowComparison(test, test))
+  }
+
+  /** The tests that are run. */
+  get accepted(): readonly RowTest[] {
+    return this.rejection === undefined ? this.tests : []
+  }
+}

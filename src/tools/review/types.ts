@@ -1,0 +1,226 @@
+// A review runs one system through all its failures, and finds one set of changes. Times are in ms.
+
+import type { Advice, NearMiss } from '../../analysis/results/analysis.ts'
+import type { TestedStatus } from '../../analysis/results/notes/untested.ts'
+import type { Requirement } from '../../analysis/results/requirementTypes.ts'
+import type { Case } from '../../analysis/trials/cases.ts'
+import type { Reading, Readings } from '../../base/core/measure.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import type { ReviewDraft } from '../../base/scenario/declared/view.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { SystemDescription } from './systemTypes.ts'
+
+/** One failure that a review tests the system against, such as "A broker crashes", before it is run. */
+export type Failure = {
+  /** Stored in links and files, so it never changes: `broker-crashes`. */
+  readonly id: string
+  /** `A broker crashes`, and a few words that say how: `kill -9`. */
+  readonly title: string
+  readonly detail: string
+  readonly faults: readonly Fault[]
+  /** How long its faults last. Infinity if they do not end. Undefined if it has no length that a user can change. */
+  readonly length: number | undefined
+  /** True if `review.lengths` sets the length. */
+  readonly hasOwnLength?: boolean
+  /** If defined, only the requirements about these measures apply. */
+  readonly measures?: readonly string[] | undefined
+  /** It is tested, but shown and counted only if it fails. */
+  readonly isListedOnlyIfFailing?: boolean
+  /** For a row of the user's own faults: their indexes in the system. */
+  readonly own?: readonly number[]
+}
+
+/** The worst tested value of a measure in a row. */
+export type MeasureOutcome = {
+  readonly reading: Reading
+  readonly where: Case
+  /** The run never settles, so a count would keep growing. */
+  readonly isOpen: boolean
+  /** Of the requirements about this measure. Undefined if there is none. */
+  readonly status: TestedStatus | undefined
+  /** The run that has this value, with this measure as its own. */
+  readonly scenario: Scenario
+  /** Of the row's runs, those that miss a requirement about this measure. */
+  readonly failedRuns: number
+  /** A requirement about this measure fails by a rule about the settings, although no run misses it. */
+  readonly failsByRule: boolean
+}
+
+/** What the runs of a row miss of the user's requirements, although the row does not test it. */
+export type Uncounted = {
+  /** The ids of the measures. */
+  readonly measures: readonly string[]
+  /** `records fail and writes stop for 50 s`. */
+  readonly harm: string
+  /** A sentence that says why it does not count. */
+  readonly reason: string
+}
+
+/**
+ * A failure with its verdict and its worst values. It sums up many runs at different timings, and grows while they
+ * arrive.
+ */
+export type FailureResult = {
+  readonly failure: Failure
+  /** Undefined until there is a run. `holds` can still change while `isFinal` is false, so it is no result yet. */
+  readonly status: TestedStatus | undefined
+  readonly isFinal: boolean
+  readonly runs: number
+  /** Of those, the runs that miss a requirement. It is 0 in a row that fails only by a rule, or that Kafka would not start. */
+  readonly failedRuns: number
+  /** It fails by a rule about the settings, although no run misses a requirement. `problems` has the rule. */
+  readonly failsByRule: boolean
+  /** By the id of the measure. */
+  readonly outcomes: { readonly [id: string]: MeasureOutcome | undefined }
+  /** A sentence for each requirement that fails, the cause, and each reason why one was not tested. */
+  readonly problems: readonly string[]
+  /** Those of `problems` that only put a value of `outcomes` into words. */
+  readonly amounts?: readonly string[]
+  /** The keys of the open settings because of which it is not tested. */
+  readonly open: readonly string[]
+  /** Sentences that change the meaning of the result, such as a known difference from real Kafka. */
+  readonly caveats: readonly string[]
+  /** False until `caveats` are known. */
+  readonly hasCaveats: boolean
+  /** The system with the failure as it is declared, from which all its cases are made. */
+  readonly declared: Scenario
+  /** The runs of the cases that both today and the changes have. Until they are known, the 2 sides cannot be compared. */
+  readonly sharedRuns?: readonly { readonly where: Case; readonly readings: Readings }[] | undefined
+  /** A sentence, if one of those runs misses a requirement today although the row does not fail. */
+  readonly warning?: string | undefined
+  /** The worst run. Until there is one, the failure as it is. */
+  readonly scenario: Scenario
+  readonly uncounted?: Uncounted | undefined
+  /** These arrive after the verdict. */
+  readonly nearMiss?: NearMiss | undefined
+  /** The tested cause of the row's main result: `request.timeout.ms 30 s`. */
+  readonly decidedBy?: RichText | undefined
+}
+
+/** A requirement that still fails in a row with all changes. */
+export type Unmet = {
+  /** The id of the row. */
+  readonly failure: string
+  readonly requirement: string
+  /** What remains, and a change of the design that meets it. A document says each once, for all rows that have it. */
+  readonly sentences: readonly string[]
+  readonly design?: Advice | undefined
+}
+
+/** New values, by the ids of their inputs. */
+export type Proposal = readonly { readonly id: string; readonly value: Value }[]
+
+export type Changes = {
+  /** True if they are the user's proposal, and not the result of the search. */
+  readonly isOwn: boolean
+  /** True while the search can still replace them. */
+  readonly isDraft: boolean
+  readonly proposal: Proposal
+  /** Sentences that say why the user's proposal cannot be tested. There is then no advice, and no row has a run or a status. */
+  readonly rejection?: string | undefined
+  /**
+   * Each has the result of the row that needs it most. All were tested together. The user's proposal and a draft have 1
+   * advice with all their values.
+   */
+  readonly advice: readonly Advice[]
+  /** The system with all of them, with 1 variant. */
+  readonly system: Scenario
+  /** In the same order as the rows without the changes. */
+  readonly rows: readonly FailureResult[]
+  readonly unmet: readonly Unmet[]
+  /** Sentences about further changes, against risks that no row has. They were not tested. */
+  readonly recommended: readonly string[]
+}
+
+export type VariantReview = {
+  readonly name: string
+  /** The system with only this variant. */
+  readonly system: Scenario
+  /** Why Kafka would not start it. Its rows are then not run, and fail. */
+  readonly rejection?: string | undefined
+  /** The row without a failure, and then the worst first. The order is final once all rows are. */
+  readonly rows: readonly FailureResult[]
+  /** The user's proposal, or else ours. Undefined until there is a draft. If nothing changes, it has no advice and the same rows. */
+  readonly changes: Changes | undefined
+  /** Whether any row lacks its verdict, also one that is not listed. */
+  readonly isTesting: { readonly today: boolean; readonly changes: boolean }
+  /** Sentences about what was assumed, and about what the review leaves out. */
+  readonly assumed: readonly string[]
+  readonly leftOut: readonly string[]
+  /** Sentences about what no recording of real Kafka covers. */
+  readonly method: readonly string[]
+}
+
+/** The open settings that keep a row from holding in any run, until the user accepts an assumption or gives a value. */
+export type OpenQuestions = {
+  /** The names by which they are assumed. */
+  readonly keys: readonly string[]
+  /** Sentences that say why they are open. Several keys can share one. */
+  readonly reasons: readonly string[]
+}
+
+export type Review = {
+  readonly system: Scenario
+  /** The user's own, or else the usual ones. */
+  readonly requirements: readonly Requirement[]
+  /** The ids of the measures in the table. */
+  readonly columns: readonly string[]
+  readonly variants: readonly VariantReview[]
+  /** They are known before the first run. */
+  readonly openSettings: OpenQuestions
+  /** What is being done, such as `Testing the causes`. Undefined once nothing more is to do. */
+  readonly activity: string | undefined
+  /** From 0 to 1. An estimate that never falls. */
+  readonly progress: number
+  /** The runs behind the verdicts of all rows. */
+  readonly runs: number
+}
+
+/** A part of the system's summary: `Kafka 3.9`, `6 brokers in 3 zones`. */
+export type SystemFact = { readonly main: string; readonly detail: string }
+
+/** What a lab provides for the review of its scenarios. */
+export type LabReview = SystemDescription & {
+  /** A system with realistic values. */
+  readonly usualSystem: Scenario
+  /** The ids of the inputs that Settings shows first. */
+  readonly mainInputs: readonly string[]
+  /** They apply if the system has none. */
+  readonly usualRequirements: readonly string[]
+  /** The ids of the measures that the list draws as bars. */
+  readonly waits: readonly string[]
+  /** The failures that a system with 1 variant can have. `lengths` replaces the usual ones, by id. */
+  failuresOf(system: Scenario, lengths: ReadonlyMap<string, number>): Failure[]
+  /** The ids of all failures that any system can have. */
+  readonly failureIds: readonly string[]
+  /** Those in which systems most often miss their requirements. A draft starts with them. */
+  readonly likelyIds: readonly string[]
+  /** Those that a system has only if its key `review.with` names them. */
+  readonly optionalIds: readonly string[]
+  /** The optional failures that the example lists if they fail, as does each review that is begun from it. */
+  readonly optionalIdsOfExample: readonly string[]
+  /** What the example's review arrives at, so that the page can open with it. A test compares the two. */
+  readonly draftOfExample: ReviewDraft
+  factsOf(system: Scenario): SystemFact[]
+  /** Sentences, for a system with 1 variant. */
+  assumedIn(system: Scenario): string[]
+  leftOutOf(system: Scenario): string[]
+  /** The system with the values that a review has for the inputs that it leaves out. */
+  asReviewed(system: Scenario): Scenario
+  /** Why no run of a row can show that requirements on these measures hold, and what to enter. */
+  obstacleIn(system: Scenario, failure: Failure, measures: readonly string[]): string | undefined
+  /** Sentences about the scenario of a row. */
+  caveatsAbout(scenario: Scenario): string[]
+  /** Sentences for the verdict, about harm that a single failure can do. `required` has the ids of the measures that count. */
+  unrequiredRisksOf(system: Scenario, required: readonly string[]): string[]
+  /** The changes that would remove those caveats. */
+  recommendedFor(system: Scenario): string[]
+}
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly review: LabReview | undefined
+  }
+}

@@ -1,0 +1,139 @@
+// Explains a requirement that still fails with all changes of a review, so that the user knows what is left to do.
+//
+// It gets up to three statements: that the search found no safe values, how close it came ("The shortest wait that
+// the review could reach is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
+// configuration file has it.
+
+import { describeTriedChange, type TriedChange } from '../../analysis/causes/change.ts'
+import type { Probed, RowRequirement } from '../../analysis/causes/probes.ts'
+import type { CauseSubject } from '../../analysis/causes/subject.ts'
+import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
+import type { Advice } from '../../analysis/results/analysis.ts'
+import { appliedOf, applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
+import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
+import type { LabModel } from '../../analysis/results/labModel.ts'
+import { waitContextOf } from '../../analysis/results/waits/waitContext.ts'
+import { summarizeWait, waitSentenceOf } from '../../analysis/results/waits/waitSummary.ts'
+import { Cases } from '../../analysis/trials/cases.ts'
+import { passes } from '../../analysis/trials/check.ts'
+import { formatRequirement } from '../../analysis/trials/requirement.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { toPlainText } from '../../base/core/text/richText.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { traceRowCase } from './details.ts'
+import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import type { Failure, Unmet } from './types.ts'
+import { describeAsCondition, describeRequirement } from './words.ts'
+
+/** A change of the design must meet its need in this many cases, each with another seed and start of the faults. */
+const DESIGN_CASES = 8
+
+/** `isMet` is false if the change only ends a wait that would have no end, and the need still fails. */
+type DesignChange = TriedChange & { readonly isMet: boolean }
+
+/** Returns the explanation of a need that fails in `test`, which is its row's test with all changes. */
+export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<Unmet> {
+  const { system } = search
+  const requirement = formatRequirement(need.requirement)
+  const [closest, design] = yield* together([describeClosest(search, need, test), findDesignChange(search, need)])
+
+  // `keep` has the settings that the user does not want changed.
+  const lockedSettings = system.keep ? ` It was not allowed to change ${formatList(system.keep, 'or')}.` : ''
+  const required = describeRequirement(need.requirement)
+  const sentences = [`The review found no safe settings that meet the requirement “${required}”.${lockedSettings}`]
+  if (closest) sentences.push(closest)
+  if (design) {
+    const effect = design.isMet ? 'would meet the requirement' : 'would at least end the wait'
+    sentences.push(`A different design ${effect}: ${describeNewValues(system, design.settings)}.`)
+  }
+  return {
+    failure: test.failure.id,
+    requirement,
+    sentences,
+    design: design && buildDesignAdvice(design, need, test.failure),
+  }
+}
+
+function buildDesignAdvice(design: DesignChange, need: RowRequirement, failure: Failure): Advice {
+  const requirement = formatRequirement(need.requirement)
+  const gain = design.isMet ? capitalize(describeRequirement(need.requirement)) : 'The wait now ends'
+  const result = `${gain} ${describeAsCondition(failure)}`
+  return {
+    ...describeTriedChange({ ...design, costs: [] }),
+    measure: need.requirement.id,
+    requirement,
+    result,
+    shortResult: result,
+  }
+}
+
+/** Returns a list of the new values. Each setting is followed by where to set it, such as `(producer)`. */
+function describeNewValues(system: Scenario, newValues: readonly ValueChange[]): string {
+  const byOwner = appliedOf(applyValueChanges(system, 0, newValues), newValues)
+  return formatList(byOwner.map(({ owner, steps: text }) => (owner === 'design' ? text : `${text} (${owner})`)))
+}
+
+/**
+ * Returns sentences with the shortest wait that the search has reached in the worst cases, and with the parts of that
+ * wait. Returns undefined for a count, and for a wait that does not end.
+ */
+function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<string | undefined> {
+  const { id: measureId, measure } = need.requirement
+  // The review proposes no change for a need that it cannot meet. `closestTo` returns the changes that would come closest.
+  const { chosen: furtherChanges, probed } = yield* search.closestTo(need)
+  const { reading } = probed
+  if (!reading || reading.atLeast || measure.unit !== 'ms') return undefined
+
+  const { model } = test.cases
+  const bestSystem = search.systemWith([...search.chosen, ...furtherChanges])
+  const cases = new Cases(model, failureScenarioOf(bestSystem, test.failure))
+  const tracedRun = yield* traceRowCase(cases, probed.where, measureId)
+  const waitParts = tracedRun ? describeWaitParts(model, tracedRun, measureId) : ''
+  const values = furtherChanges.length > 0 ? `, with ${describeNewValues(search.system, stepsOf(furtherChanges))}` : ''
+  return `The shortest wait that the review could reach is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()
+}
+
+/** Returns a sentence such as `The wait is 30 s request timeout + 1 s retry backoff.`, or an empty string. */
+function describeWaitParts(model: LabModel, { trace, scenario }: CauseSubject, measureId: string): string {
+  const wait = model.waits?.(trace, scenario, 0).find(({ measure }) => measure === measureId)
+  if (!wait) return ''
+  const summary = summarizeWait(wait, waitContextOf({ model, scenario, traces: [trace] }, 0))
+  return toPlainText(waitSentenceOf(summary))
+}
+
+/** Returns the first change of the design that meets a need, or else the first that ends a wait without an end. */
+function* findDesignChange(search: ValueSearch, need: RowRequirement): Experiment<DesignChange | undefined> {
+  const { probes, changed: changedSystem } = search
+  // `scenarioOf` adds the row's faults to a system. The lab needs them to propose its remedies.
+  const { scenarioOf } = probes.rows[need.row]
+  const [before] = yield* probes.probe(changedSystem, [need])
+  const designs = candidatesIn(probes.model, scenarioOf(changedSystem))
+    .filter(({ remedy }) => remedy.isDesign)
+    .flatMap(({ changes }) => changes)
+
+  let firstThatEndsWait: TriedChange | undefined
+  for (const design of designs) {
+    const [after] = yield* probes.probe(design.apply(changedSystem, 0), [need])
+    // Any change shifts the random timing, so a design that does not help can pass by a few ms. It counts only if its value
+    // clearly differs, and if it also passes in further cases.
+    if (after.isMet && !isAboutTheSame(need, before, after)) {
+      const passesMoreCases = yield* passes(probes.model, design.scenario, [need.requirement], DESIGN_CASES)
+      if (passesMoreCases) return { ...design, isMet: true }
+    }
+    const endsWait = after.reading !== undefined && hasEndlessWait(before) && !hasEndlessWait(after)
+    if (endsWait) firstThatEndsWait ??= design
+  }
+  return firstThatEndsWait && { ...firstThatEndsWait, isMet: false }
+}
+
+function isAboutTheSame({ requirement }: RowRequirement, before: Probed, after: Probed): boolean {
+  if (!before.reading || !after.reading) return false
+  return compareReadings(requirement.measure, before.reading, after.reading, thresholds.shown) === 'same'
+}
+
+/** Returns whether a wait of the probe outlasts its run (`atLeast`), and counts as a failure. */
+function hasEndlessWait({ readings }: Probed): boolean {
+  return Object.values(readings).some((reading) => reading?.atLeast && reading.severity === 'failure')
+}

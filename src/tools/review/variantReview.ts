@@ -1,0 +1,192 @@
+// Turns the work on one variant of a review, as far as it has come, into the plain result that the page and the documents
+// show. It is called again and again while runs arrive, so each part must also make sense when it is incomplete.
+//
+// A failure, such as "A broker crashes", has two sides: its test with today's settings (`before`), and its test with
+// the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other. The
+// result has the rows of both sides in the same order, and says what the review assumed and what it left out.
+
+import { variantNamesOf } from '../../analysis/results/headline/variantNames.ts'
+import { scenarioCaveatsOf } from '../../analysis/results/notes/assumptions.ts'
+import { joinNotes } from '../../analysis/results/notes/joinNotes.ts'
+import { isMethod, textsOf } from '../../analysis/results/notes/note.ts'
+import { describeUntestedSides } from '../../analysis/sweep/question.ts'
+import { keyOfCase } from '../../analysis/trials/cases.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { describeUnsimulated } from '../../base/scenario/openRules.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { assumptionOf } from './assumptions.ts'
+import { withLocksOf } from './locks.ts'
+import { describeUnusedProposals } from './proposal.ts'
+import type { ReviewQuestion } from './question.ts'
+import type { ComparedRow } from './rowComparison.ts'
+import { isListed } from './rowCosts.ts'
+import { buildRowResult, notesOfTest } from './rowResult.ts'
+import { labReviewOf } from './rows.ts'
+import type { RowTest } from './rowTest.ts'
+import type { Failure, FailureResult, Unmet, VariantReview } from './types.ts'
+import { uncountedIn } from './uncounted.ts'
+import type { VariantWork } from './variantWork.ts'
+import { verdictOf } from './words.ts'
+
+type RowSides = Pick<ComparedRow, 'before' | 'after'>
+
+/** From best to worst. */
+const STATUSES = ['holds', 'not tested', 'fails']
+
+/** Returns the review of the variant with this index, as far as it is known. */
+export function variantReviewOf(question: ReviewQuestion, variant: number, work: VariantWork): VariantReview {
+  const { today, found: foundChanges } = work
+  // The tests run without the list of settings that the user has locked, so this puts it back.
+  const system = withLocksOf(question.system, today.system)
+  const sides = pairRowTests(work)
+  const todayTests = sides.map(({ before }) => before)
+  const { todayRows, changedRows } = buildRows(question, work, sides, foundChanges?.unmet ?? [])
+
+  // Some rows are listed only if they fail.
+  const listedIndexes = orderRows(todayTests).filter((index) => isListed(sides[index]))
+  const inListOrder = (rows: readonly FailureResult[]): FailureResult[] => listedIndexes.map((index) => rows[index])
+  const isTesting = {
+    today: todayRows.some((row) => verdictOf(row) === 'testing'),
+    // A draft is a first set of changes, which the search can still replace.
+    changes: !foundChanges || foundChanges.isDraft || work.rows.some(({ result }) => !result),
+  }
+  return {
+    name: variantNamesOf(question.system)[variant],
+    system,
+    rejection: today.rejection,
+    isTesting,
+    rows: inListOrder(todayRows),
+    changes: foundChanges && {
+      ...foundChanges,
+      system: withLocksOf(question.system, foundChanges.system),
+      recommended: labReviewOf(system).recommendedFor(foundChanges.system),
+      rows: inListOrder(changedRows),
+    },
+    assumed: describeAssumptions(system, question.system.note),
+    method: describeMethod(todayTests),
+    leftOut: describeLeftOut(question.system, system, today.removed),
+  }
+}
+
+/** Returns the two tests of each row. Once its comparison has ended, they include the runs of that comparison. */
+export function pairRowTests({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
+  return today.tests.map((todayTest, index) => {
+    const compared = comparisons.at(index)?.result
+    // Each edit of the proposal starts a new comparison. Until it has ended, today's values stay as they were in the last
+    // one, so that they do not jump back and forth.
+    const latestCompared = compared ?? today.lastCompared[index]
+    const isTodayRun = today.rejection === undefined
+    const before = isTodayRun && latestCompared ? latestCompared.before : todayTest
+
+    // There is no proposal yet, or it changes nothing, so both sides are the same test.
+    if (!proposalTest || proposalTest.tests === today.tests) return { before, after: before }
+    const after = proposalTest.hasChanges && compared ? compared.after : proposalTest.tests[index]
+    return { before, after }
+  })
+}
+
+/** Returns the results of all rows, today and with the changes, in the order of `sides`. */
+function buildRows(
+  question: ReviewQuestion,
+  { today, rows: comparisons }: VariantWork,
+  sides: readonly RowSides[],
+  unmet: readonly Unmet[],
+): { todayRows: FailureResult[]; changedRows: FailureResult[] } {
+  const allTests = [...sides.map(({ before }) => before), ...sides.map(({ after }) => after)]
+  const notesOfAllRows = joinNotes(allTests.map((test) => notesOfTest(test) ?? []))
+
+  function buildRow(test: RowTest, index: number): FailureResult {
+    const row = buildRowResult(test, question.system, notesOfAllRows)
+    // The cases (timings) that both sides have run. They are known once the comparison has ended.
+    const sharedCases = test.runs > 0 ? comparisons.at(index)?.result?.shared : undefined
+    return {
+      ...row,
+      decidedBy: row.decidedBy ?? blameDesign(unmet, row),
+      uncounted: uncountedIn(question.requirements, row),
+      sharedRuns: sharedCases?.map((where) => ({ where, readings: test.readingsByCase.get(keyOfCase(where)) ?? {} })),
+    }
+  }
+
+  const todayRows = sides.map(({ before }, index): FailureResult => {
+    const row = buildRow(before, index)
+    // If Kafka would not start with today's settings, each row fails for that reason.
+    if (today.rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [today.rejection] }
+    const latestCompared = comparisons[index].result ?? today.lastCompared[index]
+    // A warning says that today's settings fail in a timing which only the test of the changes has found.
+    const warning = latestCompared?.warning
+    return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
+  })
+  const changedRows = sides.map(({ before, after }, index) => {
+    if (after === before) return todayRows[index]
+    const row = buildRow(after, index)
+    // Until the comparison has ended, today's worst timings can still make the row fail.
+    return { ...row, isFinal: row.sharedRuns !== undefined }
+  })
+  return { todayRows, changedRows }
+}
+
+/** Returns `the design` as what decides a row, if it still fails with all changes, and another design would help. */
+function blameDesign(unmet: readonly Unmet[], row: FailureResult): RichText | undefined {
+  const needsOtherDesign = unmet.some(({ failure, design }) => failure === row.failure.id && design)
+  return needsOtherDesign ? ['the design'] : undefined
+}
+
+/** Returns the indexes of the rows: the one without a failure, and then by status, by harm, and by the longest wait. */
+function orderRows(tests: readonly RowTest[]): number[] {
+  const sortKeys = tests.map(buildSortKey)
+  return [...tests.keys()].sort((a, b) => compareDescending(sortKeys[a], sortKeys[b]))
+}
+
+/** Returns the numbers by which a row is sorted, the most important first. A row with a larger one comes earlier. */
+function buildSortKey(test: RowTest): number[] {
+  const { measures } = labOf(test.scenario)
+  const worstValueOf = (id: string): number => test.worst.get(id)?.reading.value ?? 0
+  const normalOperationRank = test.failure.faults.length === 0 ? 1 : 0
+  const statusRank = STATUSES.indexOf(test.statusFor() ?? 'holds')
+  // These are the harms that the table always shows, such as lost records and failed records.
+  const harmIds = Object.keys(measures).filter((id) => measures[id].harm && measures[id].place)
+  const longestWaitMs = Math.max(...labReviewOf(test.scenario).waits.map(worstValueOf))
+  return [normalOperationRank, statusRank, ...harmIds.map(worstValueOf), longestWaitMs]
+}
+
+function compareDescending(keyA: readonly number[], keyB: readonly number[]): number {
+  for (const index of keyA.keys()) {
+    if (keyA[index] !== keyB[index]) return keyB[index] - keyA[index]
+  }
+  return 0
+}
+
+/** Returns what the user has accepted, and what the scenario and the lab take for granted. `note` is the user's own. */
+function describeAssumptions(system: Scenario, note: string | undefined): string[] {
+  const sentences: string[] = []
+  // `assume` has the keys of the settings that the runs lack, and whose assumptions the user has accepted.
+  if (system.assume) {
+    const accepted = system.assume.map((key) => assumptionOf(system, key))
+    sentences.push(`You chose to assume that ${formatList(accepted)}. The review did not test that.`)
+  }
+  // `describeLeftOut` has the settings that are not simulated.
+  const simulated: Scenario = { ...system, unsimulated: [] }
+  sentences.push(...scenarioCaveatsOf(note ? { ...simulated, note } : simulated))
+  sentences.push(...labReviewOf(system).assumedIn(system))
+  return sentences
+}
+
+/** Returns the notes of all rows about how they were tested, such as what no recording of real Kafka covers. */
+function describeMethod(tests: readonly RowTest[]): string[] {
+  const notesByRow = tests.map((test) => notesOfTest(test)?.filter(isMethod) ?? [])
+  return textsOf(joinNotes(notesByRow))
+}
+
+/** `wholeSystem` is the user's, with all its variants. `variantSystem` has only the one that is reviewed here. */
+function describeLeftOut(wholeSystem: Scenario, variantSystem: Scenario, removedRows: readonly Failure[]): string[] {
+  const sentences = [...describeUnusedProposals(wholeSystem)]
+  if (removedRows.length > 0) {
+    const titles = removedRows.map(({ title }) => title)
+    sentences.push(`The review was asked to leave out these failures: ${titles.join('; ')}.`)
+  }
+  const untestedSides = describeUntestedSides(wholeSystem, 'review')
+  if (untestedSides) sentences.push(untestedSides)
+  return [...sentences, ...describeUnsimulated(wholeSystem), ...labReviewOf(variantSystem).leftOutOf(variantSystem)]
+}

@@ -1,0 +1,67 @@
+// Texts in which a number or a further line changes the first cause. The expected causes are model-labelled.
+
+import { expect, test } from 'vitest'
+import { diagnosisOf } from '../../../src/tools/diagnose/diagnosis.ts'
+import { readLog } from '../../../src/tools/diagnose/readLog.ts'
+
+const diagnose = (lines: readonly string[]) => diagnosisOf(readLog(lines.join('\n')))
+
+const fenced = (time: string, broker = 2): string =>
+  `[2026-05-12 ${time}] INFO [QuorumController id=1] Fencing broker ${broker} at epoch 11 because its session has timed out.`
+const NO_LISTENER =
+  '14:02:12,020 WARN [Consumer clientId=audit, groupId=audit] 2 partitions have leader brokers without a matching listener, including [entries-1, entries-4]'
+const REFUSED_BOOTSTRAP = [
+  '14:02:11,410 WARN [Consumer clientId=audit, groupId=audit] Connection to node -2 (b2/192.0.2.12:9092) could not be established. Broker may not be available.',
+  '14:02:11,411 WARN [Consumer clientId=audit, groupId=audit] Bootstrap broker b2:9092 (id: -2 rack: null) disconnected',
+]
+const COMMIT_IN_REBALANCE =
+  '%4|1778580250.200|COMMITFAIL|rdkafka#consumer-1| [thrd:main]: Offset commit (auto) failed for 2/2 partition(s) in join-state steady: Broker: Group rebalance in progress'
+const sessionEnds = (lastError: string): string =>
+  `%4|1778580250.900|SESSTMOUT|rdkafka#consumer-1| [thrd:main]: Consumer group session timed out (in join-state steady) after 10400 ms without a successful response from the group coordinator (broker 2, last error was ${lastError}): revoking assignment and rejoining group`
+const kafkajs = (time: string, message: string): string =>
+  JSON.stringify({ level: 'ERROR', timestamp: `2026-05-12T${time}Z`, logger: 'kafkajs', message })
+const TIMED_OUT = '[Connection] Connection timeout'
+const NO_TLS =
+  '[Connection] Connection error: Client network socket disconnected before secure TLS connection was established'
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['a broker that is fenced every 2 s', ['10:04:10,710', '10:04:12,712', '10:04:14,714'].map((time) => fenced(time)), 'too-short'],
+  ['a broker that is fenced again after 1 min', [fenced('10:04:10,710'), fenced('10:05:10,710')], 'broker-down'],
+  ['two brokers that are fenced within 2 s', [fenced('10:04:10,710'), fenced('10:04:12,712', 3)], 'broker-down'],
+  ['a leader without a listener', [NO_LISTENER], 'no-leader'],
+  ['metadata after a refused bootstrap connection', [...REFUSED_BOOTSTRAP, NO_LISTENER], 'no-leader'],
+  ['a session that ends in a rebalance', [sessionEnds('Broker: Group rebalance in progress')], 'rebalance-waits'],
+  ['the same after a failed commit', [COMMIT_IN_REBALANCE, sessionEnds('Broker: Group rebalance in progress')], 'rebalance-waits'],
+  ['a session that ends at a broker that is no longer the coordinator', [sessionEnds('Broker: Not coordinator')], 'broker-down'],
+  ['a session that ends without an error', [sessionEnds('Success')], 'consumer-paused'],
+  ['a handshake that ends right after the timeout of KafkaJS', [kafkajs('08:15:03.102', TIMED_OUT), kafkajs('08:15:03.140', NO_TLS)], 'slow-connect'],
+  ['the same without times', [TIMED_OUT, NO_TLS], 'slow-connect'],
+  ['a handshake that ends long after that timeout', [kafkajs('08:15:03.102', TIMED_OUT), kafkajs('08:19:03.140', NO_TLS)], 'tls'],
+])('%s', (_, lines, first) => expect(diagnose(lines).causes[0]?.id).toBe(first))
+
+test.each([
+  [
+    'rdkafka b:9092/bootstrap: Connect to ipv4#192.0.2.11:9092 failed: Connection timed out (after 127310ms in state CONNECT)',
+    'tcp_syn_retries',
+  ],
+  ['kafkajs Connection error: connect ETIMEDOUT 192.0.2.11:9092', 'tcp_syn_retries'],
+  ['[sarama] dial tcp 192.0.2.11:9092: connect: connection timed out', 'tcp_syn_retries'],
+  ['kafkajs Connection error: read ETIMEDOUT', 'tcp_retries2'],
+])('the timer of the kernel is named for “%s”', (line, sysctl) => {
+  const [{ message, timer }] = diagnose([line]).matches
+  expect(message.meaning).toContain(sysctl)
+  expect(timer.join('')).not.toContain('does not name a timeout setting')
+})
+
+test('the evidence for a rebalance has the line of the session', () => {
+  const { causes } = diagnose([COMMIT_IN_REBALANCE, sessionEnds('Broker: Group rebalance in progress')])
+  expect(causes[0].evidence).toContain('line 2')
+})
+
+test.each([
+  'Unable to send a heartbeat because the RPC got timed out before it could be sent.',
+  '[NodeToControllerChannelManager id=1 name=heartbeat] Disconnecting from node 2 due to request timeout.',
+])('the releases that changed the timeout of a heartbeat are named for “%s”', (line) =>
+  expect(diagnose([line]).matches[0].message.meaning).toContain('3.9.2 and 4.0.1'),
+)

@@ -1,0 +1,73 @@
+import { ELECTION, FETCH, REQUEST } from '../../../../src/simulation/quorum/input/settingKeys.ts'
+import { testCheck } from '../../../support/checkCases.ts'
+import { configOf } from '../../../support/doctor.ts'
+
+const KRAFT = { 'process.roles': 'controller' }
+
+const controller = (kafka: string, given: Parameters<typeof configOf>[2] = {}, latency = 5) =>
+  configOf('broker', kafka, given, { latency })
+
+testCheck('M8', [
+  ['the default has a margin', controller('4.4'), 'fine', 'margin of 1490 ms'],
+  ['below the long poll', controller('3.9', { [FETCH]: 300 }), 'broken', 'Without any fault', `${FETCH}=2000`],
+  ['seconds instead of ms', controller('4.4', { [FETCH]: 2 }), 'broken', 'Without any fault', `${FETCH}=2000`],
+  [
+    'a request timeout of 0',
+    controller('4.4', { [REQUEST]: 0 }),
+    'broken',
+    'The simulation uses 1 ms',
+    `${REQUEST}=1000`,
+  ],
+  ['no margin', controller('4.4', { [FETCH]: 510 }), 'broken', 'Without any fault', `${FETCH}=2000`],
+  ['a margin of 1 ms', controller('4.4', { [FETCH]: 511 }), 'risky', 'pause of the leader for 500 ms', `${FETCH}=2000`],
+  ['just below the proposed minimum', controller('3.7', { [FETCH]: 999 }), 'risky', 'pause', `${FETCH}=2000`],
+  ['a margin of 500 ms', controller('4.4', { [FETCH]: 1010 }), 'fine'],
+  ['a high latency', controller('4.4', { [FETCH]: 1000 }, 250), 'broken', 'latency of 250 ms', `${FETCH}=2000`],
+  ['a short request timeout', controller('3.8', { [REQUEST]: 400 }), 'broken', `${REQUEST}=400`, `${REQUEST}=1000`],
+  ['3.7 accepts the late response', controller('3.7', { [REQUEST]: 400 }), 'fine'],
+  ['3.6 runs as 3.7', controller('3.6', { [FETCH]: 300 }), 'broken', 'uses Kafka 3.7', `${FETCH}=2000`],
+  ['a single voter', controller('4.4', { [FETCH]: 300, 'controller.quorum.voters': '1@host:9093' })],
+])
+
+testCheck('M9', [
+  ['the default', controller('4.4'), 'fine'],
+  ['13 s', controller('3.9', { [FETCH]: 13_000 }), 'fine'],
+  ['20 s', controller('3.9', { [FETCH]: 20_000 }), 'notable', '', `${FETCH}=10000`],
+  [
+    '180 s outlast a producer',
+    controller('4.4', { [FETCH]: 180_000 }),
+    'risky',
+    'producers with default settings give up',
+    `${FETCH}=10000`,
+  ],
+  [
+    'a split vote adds the election timeout',
+    controller('4.4', { [FETCH]: 90_000, [ELECTION]: 20_000 }),
+    'risky',
+    '',
+    `${FETCH}=10000 ${ELECTION}=1000`,
+  ],
+  ['no election completes', controller('4.4', { [ELECTION]: 20 }, 100), 'risky', 'or more', `${ELECTION}=1000`],
+  ['3.6 runs as 3.7', controller('3.6', { [FETCH]: 90_000 }), 'risky', 'uses Kafka 3.7', `${FETCH}=10000`],
+  ['a broker does not vote', controller('4.4', { 'process.roles': 'broker' })],
+])
+
+testCheck('M10', [
+  ['the default of 3.9 causes an election', controller('3.9', KRAFT), 'notable', '1 election', `${REQUEST}=1000`],
+  ['pre-vote prevents it', controller('4.4'), 'fine', 'refuse to start an election (pre-vote)'],
+  ['the retry is just in time', controller('3.8', { [REQUEST]: 1489 }), 'fine'],
+  ['the retry is 1 ms late', controller('3.8', { [REQUEST]: 1490 }), 'notable', '', `${REQUEST}=1000`],
+  ['2 attempts do not fit', controller('3.9', { [FETCH]: 1000 }, 100), 'notable', '', `${REQUEST}=1000 ${FETCH}=2000`],
+  [
+    '3.7 never retries in time',
+    controller('3.7', { [REQUEST]: 1000 }),
+    'notable',
+    'whatever the request timeout is',
+    'Upgrade to Kafka 3.8.',
+  ],
+  ['the defaults of 3.7 need pre-vote', controller('3.7', KRAFT), 'notable', '1 election', 'Upgrade to Kafka 4.0.'],
+  ['ZooKeeper needs no quorum', controller('3.9', { 'zookeeper.connect': 'host:2181' })],
+  ['a fragment for 3.2 is taken for ZooKeeper', controller('3.2')],
+  ['a fragment for 3.9 may have no quorum', controller('3.9')],
+  ['2.7 has no quorum', controller('2.7')],
+])

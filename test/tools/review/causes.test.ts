@@ -1,0 +1,87 @@
+// What a review names as the cause of a row, and that it proposes the change that its text asks for.
+
+import { expect, test } from 'vitest'
+import { perform } from '../../../src/analysis/results/runScenario.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { parse } from '../../../src/entry/library/index.ts'
+import { reasonsOf } from '../../../src/tools/review/formats/reasons.ts'
+import { failureIds } from '../../../src/tools/review/labs/failover/failures.ts'
+import { readReview } from '../../../src/tools/review/question.ts'
+import { reviewOf } from '../../../src/tools/review/review.ts'
+import { verdictOf } from '../../../src/tools/review/words.ts'
+import { fullBudgetTest } from '../../support/fullBudget.ts'
+
+/** The only variant of a review with these rows. */
+function reviewWith(rows, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {
+  const system = parse({
+    lab: 'failover',
+    world: { nodes, workload: { partitions: 1, rate: 2, ...workload } },
+    variants: [{ kafka, config }],
+    review: { without: failureIds.filter((id) => !rows.includes(id)), lengths },
+    ...rest,
+  })
+  return perform(reviewOf({ ...readReview(system), isQuick })).variants[0]
+}
+const valuesOf = ({ advice }) =>
+  Object.fromEntries(advice.flatMap(({ settings }) => settings.map(({ id, to }) => [id, to])))
+const decidersOf = ({ rows }) => rows.slice(1).map(({ decidedBy = [] }) => toPlainText(decidedBy))
+
+test('a race that few runs have is named once, and the proposal reverses it', () => {
+  const variant = reviewWith(['broker-drops-packets'], {
+    kafka: '4.4',
+    config: { 'min.insync.replicas': 2 },
+    workload: { consumers: 1 },
+  })
+  const { rows, changes } = variant
+  const text = reasonsOf(variant)
+    .map((reason) => reason.text)
+    .join(' ')
+  expect(decidersOf(variant)).toEqual(['reconnect.backoff.ms 50 ms'])
+  expect(text.match(/is already reconnecting/g)).toHaveLength(1)
+  expect(text).toMatch(/^Only \d of \d\d+ runs fails?\. After reconnect.backoff.ms=50, the producer/)
+  expect([valuesOf(changes), changes.unmet]).toEqual([{ 'reconnect.backoff.ms': 250 }, []])
+  expect([rows[1], changes.rows[1]].map(verdictOf)).toEqual(['fails', 'holds'])
+})
+
+const REGISTRATION = 'initial.broker.registration.timeout.ms'
+
+fullBudgetTest.each([
+  [
+    'broker-drops-packets',
+    { retries: 3 },
+    'outage <= 25 s',
+    'fails',
+    { retries: 2 ** 31 - 1, 'request.timeout.ms': 20_000 },
+  ],
+  ['broker-crashes', { retries: 5 }, 'lost = 0', 'not tested', { retries: 2 ** 31 - 1 }],
+  ['brokers-restart', { [REGISTRATION]: 8000 }, 'lost = 0', 'not tested', { [REGISTRATION]: 60_000 }],
+])('the proposal changes a setting with which %s cannot hold: %j', (row, config, required, today, values) => {
+  const requirements = ['failed = 0', required]
+  const { rows, changes } = reviewWith([row], { config, requirements, workload: { partitions: 3 } })
+  expect(valuesOf(changes)).toEqual(values)
+  expect([rows[1], changes.rows[1]].map(verdictOf)).toEqual([today, 'holds'])
+  expect(changes.advice.map(({ note }) => note).join()).not.toContain('other changes')
+})
+
+test('a setting that the user keeps is not changed to get a verdict', () => {
+  const { rows, changes } = reviewWith(['broker-crashes'], { config: { retries: 5 }, keep: ['retries'], isQuick: true })
+  expect([verdictOf(rows[1]), changes.advice]).toEqual(['not tested', []])
+})
+
+test.each([
+  ['broker-pauses', 5, /^the freeze of broker \d \(5 s\)$/],
+  ['broker-pauses', 25, /^the freeze of broker \d \(25 s\)$/],
+  ['broker-pauses', 40, /^request.timeout.ms 30 s$/],
+  ['follower-stalls', 20, /^the .* \(20 s\)$/],
+  ['broker-drops-packets', 20, /^the .* \(20 s\)$/],
+])('only a timeout that expires is a cause: %s for %i s', (row, seconds, decider) => {
+  const variant = reviewWith([row], { lengths: [`${row}=${seconds} s`], workload: { partitions: 3 }, isQuick: true })
+  expect(decidersOf(variant)[0]).toMatch(decider)
+})
+
+test('with 2 zones, both zone rows are decided by the majority of the controllers', () => {
+  const workload = { zones: 2, replicas: 4 }
+  const variant = reviewWith(['zone-killed', 'zone-drops-packets'], { nodes: 4, workload, isQuick: true })
+  expect(decidersOf(variant)).toEqual(['the controllers’ majority', 'the controllers’ majority'])
+  expect(variant.changes.unmet.map(({ design }) => design.settings[0].id)).toEqual(['zones', 'zones'])
+})

@@ -1,0 +1,25 @@
+// This file has the full budget of cases, because the page does too.
+
+import { perform } from '../../../src/analysis/results/runScenario.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { partOf } from '../../../src/base/scenario/labs.ts'
+import { exampleOf } from '../../../src/tools/review/example.ts'
+import { shortHeadlineOf, unlimitedStopOf } from '../../../src/tools/review/pageHeadline.ts'
+import { readReview } from '../../../src/tools/review/question.ts'
+import { ReviewWork } from '../../../src/tools/review/review.ts'
+import { sharedSystemOf } from '../../../src/tools/review/sharedDraft.ts'
+import '../../support/smallReview.ts'
+import '../../support/propertySeed.ts'
+import { expect, test } from 'vitest'
+
+test('the search finds the draft that the example opens with, and draws the same case', () => {
+  const example = exampleOf(partOf('failover', 'review'))
+  const question = readReview(example)
+  const review = perform(new ReviewWork(question).review(question, { focus: () => ({ needsAllCauses: false }) }))
+  expect(sharedSystemOf(review).view).toEqual(example.view)
+  expect(normalizeSpaces(toPlainText(shortHeadlineOf(review)))).toBe(
+    'Records fail if a follower stalls. 1 change fixes that',
+  )
+  expect(unlimitedStopOf(review, review.variants[0]).text).toMatch(/^Reads stop for up to 30\d\ss if a consumer hangs/)
+})

@@ -1,0 +1,55 @@
+// Laws: a row says only what its runs show, and does not hold for a group that can never commit.
+
+import { readSmallReview } from '../../support/smallBudget.ts'
+import '../../support/smallReview.ts'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { perform } from '../../../src/analysis/results/runScenario.ts'
+import { fromValue } from '../../../src/base/scenario/file.ts'
+import { reviewOf } from '../../../src/tools/review/review.ts'
+import { harmsOf } from '../../../src/tools/review/shownRows.ts'
+import { buildReviewCell } from '../../../src/tools/review/words.ts'
+import '../../support/propertySeed.ts'
+import { sampledRuns } from '../../support/sample.ts'
+import { smallSystem } from '../../support/smallSystem.ts'
+
+function pausedSystem(kafka, cluster, seed = 1) {
+  const file = smallSystem(['broker-pauses'], {
+    seed,
+    world: { faults: [], workload: { rate: 2, partitions: 1, replicas: 2, consumers: 1 } },
+    variants: [{ kafka, config: { cluster } }],
+    requirements: ['lost = 0', 'failed = 0'],
+  })
+  const review = perform(reviewOf({ ...readSmallReview(fromValue(file).scenario), isQuick: true }))
+  return { review, rows: review.variants[0].rows }
+}
+
+const offsets = { 'offsets.topic.replication.factor': 1, 'broker.min.insync.replicas': 2 }
+
+test('each row names an offsets topic with fewer replicas than its minimum ISR, if the release refuses its writes', () => {
+  for (const [kafka, isRefused] of [
+    ['3.6', true],
+    ['3.7', false],
+  ])
+    for (const { problems } of pausedSystem(kafka, offsets).rows)
+      expect(problems.join().includes('every commit fails'), kafka).toBe(isRefused)
+})
+
+test('records fail until the run ends only if writes do not resume', () => {
+  const law = fc.property(fc.integer({ min: 11_000, max: 20_000 }), fc.nat(99), (delivery, seed) => {
+    const producer = { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': delivery }
+    const { review, rows } = pausedSystem('3.6', { ...offsets, ...producer, 'min.insync.replicas': 2 }, seed)
+    const [, row] = rows
+    expect(row.outcomes.failed.reading.value).toBeGreaterThan(0)
+    expect(row.outcomes.outage.reading.atLeast).toBeFalsy()
+    const texts = [...harmsOf(review, row).map(({ text }) => text), buildReviewCell(review, row, 'failed').text]
+    expect(texts.join()).not.toMatch(/until the run ends|unlimited/)
+  })
+  fc.assert(law, { numRuns: sampledRuns(3) })
+})
+
+test('a row that fails by a rule names a risk, and no loss', () => {
+  const { review, rows } = pausedSystem('3.9', { acks: '1' })
+  const row = { ...rows[1], outcomes: { lost: { ...rows[0].outcomes.lost, status: 'fails' } } }
+  expect(harmsOf(review, row)).toEqual([{ id: 'lost', text: 'Risk that records are lost' }])
+})

@@ -1,0 +1,172 @@
+// Laws: both sides of an arrow, a cost and a picture have the same cases.
+
+import fc from 'fast-check'
+import { describeMove } from '../../../src/analysis/causes/effects.ts'
+import { perform } from '../../../src/analysis/results/runScenario.ts'
+import { keyOfCase } from '../../../src/analysis/trials/cases.ts'
+import { groupBy } from '../../../src/base/core/groupBy.ts'
+import { resultsTable } from '../../../src/tools/review/formats/tables.ts'
+import { withProposal } from '../../../src/tools/review/proposal.ts'
+import { ReviewWork, reviewOf } from '../../../src/tools/review/review.ts'
+import { RowComparison } from '../../../src/tools/review/rowComparison.ts'
+import { bandOf, drawnCaseOf, drawnRowsOf } from '../../../src/tools/review/rowPicture.ts'
+import { runBand } from '../../../src/tools/review/runBand.ts'
+import { hasArrow } from '../../../src/tools/review/shownRows.ts'
+import { Today } from '../../../src/tools/review/today.ts'
+import { buildReviewCell } from '../../../src/tools/review/words.ts'
+import { smallQuestion } from '../../support/reviewedSystem.ts'
+import { sampledRuns } from '../../support/sample.ts'
+import { readSmallReview } from '../../support/smallBudget.ts'
+import { SHORT_TIMEOUTS } from '../../support/smallSystem.ts'
+import '../../support/smallReview.ts'
+import '../../support/propertySeed.ts'
+import { describe, expect, test } from 'vitest'
+
+const proposing = (...set) => ({ proposals: [{ set }] })
+
+test('a proposal whose settings cannot affect a row shows no arrow there, at any moment', () => {
+  // A lag time also changes which fault times are tested. A killed broker is fenced before any of these.
+  const anyEntry = fc.constantFrom('replica.lag.time.max.ms=20000', 'max.block.ms=50000', 'buffer.memory=67108864')
+  const law = fc.property(
+    anyEntry,
+    fc.constantFrom('outage <= 10 s', 'failed = 0'),
+    fc.nat(99),
+    (entry, required, seed) => {
+      const question = smallQuestion(
+        ['broker-crashes', 'controller-crashes'],
+        {},
+        { seed, requirements: [required], ...proposing(entry) },
+      )
+      const work = new ReviewWork(question)
+      perform(work.review(readSmallReview(withProposal(question.system, 0, []))))
+      const steps = []
+      const last = perform(work.review(question, { onProgress: (review) => steps.push(review) }))
+      expect(steps.length).toBeGreaterThan(1)
+      for (const review of [...steps, last]) {
+        const [{ rows, changes }] = review.variants
+        expect(
+          rows.flatMap((row, n) => review.columns.filter((id) => hasArrow(review, id, row, changes.rows[n]))),
+        ).toEqual([])
+      }
+    },
+  )
+  fc.assert(law, { numRuns: sampledRuns(10), endOnFailure: true })
+})
+
+const anySystem = fc.record({
+  id: fc.constantFrom('broker-crashes', 'broker-pauses', 'broker-drops-packets', 'follower-stalls'),
+  config: fc.constantFrom(SHORT_TIMEOUTS, { acks: '1' }, {}),
+  entry: fc.constantFrom('delivery.timeout.ms=60000', 'replica.lag.time.max.ms=10000', 'request.timeout.ms=6000'),
+  consumers: fc.constantFrom(0, 1),
+  seed: fc.nat(99),
+})
+
+test('no drawn run is worse than its row’s worst, and neither is the other side’s worst case', () => {
+  const law = fc.property(anySystem, ({ id, config, entry, consumers, seed }) => {
+    const review = perform(
+      reviewOf(smallQuestion([id], config, { seed, workload: { consumers }, ...proposing(entry) })),
+    )
+    const [variant] = review.variants
+    const rows = drawnRowsOf(variant, variant.rows[1])
+    const cases = review.columns.flatMap((measure) => [
+      drawnCaseOf(review, rows, measure).where,
+      ...rows.map(({ row }) => row.outcomes[measure].where),
+    ])
+    for (const [where] of groupBy(cases, keyOfCase).values())
+      for (const { name, row } of rows) {
+        const [readings] = runBand(bandOf(name, row.declared, where)).run.readings
+        for (const measure of review.columns)
+          expect(readings[measure].value, `${name}: ${measure}`).toBeLessThanOrEqual(
+            row.outcomes[measure].reading.value,
+          )
+      }
+  })
+  const examples = [
+    [{ id: 'follower-stalls', config: SHORT_TIMEOUTS, entry: 'delivery.timeout.ms=60000', consumers: 1, seed: 1 }],
+  ]
+  fc.assert(law, { numRuns: examples.length + sampledRuns(15), examples, endOnFailure: true })
+})
+
+describe('a case that only the other side’s test has', () => {
+  /** Both sides have the same system. One has only its first case, in which writes stop for less than the limit. */
+  function compared(lucky) {
+    const question = smallQuestion(['follower-stalls'], {}, { requirements: ['outage <= 40 s'] })
+    const sides = [0, 1].map(() => new Today(question, 0).tests[1])
+    sides[lucky].finish = sides[lucky].runFirst
+    return perform(new RowComparison(...sides).test())
+  }
+
+  test('gives today a warning and its value, but leaves its verdict', () => {
+    const { before, after, warning } = compared(0)
+    expect([before.statusFor(), after.statusFor()]).toEqual(['holds', 'fails'])
+    expect(before.worst.get('outage').reading).toEqual(after.worst.get('outage').reading)
+    expect(warning).toMatch(/do not meet outage <= 40\ss/)
+  })
+
+  test('makes the proposal fail', () => {
+    expect(compared(1).after.statusFor()).toBe('fails')
+  })
+})
+
+test.each([
+  [0, 0, 'Today'],
+  [2, 0, 'Proposed'],
+  [0, 1, 'Proposed'],
+])(
+  'if the proposal’s worst case fails %i records today and %i as proposed, that of %s is drawn',
+  (today, proposed, name) => {
+    const question = smallQuestion(['follower-stalls'], {})
+    const review = new ReviewWork(question).knownReviewOf(question)
+    const cases = [1, 2].map((seed) => ({ arrangement: 0, delay: 0, seed }))
+    const rowWith = (counts, worst) => ({
+      ...review.variants[0].rows[1],
+      outcomes: { failed: { reading: { value: counts[worst] }, where: cases[worst] } },
+      sharedRuns: cases.map((where, n) => ({ where, readings: { failed: { value: counts[n] } } })),
+    })
+    const rows = [
+      { name: 'Today', row: rowWith([5, today], 0) },
+      { name: 'Proposed', row: rowWith([0, proposed], 1) },
+    ]
+    expect(drawnCaseOf(review, rows, 'failed').worstOf.name).toBe(name)
+  },
+)
+
+test('a document has the figures and the arrows of the list, and none that a limit makes look equal', () => {
+  const question = smallQuestion(
+    ['broker-crashes'],
+    {},
+    { requirements: ['outage <= 20 s'], ...proposing('linger.ms=7') },
+  )
+  const review = new ReviewWork(question).knownReviewOf(question)
+  const [variant] = review.variants
+  const anyWait = fc.integer({ min: 17_000, max: 23_000 })
+  const law = fc.property(anyWait, anyWait, (...waits) => {
+    const [today, changed] = waits.map((value) => ({
+      ...{ ...variant.rows[1], runs: 4, sharedRuns: [] },
+      outcomes: { outage: { reading: { value }, status: value > 20_000 ? 'fails' : 'holds' } },
+    }))
+    const shown = { ...variant, rows: [today], changes: { ...variant.changes, rows: [changed] } }
+    const [, , { before, text }] = resultsTable(review, shown, [[]]).rows[0].cells
+    const listed = (hasArrow(review, 'outage', today, changed) ? [today, changed] : [today]).map(
+      (row) => buildReviewCell(review, row, 'outage').text,
+    )
+    expect([...(before?.text ?? []), ...text]).toEqual(listed)
+    expect(Number.parseFloat(listed[0]) > 20, listed[0]).toBe(waits[0] > 20_000)
+  })
+  fc.assert(law, { numRuns: sampledRuns(500) })
+})
+
+test('a cost about a row has that row’s figures, and stands under the change that causes it', () => {
+  const review = perform(
+    reviewOf(smallQuestion(['broker-crashes', 'follower-stalls'], { acks: '1', 'delivery.timeout.ms': 31_000 })),
+  )
+  const [{ rows, changes }] = review.variants
+  const [was, is] = [rows, changes.rows].map((all) => all.at(-1).outcomes.outage.reading)
+  const costs = changes.advice.map((each) =>
+    each.costs.map(({ text }) => text).filter((text) => /stalls.*, writes stop/.test(text)),
+  )
+  expect(costs).toEqual([
+    [`If a follower stalls, ${describeMove(review.system, { id: 'outage', was, is }, 'today')}.`],
+    [],
+  ])
+})

@@ -1,0 +1,326 @@
+// The list of a review's failures. The results are generated, so that every mix of verdicts and waits occurs.
+
+import { act, cleanup, fireEvent, render } from '@testing-library/react'
+import fc from 'fast-check'
+import { afterEach, expect, test } from 'vitest'
+import { appState, setAppState } from '../../../../src/app/state/state.ts'
+import { applyView, linkOf, readStoredView } from '../../../../src/app/state/view/storedView.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import { setSeed } from '../../../../src/base/scenario/edit/edit.ts'
+import { fromFile } from '../../../../src/base/scenario/file.ts'
+import { labOf } from '../../../../src/base/scenario/labs.ts'
+import { decode } from '../../../../src/base/scenario/link/link.ts'
+import { headlineOf } from '../../../../src/tools/review/headline.ts'
+import { shortHeadlineOf } from '../../../../src/tools/review/pageHeadline.ts'
+import { ownProposalOf, withProposal } from '../../../../src/tools/review/proposal.ts'
+import { readReview } from '../../../../src/tools/review/question.ts'
+import { ReviewWork } from '../../../../src/tools/review/review.ts'
+import { asReview } from '../../../../src/tools/review/rows.ts'
+import { FailureList } from '../../../../src/tools/review/screen/list/FailureList.tsx'
+import { keepSelection, selectionIn, useSelection } from '../../../../src/tools/review/screen/list/selection.ts'
+import { Remaining } from '../../../../src/tools/review/screen/proposal/Remaining.tsx'
+import { useReview } from '../../../../src/tools/review/screen/state/review.ts'
+import { verdictOf } from '../../../../src/tools/review/words.ts'
+import { openLab } from '../../../support/page.ts'
+import '../../../support/propertySeed.ts'
+import { sampledRuns } from '../../../support/sample.ts'
+import '../../../support/smallReview.ts'
+import { smallSystem } from '../../../support/smallSystem.ts'
+
+const FAILURES = ['broker-crashes', 'broker-pauses', 'follower-stalls']
+const systemWith = (rest = {}) => fromFile(JSON.stringify(smallSystem(FAILURES, rest))).scenario
+const one = asReview(systemWith())
+const two = asReview(systemWith({ variants: [{ kafka: '3.9' }, { kafka: '4.1' }] }))
+
+/** What has been found in a row. `wait` is in ms. */
+const result = fc.record({
+  status: fc.constantFrom('holds', 'fails', 'not tested'),
+  isFinal: fc.boolean(),
+  wait: fc.integer({ min: 1000, max: 400_000 }),
+})
+/** For 4 rows in 2 variants, today and as proposed. */
+const results = fc.array(result, { minLength: 16, maxLength: 16 })
+const proposal = fc.option(
+  fc.integer({ min: 40, max: 200 }).map((s) => [{ id: 'delivery.timeout.ms', value: 1000 * s }]),
+  { nil: undefined },
+)
+const runs = { numRuns: sampledRuns(30) }
+
+function rowWith(row, { status, isFinal, wait }) {
+  const outcomes = {
+    outage: { reading: { value: wait, severity: 'problem' } },
+    failed: { reading: { value: status === 'fails' ? 2800 : 0, severity: 'none' }, status },
+  }
+  return { ...row, status, isFinal, outcomes, runs: 4, sharedRuns: isFinal ? [] : undefined }
+}
+
+function emptyReviewOf(system) {
+  const question = readReview(system)
+  return new ReviewWork(question).knownReviewOf(question)
+}
+
+/** Like a real one, it has its longest waits first. */
+function reviewWith(system, found) {
+  const review = emptyReviewOf(system)
+  const variants = review.variants.map((variant, v) => {
+    const rowsFrom = (first) => variant.rows.map((row, n) => rowWith(row, found[first + n]))
+    const rows = rowsFrom(8 * v).sort((a, b) => b.outcomes.outage.reading.value - a.outcomes.outage.reading.value)
+    const changed = rowsFrom(8 * v + 4)
+    const [today, changes] = [rows, changed].map((some) => some.some((row) => verdictOf(row) === 'testing'))
+    return {
+      ...variant,
+      rows,
+      isTesting: { today, changes },
+      changes: variant.changes && { ...variant.changes, rows: changed },
+    }
+  })
+  return { ...review, variants }
+}
+
+function List() {
+  const { review, earlier } = useReview()
+  return <FailureList {...{ review, earlier }} selection={useSelection()} onOpen={() => undefined} />
+}
+
+function show(review, earlier = undefined) {
+  act(() => {
+    setAppState(({ draft }) => ({ draft: { ...draft, scenario: review.system } }))
+    useReview.setState({ review, earlier })
+  })
+}
+
+function open(review) {
+  cleanup()
+  applyView(review.system)
+  show(review)
+  render(<List />)
+}
+
+openLab(one)
+afterEach(cleanup)
+
+const all = (selector, parent = document) => [...parent.querySelectorAll(selector)]
+const order = () => all('tbody').map((body) => body.querySelector('th').firstChild.textContent)
+const selected = () => document.querySelector('[aria-current]').title
+const lineOf = (id) => document.getElementById(`row-${id}`).closest('tr')
+const verdictsOf = (line) => all('.review-verdict', line).map((cell) => cell.textContent)
+
+test('failing rows are first and name their harm, and a row holds only when it is final', () =>
+  fc.assert(
+    fc.property(results, (found) => {
+      const review = reviewWith(withProposal(one, 0, [{ id: 'linger.ms', value: 7 }]), found)
+      open(review)
+      const fails = all('.review-line').map((line) => verdictsOf(line)[0] === 'fails')
+      expect(fails).toEqual(fails.toSorted().toReversed())
+      expect(all('.review-line')[0].className).toContain('selected')
+      const [{ rows, changes }] = review.variants
+      for (const [column, some] of [rows, changes.rows].entries())
+        for (const { failure, status, isFinal } of some) {
+          const line = lineOf(failure.id)
+          expect(verdictsOf(line)[column]).toBe(status === 'fails' || isFinal ? status : 'testing')
+          if (status === 'fails') expect(line.querySelector('small.failed').textContent).toMatch(/2800\srecords fail/)
+        }
+      if (changes.rows.some(({ status, isFinal }) => status !== 'fails' && !isFinal))
+        expect(toPlainText(shortHeadlineOf(review))).not.toMatch(/^(?!.*so far).*change/)
+    }),
+    runs,
+  ))
+
+test('rows keep their order after any edit of the proposal', () =>
+  fc.assert(
+    fc.property(
+      fc.constantFrom(one, two),
+      results,
+      fc.array(fc.tuple(proposal, results), { maxLength: 3 }),
+      (system, first, edits) => {
+        open(reviewWith(withProposal(system, 0, []), first))
+        const before = order()
+        for (const [values, found] of edits) {
+          show(reviewWith(withProposal(system, 0, values), found))
+          expect(order()).toEqual(before)
+        }
+      },
+    ),
+    runs,
+  ))
+
+test('no row moves under the pointer, and the order follows when it leaves', () =>
+  fc.assert(
+    fc.property(results, results, (first, later) => {
+      open(reviewWith(one, later))
+      const sorted = order()
+      open(reviewWith(one, first))
+      const before = order()
+      fireEvent.pointerEnter(document.querySelector('table'))
+      show(reviewWith(one, later))
+      expect(order()).toEqual(before)
+      fireEvent.pointerLeave(document.querySelector('table'))
+      expect(order()).toEqual(sorted)
+    }),
+    runs,
+  ))
+
+test('a link gives its recipient the same row, measure and proposal, whatever has been tested there', () =>
+  fc.assert(
+    fc.property(
+      fc.constantFrom(one, two),
+      proposal,
+      results,
+      results,
+      fc.option(fc.nat()),
+      (system, values, here, there, click) => {
+        const review = reviewWith(withProposal(system, 0, values), here)
+        open(review)
+        const targets = all('button, small')
+        if (click === null) act(keepSelection)
+        else fireEvent.click(targets[click % targets.length])
+        const received = decode(linkOf(appState())).scenario
+        const [sent, got] = [
+          selectionIn(review, appState().view.chosen),
+          selectionIn(reviewWith(received, there), readStoredView(received, 0).chosen),
+        ].map(({ variant, row, measure }) => [variant.name, row.failure.id, measure])
+        expect(got).toEqual(sent)
+        expect(ownProposalOf(received, 0)).toEqual(values)
+      },
+    ),
+    runs,
+  ))
+
+test('a longer wait never has a shorter bar, and only a cut bar is shorter than its wait', () =>
+  fc.assert(
+    fc.property(results, (found) => {
+      const review = reviewWith(one, found)
+      open(review)
+      const bars = review.variants[0].rows.map(({ failure, outcomes }) => {
+        const bar = lineOf(failure.id).querySelector('.now')
+        const share = Number(bar.style.getPropertyValue('--share'))
+        return { share, scale: outcomes.outage.reading.value / share, isCut: bar.matches('.cut') }
+      })
+      expect(bars).toEqual(bars.toSorted((a, b) => b.share - a.share))
+      for (const { scale, isCut } of bars) expect(isCut).toBe(scale > bars.at(-1).scale + 1)
+    }),
+    runs,
+  ))
+
+const holding = (wait) => Array(8).fill({ status: 'holds', isFinal: true, wait })
+
+test('after an edit, an earlier wait is only an outline, and no earlier verdict is shown', () => {
+  const earlier = reviewWith(one, holding(44_000))
+  open(earlier)
+  show(emptyReviewOf(setSeed(one, 5)), earlier)
+  expect(document.body.textContent).not.toMatch(/holds|44/)
+  expect([all('.was').length, all('.now').length]).toEqual([4, 0])
+})
+
+test('a wait that the proposal changes has both figures, and today’s bar as an outline', () => {
+  open(reviewWith(withProposal(one, 0, []), holding(44_000).fill(holding(11_000)[0], 4)))
+  const line = lineOf('broker-crashes')
+  expect(line.textContent).toMatch(/44\ss → 11\ss/)
+  expect(all('i', line).map((bar) => [bar.className, bar.style.getPropertyValue('--share')])).toEqual([
+    ['now', '0.25'],
+    ['was', '1'],
+  ])
+})
+
+test('the arrow keys select rows and waits', () => {
+  open(reviewWith(one, holding(44_000)))
+  const first = selected()
+  document.querySelector('[aria-current]').focus()
+  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight']) fireEvent.keyDown(document.activeElement, { key })
+  expect([selected(), appState().view.chosen.rowMeasure]).toEqual([all('th > button')[1].title, 'readGap'])
+  fireEvent.keyDown(document.activeElement, { key: 'Home' })
+  expect(selected()).toBe(first)
+})
+
+test('a view with "withChanges", or with a row that the review lacks, opens with the first row', () => {
+  const system = systemWith({
+    view: { tab: 'review', withChanges: true, row: 'zone-killed', rowMeasure: 'constructor' },
+  })
+  open(reviewWith(system, holding(44_000)))
+  expect(selected()).toBe(all('th > button')[0].title)
+})
+
+test('the headline of a running review counts a row once, even if it fails in both variants', () => {
+  const headlineWith = (failing) => {
+    const found = Array.from({ length: 16 }, (_, n) => ({
+      status: failing.includes(n) ? 'fails' : 'holds',
+      isFinal: failing.includes(n),
+      wait: 1000,
+    }))
+    return toPlainText(headlineOf(reviewWith(two, found)))
+  }
+  expect(headlineWith([])).toMatch(/^Reviewing /)
+  expect(headlineWith([1, 9])).toContain('in 1 failure so far')
+  expect(headlineWith([1, 10])).toContain('in 2 failures so far')
+})
+
+/** A finished review. `today` and `proposed` have a letter for each failure: it holds, holds in part, fails or is untested. */
+function finishedReview(today, proposed, changes = {}) {
+  const statuses = { h: 'holds', p: 'holds', f: 'fails', u: 'not tested' }
+  const review = emptyReviewOf(withProposal(one, 0, [{ id: 'linger.ms', value: 7 }]))
+  const [variant] = review.variants
+  const rowsOf = (letters) =>
+    variant.rows.map((row) => {
+      const letter = letters[FAILURES.indexOf(row.failure.id)] ?? 'h'
+      const uncounted = letter === 'p' ? { measures: ['failed'], harm: 'records fail', reason: '' } : undefined
+      return { ...rowWith(row, { status: statuses[letter], isFinal: true, wait: 1000 }), uncounted }
+    })
+  const finished = {
+    ...variant,
+    rows: rowsOf(today),
+    isTesting: { today: false, changes: false },
+    changes: { ...variant.changes, rows: rowsOf(proposed), ...changes },
+  }
+  return { ...review, variants: [finished] }
+}
+
+const TWO_OF_OURS = { isOwn: false, proposal: [{}, {}] }
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['hhf', 'hhf', {}, 'Records fail if a follower stalls. Your change does not fix that'],
+  ['hhf', 'hhh', TWO_OF_OURS, 'Records fail if a follower stalls. 2 changes fix that'],
+  ['hhf', 'hhp', {}, 'Records fail if a follower stalls. Your change fixes that only in part'],
+  ['hhf', 'hhu', {}, 'Records fail if a follower stalls. Your change could not be tested in full'],
+  ['hhf', 'phh', {}, 'Records fail if a follower stalls. Your change fixes that. The requirements hold only in part if a broker crashes'],
+  ['hhf', 'fff', {}, 'Records fail if a follower stalls. Your change does not fix that. It causes a new problem in 2 other failures'],
+  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail in 2 of 3 failures. 2 changes fix 1 of them, and 1 more only in part. They cause a new problem if a follower stalls'],
+  ['ffh', 'hhh', {}, 'Records fail in 2 of 3 failures. Your change fixes both'],
+  ['fff', 'hhf', {}, 'Records fail in 3 of 3 failures. Your change fixes 2 of them'],
+  ['fff', 'hhh', {}, 'Records fail in 3 of 3 failures. Your change fixes all 3'],
+])('the headline for %s today and %s as proposed says what the changes do', (today, proposed, changes, text) => {
+  expect(toPlainText(shortHeadlineOf(finishedReview(today, proposed, changes))).replace(/\s/g, ' ')).toBe(text)
+})
+
+test.each([
+  ['fff', 'hhf', false],
+  ['ffu', 'hhh', true],
+  ['fff', 'hhu', true],
+])(
+  'with %s today and %s as proposed, a setting is blamed only for a row without a verdict',
+  (today, proposed, isBlamed) => {
+    const review = finishedReview(today, proposed)
+    const [variant] = review.variants
+    for (const row of [...variant.rows, ...variant.changes.rows]) row.open = row.status === 'holds' ? [] : ['retries']
+    show(review)
+    render(<Remaining {...{ review, variant }} />)
+    expect(document.body.textContent.includes('not tested because')).toBe(isBlamed)
+  },
+)
+
+test.each([
+  [1, '1 record fails'],
+  [2, '2 records fail'],
+])('a line counts %i failed records in a clause, and leaves a wait to its column', (value, text) => {
+  const review = finishedReview('fhh', 'hhh')
+  const { outcomes } = review.variants[0].rows.find(({ status }) => status === 'fails')
+  outcomes.failed.reading.value = value
+  outcomes.outage.status = 'fails'
+  open(review)
+  expect(lineOf(FAILURES[0]).querySelector('small').textContent.replace(/\s/g, ' ')).toBe(text)
+})
+
+test('each loss has words for a single record', () => {
+  for (const { isLoss, harmOfOne } of Object.values(labOf(one).measures))
+    expect(Boolean(harmOfOne)).toBe(Boolean(isLoss))
+})

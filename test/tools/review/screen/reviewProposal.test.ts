@@ -1,0 +1,162 @@
+// What the store of the review offers while the user edits the system and the proposal.
+
+import { readSmallReview, SMALL_BUDGET } from '../../../support/smallBudget.ts'
+import '../../../support/smallReview.ts'
+import fc from 'fast-check'
+import { afterEach, expect, test, vi } from 'vitest'
+import { perform, runTrialsHere } from '../../../../src/analysis/results/runScenario.ts'
+import { pool } from '../../../../src/analysis/workers/pagePool.ts'
+import { navigateToScenario } from '../../../../src/app/state/addressBar.ts'
+import { edit, endGesture } from '../../../../src/app/state/edits.ts'
+import { setAppState } from '../../../../src/app/state/state.ts'
+import { redo, undo } from '../../../../src/app/state/undo.ts'
+import { memoizeByValue } from '../../../../src/base/core/memoize.ts'
+import { setSetting } from '../../../../src/base/scenario/edit/edit.ts'
+import { fromValue } from '../../../../src/base/scenario/file.ts'
+import { decode, encode } from '../../../../src/base/scenario/link/link.ts'
+import { ownProposalOf, withProposal, withProposedValue } from '../../../../src/tools/review/proposal.ts'
+import { reviewOf } from '../../../../src/tools/review/review.ts'
+import { asReview } from '../../../../src/tools/review/rows.ts'
+import { followSystem, reviewWithCauses, useReview } from '../../../../src/tools/review/screen/state/review.ts'
+import { currentScenario, openLab } from '../../../support/page.ts'
+import '../../../support/propertySeed.ts'
+import { sampledRuns } from '../../../support/sample.ts'
+import { SHORT_TIMEOUTS, smallSystem } from '../../../support/smallSystem.ts'
+
+const DELIVERY = 'delivery.timeout.ms'
+
+let stop = () => {}
+afterEach(() => {
+  stop()
+  vi.restoreAllMocks()
+})
+
+/** The pool responds only to `respond`, also to a batch that was canceled. Each number is a system without kept work. */
+async function openReview(number: number) {
+  stop()
+  const waiting = []
+  vi.spyOn(pool, 'runTrials').mockImplementation(
+    (trials) => new Promise((resolve) => waiting.push(() => resolve(runTrialsHere(trials)))),
+  )
+  const file = smallSystem(['broker-crashes'], {
+    world: { faults: [], workload: { rate: 1, partitions: 1 } },
+    variants: [{ name: `System ${number}`, kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
+  })
+  openLab()
+  await navigateToScenario(asReview(fromValue(file).scenario))
+  // Undo must not leave the review, because the other actions exist only there.
+  setAppState({ past: [] })
+  stop = followSystem(SMALL_BUDGET)
+  async function respond(batches = Infinity, check = () => {}) {
+    for (let n = 0; n < batches && waiting.length > 0; n++) {
+      waiting.shift()()
+      await new Promise((resolve) => setTimeout(resolve))
+      check()
+    }
+  }
+  return { waiting, respond }
+}
+
+const propose = (value, gesture?) => edit((system) => withProposedValue(system, 0, undefined, DELIVERY, value), gesture)
+const returnToOurs = () => edit((system) => withProposal(system, 0, undefined))
+const shown = () => useReview.getState().review.variants[0]
+
+const completeReviewOf = memoizeByValue((link: string) => perform(reviewOf(readSmallReview(decode(link).scenario))))
+
+/** Each run on screen has the values on screen, and each final verdict is that of a complete review of them. */
+function expectOnlyCurrentVerdicts() {
+  const system = currentScenario()
+  if (system.lab !== 'failover') return
+  const { rows, changes } = shown()
+  const own = ownProposalOf(system, 0)
+  // A draft has the verdicts that its values have as a proposal.
+  const tested = changes?.isDraft ? withProposal(system, 0, changes.proposal) : system
+  const [complete] = completeReviewOf(
+    encode({ ...tested, variants: [{ ...system.variants[0], name: 'Any' }] }),
+  ).variants
+  expect(changes?.isOwn ?? false).toBe(own !== undefined)
+  for (const [some, all] of [
+    [rows, complete.rows],
+    [changes?.rows ?? [], complete.changes.rows],
+  ])
+    for (const row of some) {
+      const expected = all.find(({ failure }) => failure.id === row.failure.id)
+      expect(row.scenario.variants[0].config).toEqual(expected.scenario.variants[0].config)
+      if (row.isFinal) expect(row.status).toBe(expected.status)
+      if (row.sharedRuns && changes && row.status === 'holds') expect(row.runs).toBe(expected.runs)
+    }
+}
+
+test('after any edits, the store has no verdict of earlier values as current', async () => {
+  const anyValue = fc.constantFrom(1000, 6000, 60_000)
+  const named = (name, act) => Object.assign(act, { [fc.toStringMethod]: () => name })
+  const anyAction = fc.oneof(
+    anyValue.map((value) => named(`propose ${value}`, () => propose(value))),
+    anyValue.map((value) => named(`drag to ${value}`, () => propose(value, { kind: 'drag', id: DELIVERY }))),
+    fc
+      .constantFrom(8000, 60_000)
+      .map((value) => named(`set ${value}`, () => edit((system) => setSetting(system, 0, DELIVERY, value)))),
+    fc.constantFrom(endGesture, returnToOurs, undo, redo),
+  )
+  const anySteps = fc.array(fc.tuple(anyAction, fc.constantFrom(0, 1, 4, 12, Infinity)), { minLength: 6, maxLength: 8 })
+  let number = 0
+  const law = fc.asyncProperty(anySteps, async (steps) => {
+    const { respond } = await openReview(number++)
+    for (const [act, batches] of [...steps, [endGesture, Infinity]]) {
+      act()
+      expectOnlyCurrentVerdicts()
+      await respond(batches, expectOnlyCurrentVerdicts)
+    }
+    expect(useReview.getState().review.activity).toBeUndefined()
+  })
+  await fc.assert(law, { numRuns: sampledRuns(8), endOnFailure: true })
+})
+
+test('an edit of the proposal keeps today’s rows, a drag runs nothing, and ours and undo need no run', async () => {
+  const { waiting, respond } = await openReview(-1)
+  await respond()
+  const ours = useReview.getState().review
+  const statuses = (rows) => rows.map(({ status, isFinal }) => isFinal && status)
+  for (const value of [20_000, 6000]) propose(value, { kind: 'drag', id: DELIVERY })
+  expect([waiting.length, useReview.getState().earlier]).toEqual([0, ours])
+  expect([statuses(shown().rows), statuses(shown().changes.rows)]).toEqual([
+    ['holds', 'fails'],
+    [false, false],
+  ])
+  endGesture()
+  await respond(1)
+  expect(shown().changes.rows.map(({ runs, isFinal }) => [runs, isFinal])).toEqual([
+    [1, false],
+    [1, false],
+  ])
+  await respond()
+  expect(statuses(shown().changes.rows)).toEqual(['holds', 'fails'])
+  returnToOurs()
+  expect([waiting.length, shown()]).toEqual([0, ours.variants[0]])
+  undo()
+  expect([waiting.length, statuses(shown().changes.rows)]).toEqual([0, ['holds', 'fails']])
+  edit((system) => ({ ...withProposal(system, 0, undefined), keep: [DELIVERY] }))
+  expect([statuses(shown().rows), shown().changes]).toEqual([['holds', 'fails'], undefined])
+})
+
+async function respondUntilComplete(respond) {
+  while (useReview.getState().review.activity !== undefined) await respond(1)
+}
+
+test('the causes are tested in the background, so that a later export does not wait', async () => {
+  const { waiting, respond } = await openReview(-2)
+  await respondUntilComplete(respond)
+  expect(waiting.length).toBe(1)
+  await respond(Infinity, () => expect(useReview.getState().review.activity).toBeUndefined())
+  expect(reviewWithCauses().variants[0].rows[1].decidedBy).toBeDefined()
+  expect(waiting.length).toBe(0)
+})
+
+test('an edit ends the work in the background', async () => {
+  const { respond } = await openReview(-3)
+  await respondUntilComplete(respond)
+  const [, signal] = pool.runTrials.mock.lastCall
+  expect(signal.aborted).toBe(false)
+  propose(20_000, { kind: 'drag', id: DELIVERY })
+  expect(signal.aborted).toBe(true)
+})
