@@ -23,7 +23,7 @@ import { HAPPENED, ROLE } from '../../simulation/quorum/trace/events.ts'
 import { leaderActivity } from './cards/leaderActivity.ts'
 import { nodeCard, observersCard } from './cards/nodeCard.ts'
 import { asksForVotes, PresentQuorum } from './cards/present.ts'
-import { isGranted } from './explain/votes.ts'
+import { isGranted } from './events/votes.ts'
 
 /**
  * A voter or an observer. `node` is its id in the quorum, and `host` its index in the scenario, by which a fault names

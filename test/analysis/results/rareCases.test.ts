@@ -14,7 +14,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { worstCaseOf } from '../../../src/labs/client/requests/results/worstCase.ts'
 import { unmetFaults } from '../../../src/labs/failover/results/unmetFaults.ts'
-import { sysctlInForce } from '../../../src/labs/shared/client/explain/sysctlValue.ts'
+import { sysctlInForce } from '../../../src/labs/shared/client/events/sysctlValue.ts'
 import { command } from '../../support/command.ts'
 import { modelOf, run, runInputOf, runOf } from '../../support/run.ts'
 

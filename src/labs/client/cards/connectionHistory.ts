@@ -15,7 +15,7 @@ import { History } from '../../../drawing/cluster/history.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
 import * as kind from '../../../simulation/client/trace/events.ts'
 import { CLOSED } from '../../../simulation/client/trace/producerEvents.ts'
-import { isOpenState } from '../../shared/client/explain/machines.ts'
+import { isOpenState } from '../../shared/client/events/machines.ts'
 import { endOf } from '../../shared/client/results/connectionAttempts.ts'
 import { type ConnectionStep, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
 

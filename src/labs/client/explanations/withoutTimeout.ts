@@ -4,7 +4,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { settingInForce } from '../../shared/client/explain/settingValue.ts'
+import { settingInForce } from '../../shared/client/events/settingValue.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
 import { faultBehind, faultPeriodsOf } from './setbacks.ts'

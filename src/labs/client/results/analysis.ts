@@ -12,7 +12,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { type EventIndex, kindOf, NO_EVENT, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { METADATA } from '../../../simulation/client/trace/events.ts'
-import { setupTimeoutRule } from '../../shared/client/explain/sysctlValue.ts'
+import { setupTimeoutRule } from '../../shared/client/events/sysctlValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { type ConnectionPart, divideConnectionWait } from '../../shared/client/results/waits.ts'
 import {

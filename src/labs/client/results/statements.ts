@@ -14,13 +14,13 @@ import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { CONNECT } from '../../../simulation/client/trace/events.ts'
 import { OLD_ADDRESS_CACHED, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
-import { peerOf } from '../../shared/client/explain/peers.ts'
+import { peerOf } from '../../shared/client/events/peers.ts'
 import {
   formatSettingAsCode,
   maximumKeyOf,
   settingInForce,
   withMaximumKey,
-} from '../../shared/client/explain/settingValue.ts'
+} from '../../shared/client/events/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { overtakenBy } from '../../shared/client/results/overtaking.ts'
 import type { ConnectionPart } from '../../shared/client/results/waits.ts'

@@ -3,7 +3,7 @@
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { waitsOf } from '../results/waits.ts'
 import { failoverTimers } from '../timers.ts'
-import { groupEvents, type TraceEvents } from './explain/events.ts'
+import { groupEvents, type TraceEvents } from './events/events.ts'
 import { groupRemedies } from './remedies.ts'
 import { readWaitsOf } from './results/parts.ts'
 import { groupStatements } from './results/statements.ts'

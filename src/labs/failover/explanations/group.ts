@@ -11,7 +11,7 @@ import { COMMIT_RETRIES_USED } from '../../../simulation/cluster/trace/consumerR
 import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST } from '../../../simulation/group/trace/events.ts'
 import { REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
-import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspects.ts'
+import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../shared/group/events/suspects.ts'
 import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import { finalLoadOf } from '../consumers/results/age.ts'
 import { consumerName } from '../consumers/results/parts.ts'

@@ -6,7 +6,7 @@ import { fieldOf, hasRule, kindOf, rowsOfKind, subjectOf, timeOfRow, wordAt } fr
 import type { GroupFault, GroupFaultKind, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
-import { nameAt } from '../../shared/group/explain/rows.ts'
+import { nameAt } from '../../shared/group/events/rows.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 
 export type GroupEntry = ExplanationEntry<GroupRun>

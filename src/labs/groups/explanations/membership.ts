@@ -6,7 +6,7 @@ import { fieldOf, hasRule, rowsOfKind, timeOfRow } from '../../../base/core/trac
 import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { ADDED, ASSIGNED, BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import { LEFT_GROUP, NEW_MEMBER, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
-import { nameAt } from '../../shared/group/explain/rows.ts'
+import { nameAt } from '../../shared/group/events/rows.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 import { findEndOfInitialDelay, type GroupEntry } from './facts.ts'

@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { causeOf, fieldOf, rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED, REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
-import { isSingleLoss } from '../explain/faultEffect.ts'
+import { isSingleLoss } from '../events/faultEffect.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
 import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 import type { Entry, Facts } from './facts.ts'

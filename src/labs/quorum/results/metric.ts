@@ -3,7 +3,7 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { busyLoopOf } from '../explain/busyLoop.ts'
+import { busyLoopOf } from '../events/busyLoop.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { type FetchTimerReset, quorumHistory, tightestReset } from './history.ts'
 import { endsWithoutLeader, leaderlessTime } from './workingLeader.ts'

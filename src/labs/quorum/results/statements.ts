@@ -12,8 +12,8 @@ import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type SettingName, settingCode, settingKeys } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { findHeldRequestSlot } from '../explain/heldRequestSlot.ts'
-import { findResetBlocker } from '../explain/missingReset.ts'
+import { findHeldRequestSlot } from '../events/heldRequestSlot.ts'
+import { findResetBlocker } from '../events/missingReset.ts'
 import {
   describeIdleFetch,
   describeIsolatedElections,

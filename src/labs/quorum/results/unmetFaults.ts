@@ -9,7 +9,7 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { faultHadEffect } from '../explain/faultEffect.ts'
+import { faultHadEffect } from '../events/faultEffect.ts'
 
 /** Returns a remark for each fault that starts during the run, but has no effect. */
 export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {

@@ -10,7 +10,7 @@ import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED } from '../../../simulation/quorum/trace/events.ts'
-import { faultHadEffect } from '../explain/faultEffect.ts'
+import { faultHadEffect } from '../events/faultEffect.ts'
 import {
   gapsAndOverlaps,
   leadershipsOf,

@@ -16,7 +16,7 @@ import {
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { endsProcess, type GroupFault, type GroupWorld } from '../../../simulation/group/input/world.ts'
-import { BLOCKING_CALL } from './explain/suspects.ts'
+import { BLOCKING_CALL } from './events/suspects.ts'
 import { type BatchCheck, checkBatches, recordsThatFit } from './scenario/batches.ts'
 
 /** The names that differ by lab: the ids of measures, and the kind of fault that pauses a consumer. */

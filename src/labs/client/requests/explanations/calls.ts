@@ -10,7 +10,7 @@ import type { DrawnRun, WrittenExplanation } from '../../../../analysis/results/
 import type { Range } from '../../../../base/core/range.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
-import { formatSettingAsCode } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
 import { describeSetback } from '../../explanations/setbackSentences.ts'
 import { faultPeriodsOf, mainSetbackIn } from '../../explanations/setbacks.ts'

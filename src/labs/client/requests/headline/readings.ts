@@ -12,7 +12,7 @@ import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kern
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
 import { THREW } from '../../../../simulation/client/trace/producerEvents.ts'
-import { attemptsBefore } from '../../../shared/client/explain/requests/callSentences.ts'
+import { attemptsBefore } from '../../../shared/client/events/requests/callSentences.ts'
 import { apiCallsIn } from '../../../shared/client/results/headlineEvent.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'

@@ -23,8 +23,8 @@ import {
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { ATTEMPT, ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { API_RETURNS, NOT_ASSIGNED } from '../../../../simulation/client/trace/callRules.ts'
-import { attemptsBefore, describeCallOutcome } from '../../../shared/client/explain/requests/callSentences.ts'
-import { formatSettingAsCode } from '../../../shared/client/explain/settingValue.ts'
+import { attemptsBefore, describeCallOutcome } from '../../../shared/client/events/requests/callSentences.ts'
+import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
 

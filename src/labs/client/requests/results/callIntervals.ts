@@ -20,7 +20,7 @@ import { ATTEMPT, ATTEMPTED } from '../../../../simulation/client/trace/callEven
 import * as callRule from '../../../../simulation/client/trace/callRules.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
-import { MIN_DETECTION_DELAY_MS, previousPoll } from '../../../shared/client/explain/previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS, previousPoll } from '../../../shared/client/events/previousPoll.ts'
 import {
   IntervalBuilder,
   type IntervalDetails,

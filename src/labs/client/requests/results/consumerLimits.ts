@@ -7,7 +7,7 @@ import { isAtLeastVersion, releaseById } from '../../../../base/kafka/releases.t
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { BLOCKED } from '../../../../simulation/client/trace/events.ts'
-import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/events/settingValue.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
 
 const FETCH_WAIT = 'fetch.max.wait.ms'

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { DROPPED, EXPIRED, LOST, SEND } from '../../../../simulation/client/trace/events.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/events/settingValue.ts'
 import { readCallerOutcome } from '../headline/outcome.ts'
 
 const hints: { readonly [kind: string]: RichText } = {

@@ -20,7 +20,7 @@ import {
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { isRequestTimeout } from '../../../../simulation/client/trace/timeoutRules.ts'
-import { MIN_DETECTION_DELAY_MS, previousPoll } from '../explain/previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS, previousPoll } from '../events/previousPoll.ts'
 import { stateAfter } from './backoffs.ts'
 import { attemptDeadlineOf, type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import { closingRowOf } from './recordIndex.ts'

@@ -13,7 +13,7 @@ import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rule
 import { type EventIndex, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import type { AttemptEnd } from '../../../../simulation/client/trace/connectionEnds.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
-import { previousPoll } from '../explain/previousPoll.ts'
+import { previousPoll } from '../events/previousPoll.ts'
 import {
   attemptDeadlineOf,
   type ConnectionAttempt,

@@ -18,7 +18,7 @@ import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import type { Scenario, Workload, World } from '../../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
-import { maximumKeyOf } from '../explain/settingValue.ts'
+import { maximumKeyOf } from '../events/settingValue.ts'
 import { batchExpirySetting } from '../results/batchExpiry.ts'
 import { type ClientTimerId, JITTER } from './periodList.ts'
 

@@ -22,7 +22,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ClientWorld, HostCondition } from '../../../../simulation/client/input/world.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { activeCondition } from '../../../../simulation/network/conditions.ts'
-import { apiLabel } from '../explain/messageType.ts'
+import { apiLabel } from '../events/messageType.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { type ConnectionHistory, type ConnectionStep, connectionsOf } from '../results/connectionHistory.ts'
 

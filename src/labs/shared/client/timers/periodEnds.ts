@@ -15,7 +15,7 @@ import { isError } from '../../../../base/kafka/vocabulary.ts'
 import { stops } from '../../../../simulation/client/trace/connectionEnds.ts'
 import { COMPLETED, CONNECTED, RECEIVE, STALLED, STATE, UNBLOCKED } from '../../../../simulation/client/trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../../../simulation/client/trace/producerEvents.ts'
-import { isErrorResponse } from '../explain/requests/recordSentences.ts'
+import { isErrorResponse } from '../events/requests/recordSentences.ts'
 import { endOf } from '../results/connectionAttempts.ts'
 import type { OpenPeriod } from './periodList.ts'
 

@@ -2,7 +2,7 @@
 
 import type { PeriodEnd, TimerPeriod } from '../../../../base/core/timers.ts'
 import { subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
-import { MIN_DETECTION_DELAY_MS } from '../explain/previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS } from '../events/previousPoll.ts'
 
 /** Kafka varies a timeout or backoff that grows by up to this fraction (ExponentialBackoff). */
 export const JITTER = 0.2

@@ -6,7 +6,7 @@ import { hasKind, type Trace, wordAt } from '../../../../base/core/trace/trace.t
 import type { ClientInput } from '../../../../simulation/client/input/world.ts'
 import { POLL, SEND } from '../../../../simulation/client/trace/events.ts'
 import { BATCH } from '../../../../simulation/client/trace/producerEvents.ts'
-import { apiLabel } from '../explain/messageType.ts'
+import { apiLabel } from '../events/messageType.ts'
 import { connectionsOf } from '../results/connectionHistory.ts'
 import { CallPeriods } from './callPeriods.ts'
 import { ConnectionPeriods } from './connectionPeriods.ts'

@@ -15,7 +15,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../simulation/client/trace/events.ts'
 import * as kind from '../../../simulation/cluster/trace/events.ts'
-import { apiLabel } from '../../shared/client/explain/messageType.ts'
+import { apiLabel } from '../../shared/client/events/messageType.ts'
 
 const NOTED_KINDS = new Set([
   FAULT,

@@ -15,7 +15,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
-import { hasPartitions, heartbeatPurpose } from '../../shared/group/explain/consumerSentences.ts'
+import { hasPartitions, heartbeatPurpose } from '../../shared/group/events/consumerSentences.ts'
 
 const NOTED_KINDS = new Set([
   FAULT,

@@ -16,7 +16,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/cluster/trace/events.ts'
 import * as rule from '../../../simulation/cluster/trace/rules.ts'
-import { requestSentence } from '../../shared/client/explain/requests/sentences.ts'
+import { requestSentence } from '../../shared/client/events/requests/sentences.ts'
 import { isControllerFault } from '../scenario/zones.ts'
 import { brokerName, isElection, isFencedWhileHealthy, lacksMajority } from '../trace/rows.ts'
 

@@ -9,8 +9,8 @@ import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
 import { SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
-import { timeoutBehind } from '../../shared/group/explain/membershipEnd.ts'
-import { sentence } from '../../shared/group/explain/sentences.ts'
+import { timeoutBehind } from '../../shared/group/events/membershipEnd.ts'
+import { sentence } from '../../shared/group/events/sentences.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 
 /** For the errors of a former member, it is the timeout that ended the membership. */

@@ -6,8 +6,8 @@ import { ordinalWord } from '../../../base/core/text/grammar.ts'
 import { hasKind, hasRule, rowsOfKind, type Trace } from '../../../base/core/trace/trace.ts'
 import { ADDED, REQUEST, REVOKED, STATE, startsRebalance, TARGET } from '../../../simulation/group/trace/events.ts'
 import { NEW_MEMBER, PROCESSING } from '../../../simulation/group/trace/rules.ts'
-import { groupMilestoneOf } from '../../shared/group/explain/milestones.ts'
-import { subjectDoes } from '../../shared/group/explain/rows.ts'
+import { groupMilestoneOf } from '../../shared/group/events/milestones.ts'
+import { subjectDoes } from '../../shared/group/events/rows.ts'
 
 const rebalanceRowsOf = memoize((trace: Trace) =>
   rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row)),

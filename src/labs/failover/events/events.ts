@@ -4,7 +4,7 @@
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { ruleOf } from '../../../base/core/trace/trace.ts'
-import { requestRuleTexts } from '../../shared/client/explain/requests/ruleTexts.ts'
+import { requestRuleTexts } from '../../shared/client/events/requests/ruleTexts.ts'
 import { addRuleTexts } from '../../shared/client/trace/ruleTexts.ts'
 import { findCauses } from './causes.ts'
 import { findDecidingFactor } from './decidingFactor.ts'

@@ -3,7 +3,7 @@
 
 import { type EventIndex, kindOf, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/cluster/trace/events.ts'
-import { topicOf as findProducerTopic, topics as producerTopics } from '../../shared/client/explain/topics.ts'
+import { topicOf as findProducerTopic, topics as producerTopics } from '../../shared/client/events/topics.ts'
 
 const CLUSTER_KINDS_BY_TOPIC = {
   sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT, kind.HEARTBEAT_WAITS, kind.HEARTBEAT_EXPIRED, kind.QUORUM],

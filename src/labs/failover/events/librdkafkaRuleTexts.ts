@@ -3,9 +3,9 @@
 import type { Rule, RuleText } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
-import { inLibrdkafka, type OwnRuleTexts } from '../../shared/client/explain/librdkafkaRuleTexts.ts'
-import { ruleTextIn } from '../../shared/client/explain/ruleTextIn.ts'
-import { librdkafkaGroupRuleTexts } from '../../shared/group/explain/librdkafkaRuleTexts.ts'
+import { inLibrdkafka, type OwnRuleTexts } from '../../shared/client/events/librdkafkaRuleTexts.ts'
+import { ruleTextIn } from '../../shared/client/events/ruleTextIn.ts'
+import { librdkafkaGroupRuleTexts } from '../../shared/group/events/librdkafkaRuleTexts.ts'
 
 const ofConsumers: OwnRuleTexts = {
   'consumer-fetch': inLibrdkafka('broker_fetch_toppars'),

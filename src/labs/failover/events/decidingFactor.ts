@@ -10,7 +10,7 @@ import type { Rule } from '../../../base/core/trace/rules.ts'
 import { causeOf, type EventIndex, hasKind, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { HEARTBEAT_EXPIRED, PARTITION } from '../../../simulation/cluster/trace/events.ts'
-import { decidedForRecords } from '../../shared/client/explain/requests/decidingSetting.ts'
+import { decidedForRecords } from '../../shared/client/events/requests/decidingSetting.ts'
 import { runOf } from '../results/variantRun.ts'
 import { isClusterEvent } from './topics.ts'
 

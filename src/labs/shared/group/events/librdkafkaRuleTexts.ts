@@ -1,6 +1,6 @@
 // The texts and sources of the rules of a group that librdkafka's consumers share with those of the Java client.
 
-import { inLibrdkafka, type OwnRuleTexts } from '../../client/explain/librdkafkaRuleTexts.ts'
+import { inLibrdkafka, type OwnRuleTexts } from '../../client/events/librdkafkaRuleTexts.ts'
 
 const JOIN = 'cgrp_join_state_serve'
 const COMMIT = 'cgrp_offsets_commit'

@@ -6,7 +6,7 @@ import { kindOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trac
 import type { Value } from '../../../src/base/kafka/settings/types.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { events } from '../../../src/labs/groups/explain/events.ts'
+import { events } from '../../../src/labs/groups/events/events.ts'
 
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import type { GroupFaultKind } from '../../../src/simulation/group/input/world.ts'
