@@ -3,7 +3,6 @@
 import { expect } from 'vitest'
 import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { resultChainOf } from '../../src/analysis/results/story/resultChain.ts'
 import type { WaitPart } from '../../src/analysis/results/waits/wait.ts'
 import { waitContextOf } from '../../src/analysis/results/waits/waitContext.ts'
 import { findPartEnds, isTimed } from '../../src/analysis/results/waits/waitEnds.ts'
@@ -21,6 +20,7 @@ import { labs } from './labs.ts'
 import { ordinaryCases } from './ordinaryScenarios.ts'
 import { hasDeclaredLength } from './periodLengths.ts'
 import { linkFailuresTo } from './reproduction.ts'
+import { resultChainOf } from './resultChain.ts'
 import { sampledInputs, sampledRuns } from './sample.ts'
 
 /** The presets of a lab and `count` generated scenarios, each with a name, for `test.each`. */

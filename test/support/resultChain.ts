@@ -1,13 +1,13 @@
 // The events that lead to a variant's result. Pictures draw these first.
 
-import { lengthOf } from '../../../base/core/range.ts'
-import { armedByOf, causeOf, type Trace } from '../../../base/core/trace/trace.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
-import { measuresBySeverity } from '../measures.ts'
-import { type Run, waitsIn } from '../run.ts'
-import { listExplainedMeasures } from '../table.ts'
-import { collectCauseEvents, findKeyEvent } from '../view.ts'
-import { partsOf } from '../waits/wait.ts'
+import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
+import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
+import { listExplainedMeasures } from '../../src/analysis/results/table.ts'
+import { collectCauseEvents, findKeyEvent } from '../../src/analysis/results/view.ts'
+import { partsOf } from '../../src/analysis/results/waits/wait.ts'
+import { lengthOf } from '../../src/base/core/range.ts'
+import { armedByOf, causeOf, type Trace } from '../../src/base/core/trace/trace.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 
 /** A wait with more parts repeats itself. */
 const MAX_PARTS = 12
