@@ -72,15 +72,16 @@ const compileHintFirst = (): Plugin => ({
 
 /**
  * Vitest turns each use of an imported name into a call of a getter, which makes a simulation several times slower.
- * This reads each name once. That is safe without import cycles and `export let`. It leaves out src/app, where tests
- * replace imports with spies.
+ * This reads each name once. That is safe without import cycles and `export let`. It leaves out the page and the
+ * tools' screens, where tests replace imports with spies.
  */
 const bindImportsOnce = (): Plugin => ({
   name: 'bind-imports-once',
   apply: (_, { mode }) => mode === 'test',
   enforce: 'post',
   transform(code, id) {
-    if (!/^src\/(?!app\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id)))) return undefined
+    if (!/^src\/(?!app\/|tools\/\w+\/screen\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id))))
+      return undefined
     const bind = (_: string, names: string, from: string, offset: number): string =>
       `import * as module$${offset} from ${from}; const ${names.replace(/\* as (\w+)/, '{ ...$1 }').replaceAll(' as ', ': ')} = module$${offset}`
     // No line moves, so the source map stays valid.
@@ -95,7 +96,10 @@ const UNLOADING_TESTS = ['test/analysis/workers/loadEngine.test.ts', 'test/base/
 const MOCKING_TESTS = ['test/app/frame.test.tsx']
 
 /** These share no analysis with the others, so the second lane of test:all takes them before any file of the core. */
-const TEXT_TESTS = ['test/analysis/{doctor,diagnose}/**/*.test.ts']
+const TEXT_TESTS = ['test/{analysis/configFiles,tools/doctor,tools/diagnose}/**/*.test.ts']
+
+/** These need a DOM, even if they render no component. */
+const PAGE_TESTS = 'test/{app,labs/*/panels,tools/*/screen}/**/*.test.ts'
 
 /** In a lane of test:all, Vitest runs only the files that it can take from the queue. */
 const laneOptions = process.env.TEST_QUEUE
@@ -164,10 +168,10 @@ export default defineConfig({
           name: 'core',
           ...nodeTests,
           include: ['test/**/*.test.ts'],
-          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS, ...TEXT_TESTS],
+          exclude: [PAGE_TESTS, 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS, ...TEXT_TESTS],
         },
       },
-      { extends: true, test: { name: 'texts', ...nodeTests, include: TEXT_TESTS } },
+      { extends: true, test: { name: 'texts', ...nodeTests, include: TEXT_TESTS, exclude: [PAGE_TESTS] } },
       {
         extends: true,
         test: {
@@ -183,7 +187,7 @@ export default defineConfig({
         test: {
           name: 'ui',
           ...pageTests,
-          include: ['test/{app,labs/*/panels}/**/*.test.ts', 'test/**/*.test.tsx'],
+          include: [PAGE_TESTS, 'test/**/*.test.tsx'],
           exclude: ['test/browser/**', ...MOCKING_TESTS],
         },
       },

@@ -20,8 +20,10 @@ import { replayRecording } from '../src/entry/cli/replay/layers.ts'
 import { readRecordings } from '../src/entry/cli/replay/read.ts'
 import { provideAllLabs } from '../src/labs/headless.ts'
 import { quickReport } from '../src/tools/doctor/buildReport.ts'
+import { provideAllTools } from '../src/tools/headless.ts'
 
 provideAllLabs()
+provideAllTools()
 
 const ROUNDS = 9
 

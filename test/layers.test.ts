@@ -9,15 +9,14 @@ const inLayer = (layer, folders) => folders.split(' ').map((folder) => `${layer}
 const order = [
   ...inLayer('base', 'core kafka scenario runs'),
   'simulation',
-  ...inLayer(
-    'analysis',
-    'results trials causes export sweep choose review doctor diagnose learn present documents workers',
-  ),
+  ...inLayer('analysis', 'results trials causes export sweep choose configFiles learn present documents workers'),
   ...inLayer('drawing', 'timeline svg machine cluster messages steps image chart htmlFile'),
-  ...['app', 'labs/shared', 'labs', 'entry'],
+  ...['app', 'labs/shared', 'labs', 'tools', 'entry'],
 ]
 
 const levelOf = (file) => order.findIndex((folder) => file.startsWith(`${folder}/`))
+
+const isSharedCodeOfTool = (file) => /^tools\/\w+\/(?!labs\/)/.test(file)
 
 const files = readdirSync('src', { recursive: true })
   .map((file) => file.replaceAll('\\', '/'))
@@ -40,15 +39,24 @@ test('the core imports only base, and only the labs and the entry points import 
   )
 })
 
-test('only the entry points import the list of labs', () => {
-  const isList = (file) => /^labs\/[^/]+$/.test(file)
+test('only the entry points import the tools', () => {
+  const importers = imports.filter(([, to]) => to.startsWith('tools/')).map(([from]) => from.split('/')[0])
+  expect(new Set(importers)).toEqual(new Set(['tools', 'entry']))
+})
+
+test('a tool imports a lab only in its parts for the labs', () => {
+  expect(imports.filter(([from, to]) => isSharedCodeOfTool(from) && /^(tools\/\w+\/)?labs\//.test(to))).toEqual([])
+})
+
+test('only the entry points and the lists of the tools import the list of labs', () => {
+  const isList = (file) => /^(labs|tools)\/[^/]+$/.test(file)
   const importers = imports.filter(([from, to]) => isList(to) && !isList(from)).map(([from]) => from.split('/')[0])
   expect(new Set(importers)).toEqual(new Set(['entry']))
 })
 
 test('no 2 exported types of shared code have the same name', () => {
   const names = files
-    .filter((file) => levelOf(file) <= order.indexOf('labs/shared'))
+    .filter((file) => levelOf(file) <= order.indexOf('labs/shared') || isSharedCodeOfTool(file))
     .flatMap(
       (file) => readFileSync(`src/${file}`, 'utf8').match(/(?<=^export (type|class|abstract class) )\w+/gm) ?? [],
     )

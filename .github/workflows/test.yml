@@ -24,7 +24,7 @@ jobs:
       matrix:
         paths:
           - test/analysis/causes/ test/analysis/choose/ test/analysis/sweep/ test/analysis/workers/
-          - test/tools/review/ test/tools/doctor/ test/tools/diagnose/
+          - test/tools/ test/analysis/configFiles/
           - test/analysis/results/ test/analysis/documents/ test/analysis/export/ test/analysis/learn/ test/stories/
           - test/labs/ test/simulation/ test/golden/
           - test/app/ test/drawing/

@@ -34,7 +34,7 @@ function importsOf(modules: Modules, ...files: string[]): Set<string> {
 }
 
 const ANALYSIS_OR_CHART = /\/src\/(analysis|drawing\/chart)\//
-const LAB_CODE = /\/src\/(labs|simulation)\//
+const LAB_CODE = /\/src\/(labs|simulation|tools\/\w+\/labs)\//
 
 /** What the page can load at any time, except through the code of a lab. */
 function sharedModules(modules: Modules): Set<string> {

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { root } from '../sources.mjs'
 
 const classPathFile = join(root, 'node_modules', '.cache', 'frameworks.txt')
-const folder = join(root, 'test', 'review', 'frameworkFiles')
+const folder = join(root, 'test', 'tools', 'review', 'frameworkFiles')
 
 /** @type {(program: string, ...args: string[]) => unknown} */
 const run = (program, ...args) =>

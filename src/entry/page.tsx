@@ -23,8 +23,10 @@ import { prepareSweep } from '../app/sweep/WithSweep.tsx'
 import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
 import { provideLabsToPage } from '../labs/forPage.ts'
+import { provideToolsToPage } from '../tools/forPage.ts'
 
 provideLabsToPage()
+provideToolsToPage()
 restoreEscapedHash()
 analyzeRuns()
 

@@ -1,14 +1,6 @@
 // Provides all labs at once, for the command and the library.
 
 import { type LabParts, labSummaryOf, type PartName, provideLabs, providePart } from '../base/scenario/labs.ts'
-import { doctor as clientDoctor } from '../tools/doctor/labs/client/doctor.ts'
-import { doctor as failoverDoctor } from '../tools/doctor/labs/failover/doctor.ts'
-import { doctor as groupsDoctor } from '../tools/doctor/labs/groups/doctor.ts'
-import { doctor as quorumDoctor } from '../tools/doctor/labs/quorum/doctor.ts'
-import { doctor as replicationDoctor } from '../tools/doctor/labs/replication/doctor.ts'
-import { doctor as requestsDoctor } from '../tools/doctor/labs/requests/doctor.ts'
-import { withConfigurations } from '../tools/review/labs/failover/configurations.ts'
-import { review as failoverReview } from '../tools/review/labs/failover/system.ts'
 import { choices as clientChoices } from './client/choices.ts'
 import { clusterOf as clientCluster } from './client/cluster.ts'
 import { engine as clientEngine } from './client/engine.ts'
@@ -52,17 +44,7 @@ import { releaseNotes as replicationReleaseNotes } from './replication/releaseNo
 
 type Parts = Pick<
   LabParts,
-  | 'lab'
-  | 'model'
-  | 'engine'
-  | 'clusterOf'
-  | 'doctor'
-  | 'releaseNotes'
-  | 'convert'
-  | 'review'
-  | 'withConfigurations'
-  | 'tradeOffs'
-  | 'choices'
+  'lab' | 'model' | 'engine' | 'clusterOf' | 'releaseNotes' | 'convert' | 'tradeOffs' | 'choices'
 >
 
 export const headlessParts: { readonly [lab in LabName]: Parts } = {
@@ -70,79 +52,61 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     tradeOffs: clientTradeOffs,
     choices: clientChoices,
     lab: clientLab,
-    withConfigurations: undefined,
     model: clientModel,
     engine: clientEngine,
     clusterOf: clientCluster,
-    doctor: clientDoctor,
     releaseNotes: clientReleaseNotes,
     convert: undefined,
-    review: undefined,
   },
   requests: {
     tradeOffs: requestsTradeOffs,
     choices: undefined,
     lab: requestsLab,
-    withConfigurations: undefined,
     model: requestsModel,
     engine: requestsEngine,
     clusterOf: clientCluster,
-    doctor: requestsDoctor,
     releaseNotes: clientReleaseNotes,
     convert: undefined,
-    review: undefined,
   },
   failover: {
     tradeOffs: failoverTradeOffs,
     choices: failoverChoices,
     lab: failoverLab,
-    withConfigurations,
     model: failoverModel,
     engine: failoverEngine,
     clusterOf: failoverCluster,
-    doctor: failoverDoctor,
     releaseNotes: failoverReleaseNotes,
     convert: failoverConvert,
-    review: failoverReview,
   },
   quorum: {
     tradeOffs: quorumTradeOffs,
     choices: quorumChoices,
     lab: quorumLab,
-    withConfigurations: undefined,
     model: quorumModel,
     engine: quorumEngine,
     clusterOf: quorumCluster,
-    doctor: quorumDoctor,
     releaseNotes: quorumReleaseNotes,
     convert: quorumConvert,
-    review: undefined,
   },
   replication: {
     tradeOffs: undefined,
     choices: undefined,
     lab: replicationLab,
-    withConfigurations: undefined,
     model: replicationModel,
     engine: replicationEngine,
     clusterOf: replicationCluster,
-    doctor: replicationDoctor,
     releaseNotes: replicationReleaseNotes,
     convert: undefined,
-    review: undefined,
   },
   groups: {
     tradeOffs: groupsTradeOffs,
     choices: groupsChoices,
     lab: groupsLab,
-    withConfigurations: undefined,
     model: groupsModel,
     engine: groupsEngine,
     clusterOf: groupsCluster,
-    doctor: groupsDoctor,
     releaseNotes: groupsReleaseNotes,
     convert: undefined,
-    review: undefined,
   },
 }
 

@@ -1,4 +1,4 @@
-// The list of labs. Only the entry points import the files of this folder, and provide the labs to all other code.
+// The list of labs. The entry points import the files of this folder, and provide the labs to all other code.
 //
 // A lab is several modules, its parts, so that each thread loads only what it needs. Three files name them:
 //

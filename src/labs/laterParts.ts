@@ -3,16 +3,15 @@
 
 import type { Loaders } from './index.ts'
 
-type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
+type Needed = 'clusterOf' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
 
-type Optional = 'convert' | 'review' | 'withConfigurations' | 'timerHelp' | 'tradeOffs' | 'choices'
+type Optional = 'convert' | 'timerHelp' | 'tradeOffs' | 'choices'
 
 export const laterParts: Loaders<Needed, Optional> = {
   client: {
     tradeOffs: () => import('./client/tradeOffs.ts'),
     choices: () => import('./client/choices.ts'),
     clusterOf: () => import('./client/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/client/doctor.ts'),
     releaseNotes: () => import('./client/releaseNotes.ts'),
     presetTexts: () => import('./client/presetTexts.ts'),
     thingsToTry: () => import('./client/thingsToTry.ts'),
@@ -22,7 +21,6 @@ export const laterParts: Loaders<Needed, Optional> = {
   requests: {
     tradeOffs: () => import('./client/requests/tradeOffs.ts'),
     clusterOf: () => import('./client/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/requests/doctor.ts'),
     releaseNotes: () => import('./client/releaseNotes.ts'),
     presetTexts: () => import('./client/requests/presetTexts.ts'),
     thingsToTry: () => import('./client/requests/thingsToTry.ts'),
@@ -33,22 +31,18 @@ export const laterParts: Loaders<Needed, Optional> = {
     tradeOffs: () => import('./failover/tradeOffs.ts'),
     choices: () => import('./failover/choices.ts'),
     clusterOf: () => import('./failover/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/failover/doctor.ts'),
     releaseNotes: () => import('./failover/releaseNotes.ts'),
     presetTexts: () => import('./failover/presetTexts.ts'),
     thingsToTry: () => import('./failover/thingsToTry.ts'),
     modeled: () => import('./failover/panels/Modeled.tsx'),
     timerHelp: () => import('./failover/timerHelp.ts'),
     convert: () => import('./failover/convert.ts'),
-    review: () => import('../tools/review/labs/failover/system.ts'),
-    withConfigurations: () => import('../tools/review/labs/failover/configurations.ts'),
   },
   quorum: {
     tradeOffs: () => import('./quorum/tradeOffs.ts'),
     choices: () => import('./quorum/choices.ts'),
     convert: () => import('./quorum/convert.ts'),
     clusterOf: () => import('./quorum/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/quorum/doctor.ts'),
     releaseNotes: () => import('./quorum/releaseNotes.ts'),
     presetTexts: () => import('./quorum/presetTexts.ts'),
     thingsToTry: () => import('./quorum/thingsToTry.ts'),
@@ -57,7 +51,6 @@ export const laterParts: Loaders<Needed, Optional> = {
   },
   replication: {
     clusterOf: () => import('./replication/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/replication/doctor.ts'),
     releaseNotes: () => import('./replication/releaseNotes.ts'),
     presetTexts: () => import('./replication/presetTexts.ts'),
     thingsToTry: () => import('./replication/thingsToTry.ts'),
@@ -67,7 +60,6 @@ export const laterParts: Loaders<Needed, Optional> = {
     tradeOffs: () => import('./groups/tradeOffs.ts'),
     choices: () => import('./groups/choices.ts'),
     clusterOf: () => import('./groups/cluster.ts'),
-    doctor: () => import('../tools/doctor/labs/groups/doctor.ts'),
     releaseNotes: () => import('./groups/releaseNotes.ts'),
     presetTexts: () => import('./groups/presetTexts.ts'),
     thingsToTry: () => import('./groups/thingsToTry.ts'),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 
 const map = readFileSync('src/README.md', 'utf8')
 
-const folders = '. base simulation analysis drawing app labs entry analysis/doctor analysis/diagnose analysis/review'
+const folders = '. base simulation analysis drawing app labs tools entry tools/doctor tools/diagnose tools/review'
 
 test.each(folders.split(' '))('the paths in the README of src/%s exist', (folder) => {
   const text = readFileSync(`src/${folder}/README.md`, 'utf8')

@@ -1,14 +1,17 @@
 // Setup for panel tests: DOM matchers, cleanup after each test, and a timeout long enough for lazy imports on a busy
 // machine.
 
+import { checkSearch } from '../../src/app/presets/checkSearch.ts'
 import { runPictures } from '../../src/app/timeline/Timelines.tsx'
 import { loadAll } from '../../src/base/scenario/labs.ts'
+import { provideToolsToPage } from '../../src/tools/forPage.ts'
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach } from 'vitest'
 import { cacheComputedStyles } from './computedStyle.ts'
 
-await Promise.all([loadAll('modeled'), runPictures.load()])
+provideToolsToPage()
+await Promise.all([loadAll('modeled'), runPictures.load(), checkSearch.load()])
 
 cacheComputedStyles()
 // React captures a stack for each element, and Vitest makes it 100 frames long.

@@ -5,11 +5,13 @@ import { vi } from 'vitest'
 import { createJobHost } from '../../src/analysis/workers/jobHost.ts'
 import type { JobRequest, JobResponse } from '../../src/analysis/workers/jobs.ts'
 import { pool } from '../../src/analysis/workers/pagePool.ts'
+import { doctorJobs } from '../../src/tools/doctor/jobs.ts'
 
 class InThreadWorker {
   onmessage: ((event: { readonly data: JobResponse }) => void) | undefined
-  private readonly handle = createJobHost((response) =>
-    queueMicrotask(() => this.onmessage?.({ data: structuredClone(response) })),
+  private readonly handle = createJobHost(
+    (response) => queueMicrotask(() => this.onmessage?.({ data: structuredClone(response) })),
+    doctorJobs,
   )
 
   postMessage(request: JobRequest): void {

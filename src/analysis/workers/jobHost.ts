@@ -4,18 +4,14 @@ import { errorMessage } from '../../base/core/errorMessage.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
 import { runTrials } from '../../base/runs/trials.ts'
 import { loadPart } from '../../base/scenario/labs.ts'
-import { doctorJobs } from '../../tools/doctor/jobs.ts'
-import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
+import type { JobName, JobRequest, JobResponse, JobStarters } from './jobs.ts'
 import { runSlice, yieldToMessages } from './slices.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 
-type Work<Name extends JobName> = Generator<Jobs[Name]['progress'], Jobs[Name]['result']>
-
-const starters: { readonly [Name in JobName]?: (input: Jobs[Name]['input']) => Promise<Work<Name>> } = {
+const simulationJobs: JobStarters = {
   trials: async (trials) => runTrials(await loadPart(trials[0].plan.lab, 'engine'), trials),
   run: async (plan) => withoutProgress(runPlan(await loadPart(plan.lab, 'engine'), plan)),
-  ...doctorJobs,
 }
 
 function* withoutProgress<Result>(steps: Generator<unknown, Result>): Generator<undefined, Result> {
@@ -25,7 +21,11 @@ function* withoutProgress<Result>(steps: Generator<unknown, Result>): Generator<
 }
 
 /** Creates the message handler. An exception in a job is a bug or a failed download, and is reported as `failed`. */
-export function createJobHost(post: (response: JobResponse) => void): (request: JobRequest) => void {
+export function createJobHost(
+  post: (response: JobResponse) => void,
+  toolJobs: JobStarters = {},
+): (request: JobRequest) => void {
+  const starters = { ...simulationJobs, ...toolJobs }
   const jobs = new Map<number, { isPaused: boolean; resume?: () => void }>()
 
   async function run(id: number, name: JobName, input: unknown): Promise<void> {

@@ -3,30 +3,27 @@
 import type { Outcome } from '../../base/runs/outcome.ts'
 import type { Plan } from '../../base/runs/plan.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
-import type { doctorJobs } from '../../tools/doctor/jobs.ts'
 
-type JobsOf<Starters> = {
-  [Name in keyof Starters]: Starters[Name] extends (
-    input: infer Input,
-  ) => Promise<Generator<infer Progress, infer Result>>
-    ? { input: Input; progress: Progress; result: Result }
-    : never
-}
-
-/** A lab's own job has the lab's name. */
-// biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
-export interface LabJobs {}
+/** The jobs that the labs and the tools add by declaration merging. A lab's own job has the lab's name. */
+// biome-ignore lint/suspicious/noEmptyInterface: other layers fill it.
+export interface AddedJobs {}
 
 /** By name. */
-export type Jobs = LabJobs &
-  JobsOf<typeof doctorJobs> & {
-    /** `progress` is the number of finished trials. */
-    trials: { input: readonly Trial[]; progress: number; result: readonly TrialResult[] }
-    /** A whole scenario with its traces. */
-    run: { input: Plan; progress: undefined; result: Outcome }
-  }
+export type Jobs = AddedJobs & {
+  /** `progress` is the number of finished trials. */
+  trials: { input: readonly Trial[]; progress: number; result: readonly TrialResult[] }
+  /** A whole scenario with its traces. */
+  run: { input: Plan; progress: undefined; result: Outcome }
+}
 
 export type JobName = keyof Jobs
+
+/** The functions that load the code of a job, and return its steps. */
+export type JobStarters = {
+  readonly [Name in JobName]?: (
+    input: Jobs[Name]['input'],
+  ) => Promise<Generator<Jobs[Name]['progress'], Jobs[Name]['result']>>
+}
 
 export type JobRequest =
   | { readonly kind: 'start'; readonly id: number; readonly job: JobName; readonly input: unknown }

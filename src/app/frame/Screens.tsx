@@ -1,9 +1,11 @@
-import { lazy, useEffect } from 'react'
+import { type ComponentType, lazy, useEffect } from 'react'
 import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
+import { checkSearch } from '../presets/checkSearch.ts'
 import { leaveScreen } from '../state/addressBar.ts'
 import type { Screen } from '../state/panels.ts'
 import { reportDrawn } from '../state/run.ts'
+import { pageTools } from '../tools.ts'
 import { LoadNotices } from './Notices.tsx'
 import { useDocumentTitle } from './useDocumentTitle.ts'
 
@@ -12,11 +14,14 @@ const screenTitles: { readonly [screen in Screen]: string } = {
   check: 'Check a config or error',
 }
 
+async function loadExamples(): Promise<{ default: ComponentType }> {
+  await Promise.all([loadAll('lab', 'presetTexts', 'choices'), checkSearch.load()])
+  return import('../presets/Examples.tsx')
+}
+
 const contents = {
-  examples: lazy(() => loadAll('lab', 'presetTexts', 'choices').then(() => import('../presets/Examples.tsx'))),
-  check: lazy(() =>
-    loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../../tools/doctor/screen/Doctor.tsx')),
-  ),
+  examples: lazy(loadExamples),
+  check: lazy(() => pageTools().loadCheckScreen()),
 }
 
 /** The examples or the configuration check. Escape returns to what was shown before. */

@@ -1,16 +1,14 @@
 import { lazy, useEffect } from 'react'
-import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { setShareStatus, useShareStatus } from '../state/shareStatus.ts'
 import { isReview, useAppState } from '../state/state.ts'
+import { pageTools } from '../tools.ts'
 
 const ShareMenu = lazy(() => loadWithLabs('clusterOf').then(() => import('../share/ShareMenu.tsx')))
 
-const ReviewShareMenu = lazy(() =>
-  loadAll('review').then(() => import('../../tools/review/screen/ReviewShareMenu.tsx')),
-)
+const ReviewShareMenu = lazy(() => pageTools().loadReviewShareMenu())
 
 /** How long a confirmation is shown. */
 const CONFIRMED_MS = 6000

@@ -7,16 +7,16 @@ import { documents } from '../../analysis/documents/documents.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { presetGroupsOf, presetTextOf } from '../../base/scenario/findPreset.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
-import { allOf, labOf, loadAll } from '../../base/scenario/labs.ts'
+import { allOf, labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
-import { readLog } from '../../tools/diagnose/readLog.ts'
-import { examples } from '../../tools/doctor/examples.ts'
 import { openChoice } from '../choose/openChoice.ts'
 import type { LabPage } from '../labPage.ts'
 import { destinationsOf, visibleDestinations } from '../sections/list.ts'
 import { navigateToCourse, navigateToDocument, navigateToScreen } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { goToLab, openNewScenario, openPreset } from '../state/switchLab.ts'
+import { pageTools } from '../tools.ts'
+import { checkSearch } from './checkSearch.ts'
 import { type ChoiceMatch, choiceMatchesOf } from './choiceMatches.ts'
 import { rank, type Searchable } from './ranking.ts'
 import { type TimerMatch, timerMatchesOf } from './timerMatches.ts'
@@ -111,7 +111,7 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
     .flatMap((lab) => groupsOf(lab))
     .flatMap(({ entries }) => entries)
   const ranked = rank(
-    [...sectionEntries(labsFrom(currentLab), pages, query), ...presets, ...documentEntries, ...exampleEntries],
+    [...sectionEntries(labsFrom(currentLab), pages, query), ...presets, ...documentEntries, ...exampleEntries()],
     query,
   )
   const timers = timerMatchesOf(query)
@@ -188,9 +188,7 @@ const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): S
 /** Opens the configuration check with a text. */
 export function openCheck(text: string): void {
   void navigateToScreen('check')
-  void loadAll('lab', 'doctor', 'releaseNotes')
-    .then(() => import('../../tools/doctor/screen/state.ts'))
-    .then(({ checkText }) => checkText(text), reportLoadError)
+  pageTools().checkText(text).catch(reportLoadError)
 }
 
 const checkEntry = (heading: string, title: string, description: string, text: string): SearchEntry => ({
@@ -204,9 +202,10 @@ const checkEntry = (heading: string, title: string, description: string, text: s
   open: () => openCheck(text),
 })
 
-const exampleEntries = examples.map(({ title, text }) =>
-  checkEntry('Examples of the configuration check', title, '', text),
-)
+function exampleEntries(): SearchEntry[] {
+  const examples = checkSearch.loaded?.examples ?? []
+  return examples.map(({ title, text }) => checkEntry('Examples of the configuration check', title, '', text))
+}
 
 /** 1 entry if the query starts like a line of a configuration. */
 const settingEntries = (query: string): SearchEntry[] =>
@@ -222,14 +221,9 @@ const settingEntries = (query: string): SearchEntry[] =>
     : []
 
 /** 1 entry if the query has a message of Kafka. */
-const errorEntries = (query: string): SearchEntry[] =>
-  readLog(query)
-    .occurrences.slice(0, 1)
-    .map(({ message }) =>
-      checkEntry(
-        'Your error',
-        message.title,
-        'See which timer expired, and simulate the usual causes with your numbers.',
-        query,
-      ),
-    )
+function errorEntries(query: string): SearchEntry[] {
+  const title = checkSearch.loaded?.findErrorTitle(query)
+  if (title === undefined) return []
+  const description = 'See which timer expired, and simulate the usual causes with your numbers.'
+  return [checkEntry('Your error', title, description, query)]
+}

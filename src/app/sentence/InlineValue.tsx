@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import '../../tools/review/screen/system/system.css'
+import './sentence.css'
 
 /** The id of the message about the invalid text at a path. */
 export const errorIdOf = (path: string): string => `system-error-${path}`

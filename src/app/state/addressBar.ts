@@ -15,6 +15,7 @@ import { hasLink } from '../../base/scenario/link/pasted.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
 import type { LabPage } from '../labPage.ts'
+import { pageTools } from '../tools.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
@@ -100,8 +101,7 @@ async function readLink(link: string, onLab?: (lab: string) => void): Promise<De
 }
 
 /** The system that "Review a system" opens. Rejects if a script cannot be fetched. */
-export const loadSystem = async (onLab?: (lab: string) => void): Promise<Scenario> =>
-  (await import('../../tools/review/screen/state/chooseSystem.ts')).chooseSystem(onLab)
+export const loadSystem = (onLab?: (lab: string) => void): Promise<Scenario> => pageTools().chooseSystem(onLab)
 
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
 export async function withLab(lab: string, open: (page: LabPage) => unknown): Promise<void> {

@@ -40,6 +40,7 @@ type Loader = (lab: string, part: PartName) => Promise<unknown>
 
 let summaries: readonly LabSummary[] = []
 let load: Loader | undefined
+const partLoaders = new Map<PartName, Loader>()
 const loaded = new Map<string, Partial<LabParts>>()
 
 /** The first call counts, because a test can import several entry points. */
@@ -47,6 +48,11 @@ export function provideLabs(list: readonly LabSummary[], loader?: Loader): void 
   if (summaries.length > 0) return
   summaries = list
   load = loader
+}
+
+/** Says where one part of all labs comes from, if it is not in the labs' own folders. The tools add such parts. */
+export function providePartLoader(part: PartName, loader: Loader): void {
+  partLoaders.set(part, loader)
 }
 
 export function providePart(lab: string, part: PartName, value: unknown): void {
@@ -85,7 +91,8 @@ export const allOf = <Name extends PartName>(part: Name): NonNullable<LabParts[N
 
 /** Rejects if a script cannot be fetched. */
 export async function loadPart<Name extends PartName>(lab: string, part: Name): Promise<LabParts[Name]> {
-  if (load && !isLoaded(lab, part)) providePart(lab, part, await load(lab, part))
+  const loader = partLoaders.get(part) ?? load
+  if (loader && !isLoaded(lab, part)) providePart(lab, part, await loader(lab, part))
   return partOf(lab, part)
 }
 

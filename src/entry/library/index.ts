@@ -24,6 +24,7 @@ import { readLog } from '../../tools/diagnose/readLog.ts'
 import { fullReport } from '../../tools/doctor/buildReport.ts'
 import { toJson as reportAsJson } from '../../tools/doctor/formats/json.ts'
 import { rewrite } from '../../tools/doctor/rewrite/rewrite.ts'
+import { provideAllTools } from '../../tools/headless.ts'
 import type { ReviewReport } from '../../tools/review/formats/reportTypes.ts'
 import { checkRunner } from '../checkRunner.ts'
 import { copyOf, inputError, readData, readScenarioData, scenarioOfInput, withOwnWording } from './input.ts'
@@ -44,6 +45,7 @@ import type {
 import { reviewWithin, sweepWithin, verifyWithin } from './withinBudget.ts'
 
 provideAllLabs()
+provideAllTools()
 
 export type {
   DiagnosisReport,

@@ -4,7 +4,7 @@ import { checkPromise, type PromiseInput, type PromiseResult } from './promises/
 import type { CheckProgress } from './promises/search.ts'
 
 declare module '../../analysis/workers/jobs.ts' {
-  interface LabJobs {
+  interface AddedJobs {
     readonly replication: { input: PromiseInput; progress: CheckProgress; result: PromiseResult }
   }
 }

@@ -1,23 +1,7 @@
 // What a lab provides so that a system can be read and edited as sentences.
 
 import type { Scenario } from '../../base/scenario/scenario.ts'
-
-/** A number of a system that files can omit. */
-export type SystemSize = {
-  /** The id of its input. */
-  readonly id: string
-  /** The keys under which the reader of files reports it as applied. */
-  readonly keys: readonly string[]
-  /** The word after the number, such as `brokers`. */
-  nounFor(value: number): string
-}
-
-/** Plain words, or a value that can be edited in place. */
-export type SentencePart =
-  | string
-  | { readonly kind: 'release' }
-  | { readonly kind: 'size'; readonly size: SystemSize }
-  | { readonly kind: 'clients'; readonly name: string }
+import type { SentencePart, SystemSize } from '../../base/scenario/sentence.ts'
 
 export type SystemDescription = {
   /** A small system with a failure that one change fixes. */

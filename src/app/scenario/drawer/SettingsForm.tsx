@@ -5,7 +5,7 @@
 
 import { Fragment, lazy, type ReactNode, useEffect, useMemo, useState } from 'react'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
-import { labOf, partOf } from '../../../base/scenario/labs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { focusRequestedField } from '../../controls/focus.ts'
@@ -16,6 +16,7 @@ import { timerMatchesOf } from '../../presets/timerMatches.ts'
 import { goToFirst } from '../../state/panels.ts'
 import { clearSettingsSearch, useSettingsSearch } from '../../state/settingsSearch.ts'
 import { appState, isReview, useAppState } from '../../state/state.ts'
+import { pageTools } from '../../tools.ts'
 import { Faults } from '../Faults.tsx'
 import { SharedKernel } from '../form/Kernel.tsx'
 import { TitleField } from '../form/TitleField.tsx'
@@ -33,7 +34,7 @@ import { findGroups, findInputs } from './search.ts'
 import '../../styles/forms.css'
 import './settings.css'
 
-const RequirementsForm = lazy(() => import('../../../tools/review/screen/system/RequirementsForm.tsx'))
+const RequirementsForm = lazy(() => pageTools().loadRequirementsForm())
 
 export default function SettingsForm() {
   const { scenario, page } = useAppState((state) => state.draft)
@@ -65,7 +66,7 @@ function AllInputs({ scenario, page, inputs, isReviewed }: ListProps) {
   const [usedInGroups, setUsedInGroups] = useState<readonly string[]>([])
   // A selector must return the same value for the same state, which a new array is not.
   const keys = useAppState((state) => listPicturedInputIds(state).join()).split(',')
-  const ofReview = isReviewed ? partOf(scenario.lab, 'review')?.mainInputs : undefined
+  const ofReview = isReviewed ? pageTools().listReviewInputs(scenario) : undefined
   const heading = ofReview ? 'Main settings' : 'In this picture'
   const pictured = inputsWithKeys(ofReview ?? keys, inputs, scenario).filter(({ id }) => !usedInGroups.includes(id))
   const others = inputs.filter((input) => !pictured.includes(input))

@@ -7,9 +7,10 @@ import type { ReviewDraft } from '../../../../base/scenario/declared/view.ts'
 import { setTitle, setUntil } from '../../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import type { SentencePart, SystemSize } from '../../../../base/scenario/sentence.ts'
 import { lab } from '../../../../labs/failover/lab.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
-import type { SentencePart, SystemDescription, SystemSize } from '../../systemTypes.ts'
+import type { SystemDescription } from '../../systemTypes.ts'
 
 /** A common size. All settings have Kafka's defaults, so that none of ours can pass for one of the user's files. */
 const usualValues = {

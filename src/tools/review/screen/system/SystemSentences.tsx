@@ -1,15 +1,17 @@
 import { useEffect, useState } from 'react'
 import { FieldError } from '../../../../app/controls/FieldError.tsx'
 import { errorIdOf } from '../../../../app/sentence/InlineValue.tsx'
+import { SystemSentence } from '../../../../app/sentence/SystemSentence.tsx'
 import { CONFIGURATION_FILE } from '../../../../app/state/droppedFiles.ts'
 import { openSettings } from '../../../../app/state/panels.ts'
 import { useAppState, useDraftProblems } from '../../../../app/state/state.ts'
 import { partOf } from '../../../../base/scenario/labs.ts'
+import { assumedIdsOf, RELEASE, withStatedSize } from '../../assumedSizes.ts'
 import { isProposalPath } from '../proposal/proposalEdits.ts'
+import { Clients } from './Clients.tsx'
 import { ConfigurationDialog } from './ConfigurationDialog.tsx'
 import { FileProblems } from './FileProblems.tsx'
 import { RequirementsSentence } from './RequirementsSentence.tsx'
-import { SizesSentence } from './SizesSentence.tsx'
 import './system.css'
 
 /** The system and its requirements as sentences whose values are edited in place, and the ways to enter the rest. */
@@ -19,14 +21,24 @@ export function SystemSentences() {
   const invalidPaths = new Set([...Object.keys(invalidInputs), ...useDraftProblems().map(({ path }) => path)])
   const [paste, setPaste] = useState<{ readonly dropped?: readonly File[] }>()
   useEffect(() => listenForConfigurations((dropped) => setPaste({ dropped })), [])
-  if (!partOf(system.lab, 'review')) return null
+  const review = partOf(system.lab, 'review')
+  if (!review) return null
+  // The example has one label, so its single values are not marked as assumed.
+  const assumedIds = system.example ? [] : assumedIdsOf(system)
   const openPaste = (): void => setPaste({})
   return (
     <>
       <FileProblems />
       <section className="system-bar" aria-label="System">
         <div className="system-sentences">
-          <SizesSentence system={system} onPaste={openPaste} />
+          <SystemSentence
+            system={system}
+            parts={review.sentenceOf(system)}
+            assumedSizes={assumedIds}
+            isReleaseAssumed={assumedIds.includes(RELEASE)}
+            renderClients={(name) => <Clients system={system} name={name} onPaste={openPaste} />}
+            stateSize={withStatedSize}
+          />
           <RequirementsSentence system={system} />
           {[...invalidPaths]
             .filter((path) => !isProposalPath(path))

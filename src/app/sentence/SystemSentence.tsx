@@ -1,35 +1,40 @@
-import { Fragment } from 'react'
-import { Field } from '../../../../app/controls/Field.tsx'
-import { ReleasePicker } from '../../../../app/scenario/VariantFields.tsx'
-import { errorIdOf, InlineValue } from '../../../../app/sentence/InlineValue.tsx'
-import { OwnSettings } from '../../../../app/sentence/OwnSettings.tsx'
-import { applyNamedInput } from '../../../../app/state/typing.ts'
-import { formatDecimal } from '../../../../base/core/text/number.ts'
-import { releaseName } from '../../../../base/kafka/releases.ts'
-import type { Input } from '../../../../base/scenario/inputs/input.ts'
-import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { assumedIdsOf, RELEASE, withStatedSize } from '../../assumedSizes.ts'
-import { labReviewOf } from '../../rows.ts'
-import type { SentencePart, SystemSize } from '../../systemTypes.ts'
-import { Clients } from './Clients.tsx'
+import { Fragment, type ReactNode } from 'react'
+import { formatDecimal } from '../../base/core/text/number.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { SentencePart, SystemSize } from '../../base/scenario/sentence.ts'
+import { Field } from '../controls/Field.tsx'
+import { ReleasePicker } from '../scenario/VariantFields.tsx'
+import { applyNamedInput } from '../state/typing.ts'
+import { errorIdOf, InlineValue } from './InlineValue.tsx'
+import { OwnSettings } from './OwnSettings.tsx'
 
-type Props = { readonly system: Scenario; onPaste(): void }
+type Props = {
+  readonly system: Scenario
+  readonly parts: readonly SentencePart[]
+  /** The ids of the sizes that are marked as assumed. */
+  readonly assumedSizes: readonly string[]
+  readonly isReleaseAssumed: boolean
+  /** Returns the control that shows the name of the clients, and lets the user choose others. */
+  renderClients(name: string): ReactNode
+  /** Returns the system after `setSize`, with whatever else follows when the user states that size. */
+  stateSize(system: Scenario, id: string, setSize: (system: Scenario) => Scenario): Scenario
+}
 
 /** The period or comma with which a text begins. It stays on the line of the value before it. */
 const punctuationOf = (part: SentencePart | undefined): string =>
   typeof part === 'string' && /^[.,]/.test(part) ? part[0] : ''
 
 /** `Kafka 3.9 on 6 brokers in 3 zones. … 3 settings are configured.` */
-export function SizesSentence({ system, onPaste }: Props) {
-  // The example has one label, so its single values are not marked as assumed.
-  const assumed = system.example ? [] : assumedIdsOf(system)
-  const viewOf = (part: Exclude<SentencePart, string>) => {
-    if (part.kind === 'release') return <Releases system={system} isAssumed={assumed.includes(RELEASE)} />
-    if (part.kind === 'clients') return <Clients system={system} name={part.name} onPaste={onPaste} />
-    return <SizeField system={system} size={part.size} isAssumed={assumed.includes(part.size.id)} />
+export function SystemSentence({ system, parts, assumedSizes, isReleaseAssumed, renderClients, stateSize }: Props) {
+  const viewOf = (part: Exclude<SentencePart, string>): ReactNode => {
+    if (part.kind === 'release') return <Releases system={system} isAssumed={isReleaseAssumed} />
+    if (part.kind === 'clients') return renderClients(part.name)
+    const isAssumed = assumedSizes.includes(part.size.id)
+    return <SizeField system={system} size={part.size} isAssumed={isAssumed} stateSize={stateSize} />
   }
-  const parts = labReviewOf(system).sentenceOf(system)
   return (
     <div>
       {parts.map((part, n) =>
@@ -59,8 +64,10 @@ const Releases = ({ system, isAssumed }: ValueProps) =>
     </Fragment>
   ))
 
+type SizeProps = ValueProps & Pick<Props, 'stateSize'> & { readonly size: SystemSize }
+
 /** The field has the value of the first variant. A variant with a value of its own keeps it, which reads "3 or 6 brokers". */
-function SizeField({ system, size, isAssumed }: ValueProps & { readonly size: SystemSize }) {
+function SizeField({ system, size, isAssumed, stateSize }: SizeProps) {
   const input = inputOf(system, size.id)
   if (!input) return null
   const values = system.variants.map((_, variant) => Number(input.get(system, variant)))
@@ -70,7 +77,7 @@ function SizeField({ system, size, isAssumed }: ValueProps & { readonly size: Sy
   const path = input.path(system, 0)
   const stating: Input = {
     ...input,
-    set: (before, ...change) => withStatedSize(before, size.id, (each) => input.set(each, ...change)),
+    set: (before, ...change) => stateSize(before, size.id, (each) => input.set(each, ...change)),
   }
   return (
     <InlineValue noun={`${others.join('')}${size.nounFor(Math.max(...values))}`} isAssumed={isAssumed}>
