@@ -4,7 +4,10 @@
 import type { CaseBudget } from '../../src/analysis/trials/budget.ts'
 import { readReview } from '../../src/tools/review/question.ts'
 
-/** With this, the small system of a test gets about 30 cases for each row, as a large system does with the full budget. */
+/**
+ * With this, the small system of a test gets about 30 cases for each failure, as a large system does with the full
+ * budget.
+ */
 export const SMALL_BUDGET: CaseBudget = { shareOfEvents: 1 / 30 }
 
 /** Returns the question of a system's review, with the small budget. */

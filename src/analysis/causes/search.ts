@@ -98,7 +98,6 @@ export class Search {
     const { scenario, measure, base, trace } = this.subject
     const [after] = yield* this.measure([{ scenario: withChanges(scenario, changes), withTrace: true }])
     if (!after?.trace) return false
-    // The `row` of a reading is the event that shows it.
     const eventBefore = base.readings[measure]?.row ?? NO_EVENT
     const eventAfter = after.readings[measure]?.row ?? NO_EVENT
     if (eventBefore === NO_EVENT || eventAfter === NO_EVENT) return false

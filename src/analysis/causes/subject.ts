@@ -142,7 +142,7 @@ function chooseMeasure({ scenario, base, shown }: BaseRun, id: string): string {
 /** Returns whether a measure counts events, and nothing shows that they stop. */
 function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: string): boolean {
   const reading = base.readings[measure]
-  // Only a count has `rows`, which are its events.
+  // Only a count has `rows`.
   if (base.isSettled || reading?.rows === undefined) return false
   // `run.longer` is the longer run that is made if the shown one does not settle.
   const laterCount = run.longer?.readings[index][measure]?.value
@@ -221,7 +221,7 @@ export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
   return false
 }
 
-/** Returns whether a wait fails, and its event (`row`) is among the events of a count (`rows`). */
+/** Returns whether a wait fails, and its event is among the events of a count. */
 function isCountedFailure(wait: Reading, count: Reading): boolean {
   const countedEvents = count.rows ?? [count.row]
   return wait.fails === true && countedEvents.includes(wait.row)

@@ -28,7 +28,7 @@ export type AutomaticStep = {
   /** The line above the text: the situation, or the variant and the time. */
   readonly caption: string
   readonly text: string
-  /** The variant that is told, the step's index among those of that variant, and the row of its last event. */
+  /** The variant that is told, the step's index among those of that variant, and its last event. */
   readonly variant?: number
   readonly position?: number
   readonly row?: number | undefined

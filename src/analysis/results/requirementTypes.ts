@@ -36,7 +36,7 @@ export type Doubt = {
   readonly effect: 'no pass' | 'no failure' | 'fails'
   /** Sentences that say why, and what to do. */
   readonly text: string
-  /** The id of the lab's note that says the same. A row of a review leaves that note out. */
+  /** The id of the lab's note that says the same. A review leaves that note out. */
   readonly note?: string
   /** The open setting whose assumption removes it. */
   readonly key?: string

@@ -63,7 +63,7 @@ export type LabMilestone = {
   readonly isFailure?: boolean
   /** It changes no state by itself, so a story that lacks room leaves it out first. */
   readonly isMinor?: boolean
-  /** The row of an earlier event that this one only repeats, as a retransmission does. The story tells that one. */
+  /** An earlier event that this one only repeats, as a retransmission does. The story tells that one. */
   readonly repeats?: number | undefined
   /** An event that is told with this one, such as the first write of a duplicate, or the write of a failed record. */
   readonly companion?: { readonly row: number; readonly text: string } | undefined
@@ -133,7 +133,7 @@ export type ComparedVariant = { readonly index: number; readonly name: string }
 /** The indexes of the compared variants in ascending order: two, or one if the scenario has no other. */
 export type Compared = readonly [first: number, second?: number]
 
-/** Identifies an event by its variant and trace row. */
+/** Identifies an event by its variant and its position in that variant's trace. */
 export type EventRef = { readonly variant: number; readonly row: number }
 
 export type PresetAnswer = {

@@ -30,7 +30,7 @@ import { type Story, type StoryStep, storyIn } from './story/story.ts'
 import { isStepBased } from './text/instantText.ts'
 import type { ShownRun } from './view.ts'
 
-/** `node` is the name of the selected node or the id of the selected lane. `row` is the selected event. */
+/** `node` is the name of the selected node or the id of the selected lane. */
 export type MachineChoice = { readonly node?: string | undefined; readonly row?: EventIndex | undefined }
 
 /** The timer that would end the present wait. `node` runs it, and waits for `peer`. */
@@ -167,7 +167,7 @@ const findStoryMomentOnce = memoize(findStoryMoment)
 /** Returns the transition of the timeout that ends most of the wait, or else the latest transition in the story. */
 function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep {
   const trace = run.traces[variant]
-  // A step with a negative `row` has no event in the trace.
+  // A step with a negative `row` is not in the trace.
   const storySteps = story.steps.filter((storyStep) => storyStep.row >= 0)
   // A lab without time opens at its outcome, so its machine has the last transition.
   const expiries = isStepBased(run.scenario) ? [] : listExpiriesByShare(storySteps)

@@ -82,7 +82,7 @@ export function findKeyEvent(run: Run, variant: number, measureId: string): Even
   return Math.max(event, START_OF_RUN)
 }
 
-/** Returns an event and its causes as `rows`, and its variant as `group`. The run must have the event. */
+/** Returns an event together with its causes, and its variant as `group`. The run must have the event. */
 export function collectCauseEvents(
   { model, scenario, traces }: Run,
   { variant, row: event }: EventRef,

@@ -31,7 +31,7 @@ type Props = {
   readonly opensTimers: boolean
 }
 
-/** Returns the row of the event that the user has selected, if that is in this variant. */
+/** Returns the event that the user has selected, if that is in this variant. */
 function selectedRowIn(state: AppState, variant: number): number | undefined {
   const selected = outlinedEvent(state)
   return selected?.variant === variant ? selected.row : undefined

@@ -7,7 +7,7 @@ import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import type { StoredRun } from '../state/state.ts'
 
-/** A step without a row is a result, which is no single event. */
+/** A step without an event is a result. */
 export type ListedStep = Pick<ToldMilestone, 'text' | 'tone'> &
   Partial<Pick<ToldMilestone, 'sentence' | 'at'>> & {
     readonly role: string
@@ -26,7 +26,7 @@ type Props = {
   readonly steps: readonly ListedStep[]
   /** The characters that the column of times has room for, if several lists align. */
   readonly timeLength?: number
-  /** The row of the event that is explained. */
+  /** The event that is explained. */
   readonly current?: number | undefined
   /** The steps from this time in ms on are pale, because playback has not reached them. */
   readonly paleFrom?: number

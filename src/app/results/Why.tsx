@@ -41,7 +41,7 @@ export function Why() {
   )
 }
 
-/** `onEvent` goes to an event, or without a row to the story of the result. */
+/** `onEvent` goes to an event, or without one to the story of the result. */
 type ContentProps = { readonly onEvent: (variant: number, row?: number) => void }
 
 function UpToPlayhead({ onEvent }: ContentProps) {
@@ -84,7 +84,7 @@ function OfWholeRun({ onEvent }: ContentProps) {
 
 /**
  * The fault, the timer and the effect of an event. Its whole chain of causes is one click away. `show` goes to another
- * event, or without a row to the story.
+ * event, or without one to the story.
  */
 function EventCauses({ run, place, show }: Props & { readonly show: (row?: number) => void }) {
   const clicked = useClickedMeasure(({ id }) => id)

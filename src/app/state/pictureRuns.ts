@@ -1,5 +1,5 @@
-// Runs the scenarios of each picture outside the lab: a lesson, a figure, a finding or a row of a review. They have their own
-// worker, so the open lab stays as it is, and they never wait behind trials.
+// Runs the scenarios of each picture outside the lab: a lesson, a figure, a finding or a failure of a review. They have
+// their own worker, so the open lab stays as it is, and they never wait behind trials.
 //
 // A picture asks for all its runs at once, and gets them together. The worker finishes a request before it takes the picture's
 // next one, because otherwise a drag would cancel each run. So of 20 edits during one run, only the last runs afterward.

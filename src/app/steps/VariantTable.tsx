@@ -16,7 +16,7 @@ type Props = {
   readonly look: StepsLook
   /** The element that makes the steps pale that playback has not reached. */
   readonly veil: ReactNode
-  /** The row of the selected event in this variant's trace. */
+  /** The selected event in this variant's trace. */
   readonly selected: number | undefined
   readonly onSelect: ((variant: number, row: number) => void) | undefined
 }

@@ -134,7 +134,7 @@ export type Progress = {
     }
 )
 
-/** The reading of events that should not occur. `rows` has one row for each. */
+/** The reading of events that should not occur. */
 export const countReading = <const WordingId extends string>(
   rows: readonly number[],
   severity: Severity,

@@ -136,7 +136,7 @@ export type TimerPeriod = {
    * shows that it had caught up at its previous fetch. A card has the period until then.
    */
   readonly endDelay?: number | undefined
-  /** The rows of the events that arm and end it. -1 if the trace has none. */
+  /** The events that arm and end it. -1 if the trace has none. */
   readonly armedRow: number
   readonly endRow: number
   /** The input that decides this period, if that can differ from its timer's, as when a timeout has reached its maximum. */

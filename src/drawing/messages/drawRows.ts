@@ -21,7 +21,7 @@ export type DiagramLook = {
   readonly shownUntil: number
   /** What happens after this time in ms is pale. */
   readonly paleAfter: number
-  /** The row of the selected event, if that is in this variant. */
+  /** The selected event, if that is in this variant. */
   readonly selectedRow?: number | undefined
 }
 

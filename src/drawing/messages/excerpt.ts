@@ -41,7 +41,7 @@ export type ExcerptOptions = {
   readonly maxLifelines: number
   /** The range in which all messages are drawn. Without it, only those of the story are. */
   readonly allWithin?: Range | undefined
-  /** The row of an event that is drawn even if the story does not need it. */
+  /** An event that is drawn even if the story does not need it. */
   readonly selectedRow?: number | undefined
 }
 

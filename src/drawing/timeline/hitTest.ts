@@ -1,4 +1,4 @@
-// Finds the mark at a point, by binary search in the track columns, and the mark of a trace row.
+// Finds the mark at a point, by binary search in the track columns, and the mark of an event.
 
 import type { Lane, LaneGroup, Mark, Track } from '../../base/core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
@@ -89,8 +89,8 @@ function distance(track: Track, i: number, axis: Axis, x: number): number {
 const isDot = ({ mark }: Track): number => Number(mark === 'dot')
 
 /**
- * The first mark that links to a trace row, or undefined if there is none. Fault bands and tracks with `refers` are
- * used only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
+ * The first mark that links to an event, or undefined if there is none. Fault bands and tracks with `refers` are used
+ * only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
  */
 export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
   let behind: MarkRef | undefined

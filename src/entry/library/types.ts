@@ -139,7 +139,7 @@ export type ScenarioFile = Partial<
   readonly v?: number
   readonly preset?: string
   readonly wording?: string
-  /** The rows of a review. */
+  /** The failures of a review. */
   readonly review?: { readonly [list in 'without' | 'with' | 'lengths' | 'own' | 'ifFailing']?: readonly string[] }
   readonly unsimulated?: readonly string[]
   readonly unsimulatedValues?: readonly string[]
@@ -202,7 +202,7 @@ export type ReviewOptions = {
   readonly requirements?: readonly string[]
   /** Kafka configuration files of the system. `name` is that of the file, such as `producer.properties`. */
   readonly configs?: readonly { readonly name: string; readonly text: string }[]
-  /** Stops after a few runs of each row. A row without a failure is then not tested. */
+  /** Stops after a few runs of each failure. One that misses no requirement in them is then not tested. */
   readonly quick?: boolean
 }
 

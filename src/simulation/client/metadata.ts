@@ -17,7 +17,7 @@ export type Metadata = {
   /** The numbers of consecutive failed updates and of consecutive responses without changes (3.7, KIP-580). */
   attempts: number
   equivalent: number
-  /** The row of the latest metadata event. */
+  /** The latest metadata event. */
   row: number
 }
 

@@ -204,7 +204,7 @@ export abstract class PollingClient {
     return undefined
   }
 
-  /** The row of the latest metadata event. */
+  /** The latest metadata event. */
   abstract lastMetadataRow(): number
   /** The timestamp that callbacks use. In 0.8.2, it is the one passed to poll. */
   callbackClock(): Instant {

@@ -33,7 +33,7 @@ type Session = {
 
 export type ControllerListener = {
   published(metadata: ClusterMetadata): void
-  /** The row of the event that keeps a broker's heartbeats from arriving. */
+  /** The event that keeps a broker's heartbeats from arriving. */
   faultRowOf(broker: number): number
 }
 

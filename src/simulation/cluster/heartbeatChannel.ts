@@ -17,7 +17,7 @@ import { HEARTBEAT_TIMEOUT, QUORUM_STATE } from './trace/rules.ts'
 type Heartbeat = { onResponse(): void; onTimeout(): void; row?: number }
 
 export class HeartbeatChannel {
-  /** The row of the latest event in which a heartbeat waits or times out. A response clears it. */
+  /** The latest event in which a heartbeat waits or times out. A response clears it. */
   failureRow: number | undefined
   /** The index of the controller that the broker takes to be active. */
   private target: number

@@ -100,7 +100,7 @@ export class BrokerProcess {
     return this.network.hosts.faultRow(this.fault, 0)
   }
 
-  /** The row of the event that keeps its heartbeats from arriving. */
+  /** The event that keeps its heartbeats from arriving. */
   get silenceRow(): number {
     return (this.isWorking ? this.lifecycle.failureRow : undefined) ?? this.faultRow
   }

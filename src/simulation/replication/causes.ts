@@ -44,7 +44,7 @@ export class CauseTracker {
     this.lastRowByKind.clear()
   }
 
-  /** The rows that caused an event: `cause` in the same step and `armedBy` in an earlier one. -1 means none. */
+  /** The causes of an event: `cause` in the same step and `armedBy` in an earlier one. -1 means none. */
   of(happened: PartitionEvent): { readonly cause: number; readonly armedBy: number } {
     const near = (causeKinds[happened.kind] ?? [])
       .map((what) => this.lastRowByKind.get(what))

@@ -166,9 +166,9 @@ export const CORRECTED = 'your corrected configuration'
 export type FileReview = {
   /** It opens as its review. */
   readonly system: Scenario
-  /** The ids of the rows that are known to fail. Others may fail too. */
+  /** The ids of the review's failures that are known to fail. Others may fail too. */
   readonly failing: readonly string[]
-  /** The IDs of the checks that ask the same as one of those rows. Their result is not reported as fine. */
+  /** The IDs of the checks that ask the same as one of those failures. Their result is not reported as fine. */
   readonly overrules: readonly string[]
   readonly says: string
 }

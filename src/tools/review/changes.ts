@@ -25,7 +25,7 @@ import type { Unmet } from './types.ts'
 import { explainUnmetNeed } from './unmet.ts'
 import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
 
-/** The advice names this many costs for each measure. The list of rows shows the others. */
+/** The advice names this many costs for each measure. The list of failures shows the others. */
 const COSTS_PER_MEASURE = 2
 
 type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }

@@ -117,7 +117,7 @@ function* findNotes(test: RowTest): Experiment<LabNote[]> {
   if (!mainRun) return []
   const { scenario } = mainRun
   const sentences: string[] = []
-  // `failure.measures` limits a row to a few measures, such as lost records. Other harm is expected there, and gets no
+  // `failure.measures` limits a test to a few measures, such as lost records. Other harm is expected there, and gets no
   // note.
   const testsAllMeasures = !test.failure.measures
   for (const [id, { reading }] of test.worst) {

@@ -55,7 +55,7 @@ export class ProposalTest {
       : today.unchanged
   }
 
-  /** Gives each row a few runs with the changes, which show most failures. */
+  /** Gives each row a few runs with the changes, which show most problems. */
   *sample(): Experiment<RowTest[]> {
     return yield* together(this.rows.map(({ after }) => after.runSample()))
   }

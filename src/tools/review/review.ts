@@ -71,7 +71,10 @@ export class ReviewWork {
   private readonly works = new Map<string, VariantWork>()
   private readonly scheduler: Scheduler
 
-  /** Reviews of similar systems can share `known`. For example, a new length of one failure leaves the other rows' runs as they are. */
+  /**
+   * Reviews of similar systems can share `known`. For example, a new length of one failure leaves the runs of the
+   * others as they are.
+   */
   constructor(question: ReviewQuestion, known = new KnownTrials()) {
     this.todays = question.system.variants.map((_, variant) => new Today(question, variant))
     this.scheduler = new Scheduler(known)

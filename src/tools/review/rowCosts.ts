@@ -48,8 +48,8 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
 
 /** Returns the row if the measure is clearly worse with the changes, or if it newly misses a requirement. */
 function findWorsening({ before, after }: ComparedRow, measureId: string): WorseRow | undefined {
-  // `failure.measures` limits a row to a few measures, such as lost records. Writes must stop in such a row, so its waits
-  // are no cost.
+  // `failure.measures` limits a test to a few measures, such as lost records. Writes must stop in such a row, so its
+  // waits are no cost.
   const onlyMeasures = before.failure.measures
   if (onlyMeasures && !onlyMeasures.includes(measureId)) return undefined
   const was = before.worst.get(measureId)?.reading

@@ -154,7 +154,7 @@ export class RowTest extends CaseCheck {
     return endlessWaitIn(this.scenario, this.worstReadings)
   }
 
-  /** The id of the measure that the row is about: a wait without an end, the most serious failure, or the longest wait. */
+  /** The id of the measure that the row is about: a wait without an end, the most serious harm, or the longest wait. */
   get main(): string | undefined {
     const { measures } = labOf(this.scenario)
     const ids = Object.keys(measures).filter((id) => this.worst.has(id))

@@ -77,7 +77,7 @@ function choiceOf(
 export const reviewedVariantOf = (system: Scenario, variant: number): Scenario =>
   labReviewOf(system).asReviewed(withOnlyVariant(system, variant))
 
-/** The rows of a variant in their declared order, the one without a failure first. */
+/** The rows of a variant in their declared order, normal operation first. */
 export function failuresIn(system: Scenario, variant: number, reader: Reader = new Reader()): Failure[] {
   const { without, added, ifFailing, lengths, own } = choiceOf(system, reader)
   const alone = reviewedVariantOf(system, variant)

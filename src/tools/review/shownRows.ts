@@ -31,7 +31,7 @@ export function changedRowsOf({ changes }: VariantReview): readonly FailureResul
   return changes && changes.advice.length > 0 ? changes.rows : undefined
 }
 
-/** Returns the rows in the order of the list: those that fail, the other failures, and then normal operation. */
+/** Returns the failures in the order of the list: those that miss a requirement, the others, and then normal operation. */
 export function listedRowsOf({ rows }: VariantReview): FailureResult[] {
   return rows.toSorted((a, b) => rankInList(a) - rankInList(b))
 }
@@ -109,7 +109,7 @@ export function hasArrow(
   today: FailureResult,
   proposed: FailureResult | undefined,
 ): boolean {
-  // The values can be compared only once both rows have run the same timings, which `sharedRuns` lists.
+  // The values can be compared only once both sides have run the same timings, which `sharedRuns` lists.
   if (!today.sharedRuns || !proposed?.sharedRuns) return false
   const failsToday = buildReviewCell(review, today, measureId).tone === 'failed'
   const failsWithProposal = buildReviewCell(review, proposed, measureId).tone === 'failed'
@@ -117,8 +117,8 @@ export function hasArrow(
 }
 
 /**
- * Returns whether a measure clearly differs between two rows of one failure. Any change shifts the random timing a little,
- * so a small difference does not count.
+ * Returns whether a measure clearly differs between two results of one failure. Any change shifts the random timing a
+ * little, so a small difference does not count.
  */
 export function differsIn(
   { system }: Review,
@@ -139,8 +139,8 @@ export function compareWorst(measure: Measure, was: Reading, is: Reading): Retur
 }
 
 /**
- * Returns a text for each variant's row of one failure, such as `Writes stop: 32 s (worse)`. It has the values that fail,
- * that are long waits, or in which the variants clearly differ. "Worse" compares with the first variant.
+ * Returns a text for each variant's result of one failure, such as `Writes stop: 32 s (worse)`. It has the values that
+ * fail, that are long waits, or in which the variants clearly differ. "Worse" compares with the first variant.
  */
 export function comparedValuesOf(review: Review, rowByVariant: readonly (FailureResult | undefined)[]): string[] {
   const { measures } = labOf(review.system)

@@ -140,7 +140,7 @@ export type VariantReview = {
   readonly system: Scenario
   /** Why Kafka would not start it. Its rows are then not run, and fail. */
   readonly rejection?: string | undefined
-  /** The row without a failure, and then the worst first. The order is final once all rows are. */
+  /** Normal operation, and then the worst first. The order is final once all results are. */
   readonly rows: readonly FailureResult[]
   /** The user's proposal, or else ours. Undefined until there is a draft. If nothing changes, it has no advice and the same rows. */
   readonly changes: Changes | undefined

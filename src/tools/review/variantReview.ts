@@ -133,7 +133,7 @@ function blameDesign(unmet: readonly Unmet[], row: FailureResult): RichText | un
   return needsOtherDesign ? ['the design'] : undefined
 }
 
-/** Returns the indexes of the rows: the one without a failure, and then by status, by harm, and by the longest wait. */
+/** Returns the indexes of the rows: normal operation, and then by status, by harm, and by the longest wait. */
 function orderRows(tests: readonly RowTest[]): number[] {
   const sortKeys = tests.map(buildSortKey)
   return [...tests.keys()].sort((a, b) => compareDescending(sortKeys[a], sortKeys[b]))

@@ -41,7 +41,7 @@ export function describeVariant(variant: VariantReview, whose: Possessive): Rich
   const failing = rows.filter((row) => verdictOf(row) === 'fails')
   if (untested > 0 && untested + failing.length === rows.length)
     return [`misses ${whose} requirements `, strong(describeWhere(failing)), describeUntested(rows)]
-  // One of the rows is normal operation, so two rows are one failure.
+  // One of the entries is normal operation, so two entries are one failure.
   if (rows.length === 2) return describeOnlyFailure(rows, changes, whose)
   return describeHoldingFailures(rows, changes, whose)
 }
@@ -192,7 +192,7 @@ export function unmetPremiseOf(system: Scenario): string | undefined {
   return partOf(system.lab, 'model').unmetPremise?.(system, 0)?.clause
 }
 
-/** Returns whether no row fails, and none of the failures could be tested. */
+/** Returns whether no requirement is missed, and none of the failures could be tested. */
 export function isNoFailureTested(rows: readonly FailureResult[]): boolean {
   if (rows.length <= 1 || statusOfRows(rows) === 'fails') return false
   return failuresAmong(rows).every((row) => verdictOf(row) === 'not tested')

@@ -41,7 +41,7 @@ export class VariantWork {
     return [...tests].filter(({ failure }) => failure.id === (id ?? failure.id))
   }
 
-  /** Runs the first case of each row. Without a draft, it then looks for failures in a few more runs. */
+  /** Runs the first case of each row. Without a draft, it then looks for missed requirements in a few more runs. */
   *begin(): Experiment<void> {
     yield* together(this.today.accepted.map((test) => test.runFirst()))
     if (!this.shown) yield* together(this.today.accepted.map((test) => test.runSample()))

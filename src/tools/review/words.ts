@@ -23,7 +23,7 @@ import type { Failure, FailureResult, MeasureOutcome, Review } from './types.ts'
 /** A value in the table of rows. `near` marks one that only just passes, and `note` says why. */
 export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
 
-/** The rows of one failure, by variant. A variant that cannot have the failure has no row. */
+/** The results of one failure, by variant. A variant that cannot have the failure has none. */
 type RowsOfFailure = { failure: Failure; rows: (FailureResult | undefined)[] }
 
 const operatorWords = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }
@@ -56,7 +56,7 @@ export function canBeNamed(rows: readonly { readonly failure: Failure }[]): bool
   return rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
 }
 
-/** Counts rows for the reader, who knows them as failures: `2 failures`, `normal operation`, or both with "and". */
+/** Counts failures for the reader: `2 failures`, `normal operation`, or both with "and". */
 export function formatRowCount(rows: readonly { readonly failure: Failure }[], noun = 'failure'): string {
   const failures = rows.filter(({ failure }) => failure.faults.length > 0).length
   if (failures === rows.length) return formatCount(failures, noun)
@@ -222,7 +222,7 @@ export function describeSample({ runs, variants }: Review): string {
   return lacksRecording ? `${sample} We have not compared this exact system with real Kafka.` : sample
 }
 
-/** Returns each failure with its row in each variant, in the order of the first variant that has it. */
+/** Returns each failure with its result in each variant, in the order of the first variant that has it. */
 export function comparisonOf({ variants }: Review): RowsOfFailure[] {
   const allFailures = variants.flatMap(({ rows }) => rows).map((row) => row.failure)
   const failuresById = groupBy(allFailures, ({ id }) => id)

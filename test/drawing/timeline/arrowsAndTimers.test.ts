@@ -14,7 +14,7 @@ import { laneGroupOf, lanesAt, type MarkSpec, readLabel } from '../../support/la
 const RUN = 1000
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
-/** The lane of a node that sends to another lane, given by its index in the group. Each message is from, to and row. */
+/** The lane of a node that sends to another lane, given by its index in the group. Each message is from, to and event. */
 function node(
   name: string,
   arrows: readonly (readonly [other: number, ...lines: MarkSpec[]])[],

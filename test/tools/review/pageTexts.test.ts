@@ -1,4 +1,4 @@
-// The headline of a review in the page and the words around a row, for rows that are written by hand.
+// The headline of a review in the page and the words around a row, for results that are written by hand.
 
 import '../../support/smallReview.ts'
 import { expect, test } from 'vitest'

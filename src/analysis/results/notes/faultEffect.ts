@@ -73,7 +73,7 @@ function isSameEvent(traceA: Trace, eventA: EventIndex, traceB: Trace, eventB: E
   if (timeOfRow(traceA, eventA) !== timeOfRow(traceB, eventB)) return false
   if (getSubjectName(traceA, eventA) !== getSubjectName(traceB, eventB)) return false
 
-  // A field of the type `row` refers to another event. It is ignored, because equal events can have different indexes.
+  // A field that refers to another event is ignored, because equal events can have different indexes.
   const { fields = [], rest: restType } = kinds[kind] ?? {}
   const haveSameFields = fields.every(
     ([, type], position) => type === 'row' || fieldAt(traceA, eventA, position) === fieldAt(traceB, eventB, position),

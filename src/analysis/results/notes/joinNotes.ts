@@ -1,4 +1,4 @@
-// Joins the notes of several runs, such as the variants of a scenario or the rows of a review.
+// Joins the notes of several runs, such as the variants of a scenario or the failures of a review.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'

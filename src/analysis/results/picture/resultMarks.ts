@@ -15,7 +15,7 @@ import type { Run } from '../run.ts'
 import { countedBeforeOf, measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
 import { type EndedPart, ownerOfPart } from '../waits/waitEnds.ts'
 
-/** A bar or a dot. `tone` is its color, and `row` is its event or `NO_EVENT`. */
+/** A bar or a dot. `tone` is its color, and its `row` can be `NO_EVENT`. */
 export type ResultMark = Range & { readonly tone: Tone; readonly row: EventIndex }
 
 export type ResultMarks = {
@@ -68,7 +68,7 @@ function chooseForm({ unit, better }: Measure): ResultMarks['form'] {
 
 /** Returns a dot for each counted event. A count without events has one dot at the end of the run. */
 function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMark[] {
-  // `rows` has the counted events, and `row` is the one event that shows the result. Both are positions in the trace.
+  // `rows` has the counted events, and `row` is the one that shows the result.
   const countedEvents = reading.rows?.length ? reading.rows : [reading.row]
   // The reading's own event can be one that only reveals the result. For example, records are written early, and a
   // later truncation loses them. No dot may come before that event, so each takes the later of the two.

@@ -13,6 +13,6 @@ export function shownUntilOf(
   return at < until ? Math.floor(at) : Infinity
 }
 
-/** The row, or -1 if its event comes after `at` ms. */
+/** The event, or -1 if it comes after `at` ms. */
 export const keepEventIfKnownAt = (trace: Trace, row: number, at: number): number =>
   at === Infinity || (row >= 0 && row < trace.rows && timeOfRow(trace, row) <= at) ? row : -1

@@ -127,7 +127,7 @@ export class Milestones {
   }
 }
 
-/** The row, time and key of the milestone for an event. */
+/** Returns the fields of a milestone that follow from its event alone. */
 export const eventAt = (trace: Trace, row: number): Pick<Milestone, 'row' | 'at' | 'key'> => ({
   row,
   at: timeOfRow(trace, row),

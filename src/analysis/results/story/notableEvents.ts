@@ -1,12 +1,10 @@
-// Selects the notable events of a run. Most rows are routine polls, waits and random draws.
+// Selects the notable events of a run. Most events are routine polls, waits and random draws.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 
-/**
- * The rows of notable events, in order. Cached per trace, so that the playhead can use a binary search on every frame.
- */
+/** The notable events, in order. Cached per trace, so that the playhead can use a binary search on every frame. */
 export const notableRows = memoize((trace: Trace): Int32Array => {
   const rows = new Int32Array(trace.rows)
   let count = 0

@@ -20,7 +20,7 @@ export type Rank =
   | typeof RANK_PROCESS
   | typeof RANK_CALLER
 
-/** Handles one queue entry. `cause` is the trace row that scheduled it. */
+/** Handles one queue entry. `cause` is the event of the trace that scheduled it. */
 export type Handler = (a: number, b: number, cause: number) => void
 
 /**

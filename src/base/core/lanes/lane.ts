@@ -74,13 +74,13 @@ export type Track = {
   readonly tone: Uint8Array
   /** Index in the lane's `labels`. */
   readonly label: Uint16Array
-  /** The trace row that a click selects, or -1 for a mark without an event. */
+  /** The event that a click selects, or -1 if the mark has none. */
   readonly row: Int32Array
   /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
   readonly lost: Uint8Array
   /** curve: the value at the start of each mark. */
   readonly value?: Float64Array
-  /** arrow: the trace row of the arrival or the loss, which a click on the arrowhead selects, or -1. */
+  /** arrow: the event of the arrival or the loss, which a click on the arrowhead selects, or -1. */
   readonly arrival?: Int32Array
 }
 

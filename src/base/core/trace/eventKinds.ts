@@ -23,7 +23,7 @@ export type EventKind = {
   readonly positions: ReadonlyMap<string, number>
   /** The type of any further values after the declared ones. */
   readonly rest?: FieldType
-  /** The row records routine activity of a loop, such as a wait or a random draw, rather than a notable event. */
+  /** It records routine activity of a loop, such as a wait or a random draw, and nothing notable. */
   readonly quiet?: true
 }
 

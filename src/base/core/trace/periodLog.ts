@@ -60,7 +60,7 @@ export class PeriodLog {
     return stopwatch
   }
 
-  /** Adds a period that has run for `elapsed`, and expires now with the event `row`. No card shows it. */
+  /** Adds a period that has run for `elapsed`, and expires now with `row`. No card shows it. */
   addExpired(timer: WatchedTimer, length: number, elapsed: number, row: number): void {
     new Stopwatch(this, timer).expireAfter(length, elapsed, row)
   }
@@ -166,7 +166,7 @@ export class Stopwatch {
     this.expire(row)
   }
 
-  /** The period that ended last has led to the event `row`, so no later one takes its entry. */
+  /** The period that ended last has led to `row`, so no later one takes its entry. */
   keepLast(row: number): void {
     if (this.overdue?.endRow === -1) this.overdue.endRow = row
     if (!this.stretch || this.log.entries.length >= LONG_LOG) return

@@ -1,4 +1,4 @@
-// The trace of one run, stored as chunked columns. Each event is one row and refers to the row that caused it.
+// The trace of one run, stored as chunked columns. Each event refers to the event that caused it.
 //
 //   row 70 001 = chunk 1, slot 4 465        at subject kind rule cause armedBy fieldsFrom
 //                                                                               └─> pool[fieldsFrom ..]
@@ -8,7 +8,7 @@ import { type EventKind, kinds } from './eventKinds.ts'
 import { type Rule, rules } from './rules.ts'
 import { type Word, words } from './words.ts'
 
-/** The position of an event in its trace, from 0. Events are in the order of their times, and each is one row of the columns. */
+/** The position of an event in its trace, from 0. Events are in the order of their times. */
 export type EventIndex = number
 
 /** Stands for "no such event" where an `EventIndex` is expected. The columns hold only numbers, so it cannot be undefined. */
@@ -17,7 +17,7 @@ export const NO_EVENT: EventIndex = -1
 const CHUNK_BITS = 16
 /** The number of rows in a full chunk, and of values in a full chunk of the pool. */
 export const CHUNK_SIZE = 1 << CHUNK_BITS
-/** Extracts the slot within a chunk from a row index or a pool index. */
+/** Extracts the slot within a chunk from the index of an event or of a value in the pool. */
 export const SLOT_MASK = CHUNK_SIZE - 1
 
 /**
@@ -144,7 +144,7 @@ export function restFieldsOf(trace: Trace, event: EventIndex): number[] {
   return rest
 }
 
-/** The rows of up to 3 event kinds, in order. */
+/** The events of up to 3 kinds, in order. */
 export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): EventIndex[] {
   const rows: EventIndex[] = []
   trace.chunks.forEach(({ kind: column }, n) => {

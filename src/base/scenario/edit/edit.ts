@@ -59,7 +59,7 @@ export function setQuestion(scenario: Scenario, change: Pick<Scenario, 'vary' | 
   return withChange(scenario, Object.fromEntries(lists))
 }
 
-/** Changes the rows of a review. An empty list is removed. */
+/** Changes the failures of a review. An empty list is removed. */
 export function setReviewRows(scenario: Scenario, change: NonNullable<Scenario['review']>): Scenario {
   const { without, with: added, lengths, own, ifFailing } = { ...scenario.review, ...change }
   const lists = Object.entries({ without, with: added, lengths, own, ifFailing }).filter(([, texts]) => texts?.length)

@@ -21,7 +21,7 @@ export type Arrow = {
   readonly isExtra: boolean
 }
 
-/** Something that happens at a participant. `row` is -1 if the trace has no event for it. */
+/** Something that happens at a participant. `row` is -1 if the trace has none for it. */
 export type DiagramNote = {
   readonly node: string
   readonly at: number

@@ -60,7 +60,7 @@ const obstacles = [
 
 export function callHistory(trace: Trace): History<Calls> {
   const history = new History<Calls>({ row: -1, sending: 0 })
-  // The key is the number of a record, or names the row of another call.
+  // The key is the number of a record, or names the event of another call.
   const blocked = new Map<number | string, BlockedCall>()
   let sending = 0
   for (let row = 0; row < trace.rows; row++) readCall(row)

@@ -76,7 +76,7 @@ function chooseRestingConnection(
   connections: readonly Connection[],
   { queues, timers }: ClientWait,
 ): Connection | undefined {
-  // `row` is the event of a connection's latest change of state.
+  // A connection's `row` is its latest change of state.
   const latestFirst = connections.filter(({ row }) => row !== NO_EVENT).sort((a, b) => b.row - a.row)
   const toNeededBroker = latestFirst.filter(
     ({ host, broker }) => host === queues.at(0)?.host || broker === timers.network?.peer,

@@ -111,7 +111,6 @@ export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }
 export function clientTriesNextAddress({ trace, scenario, setback, attempts, hasEnded }: ConnectionFacts): Explanation {
   if (!setback || !hasEnded || usesLibrdkafka(trace, 'producer')) return undefined
   const failedAttempt = setback.attempt
-  // An attempt's `row` is the index of the event that starts it.
   const laterAttempts = attempts.filter(({ host, row }) => host === failedAttempt.host && row > failedAttempt.row)
   const triesLaterAddress = laterAttempts.some(
     (attempt) => readAddressIndex(trace, attempt) > readAddressIndex(trace, failedAttempt),

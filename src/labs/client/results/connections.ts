@@ -9,7 +9,7 @@ import { BLOCKED, UNBLOCKED } from '../../../simulation/client/trace/events.ts'
 import { findLeaderWaitEnd, firstMetadataRow, firstRowOfKind } from '../../shared/client/results/headlineEvent.ts'
 import { findProducerIdEvents } from '../../shared/client/results/producerId.ts'
 
-/** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `row` is that event. */
+/** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `row` shows that. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
   const goalEvent = findGoalEvent(trace, findLeaderName(scenario))
   const goalAt = goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent)

@@ -26,7 +26,7 @@ const REJECTION_ENDS: LabMilestone = {
   text: 'Enough replicas are in sync again for min.insync.replicas, so the leader stops rejecting writes.',
 }
 
-/** Returns by row the events with which a leader starts or stops rejecting writes. */
+/** Returns, by their index, the events with which a leader starts or stops rejecting writes. */
 const rejectionsIn = memoize((trace: Trace): ReadonlyMap<number, LabMilestone> => {
   const milestones = new Map<number, LabMilestone>()
   const rejecting = new Set<number>()

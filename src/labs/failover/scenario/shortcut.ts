@@ -6,7 +6,7 @@ import { isConsumerFault } from '../consumerFaults.ts'
 import { isAboutReads } from '../results/doubts.ts'
 import { hasConsumers } from './types.ts'
 
-/** Rows that differ only in the faults of consumers get the same scenario, so they share their runs. */
+/** Failures that differ only in the faults of consumers get the same scenario, so they share their runs. */
 export function shortcutFor(scenario: Scenario, measures: readonly string[]): Scenario | undefined {
   const { faults, workload } = scenario.world
   // A rolling restart also waits for the offsets partition, so without consumers the brokers restart at other times. That

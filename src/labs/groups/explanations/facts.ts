@@ -34,7 +34,7 @@ export function eventFactsOf(run: GroupRun, row: number, fromMs = timeOfRow(run.
   return { ...run, row, atMs: timeOfRow(trace, row), fromMs, consumer, name, title: capitalize(name) }
 }
 
-/** Returns those of the rows that are about the same consumer as the event, from `fromMs` up to the event. */
+/** Returns those of the rows that are about the same consumer as `row`, from `fromMs` up to it. */
 export function ownRowsSince({ trace, row }: EventFacts, rows: readonly number[], fromMs: number): number[] {
   return rows.filter(
     (each) => each < row && subjectOf(trace, each) === subjectOf(trace, row) && timeOfRow(trace, each) >= fromMs,

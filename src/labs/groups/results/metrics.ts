@@ -27,7 +27,7 @@ export type GroupMetrics = {
   readonly stoodStill: number
   /** The rows at which rebalances start. */
   readonly rebalances: readonly number[]
-  /** The rows of FAULT, REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
+  /** The FAULT, REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
   readonly faults: readonly number[]
   readonly removals: readonly number[]
   readonly pollTimeouts: readonly number[]

@@ -140,7 +140,7 @@ function lossesOf({ F, W, Q, until, loss, seed, up, down }: BenchWorkload): Raft
 const FETCH_WORD = word('Fetch')
 const arrivals = new Set(Object.values(sentAs).map(word))
 
-/** Counts the trace rows that the workload defines as events. */
+/** Counts only those events of the trace that the workload defines. */
 export function countWorkloadEvents(trace: Trace): number {
   let real = 0
   for (let row = 0; row < trace.rows; row++) if (isWorkloadEvent(trace, row)) real++

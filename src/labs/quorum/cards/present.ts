@@ -28,7 +28,7 @@ export class PresentQuorum {
   readonly majority: number
   private readonly lastRows: LastRow
   private readonly leaderships: readonly StateInterval[]
-  /** The rows of the responses that grant a vote, by voter. */
+  /** The events of the responses that grant a vote, by voter. */
   private readonly grants: ReadonlyMap<number, readonly number[]>
 
   constructor(readonly source: ClusterSource) {

@@ -25,7 +25,7 @@ export type BusyLoop = {
    * observer's initial election timer has expired.
    */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
-  /** The node's role, epoch and leader during the loop. Its `row` is the event at which the node entered that state. */
+  /** The node's role, epoch and leader during the loop. The node entered that state at its `row`. */
   readonly interval: StateInterval
   /** The event that sends the request in flight, or `NO_EVENT` if that was before the run. */
   readonly inFlight: EventIndex

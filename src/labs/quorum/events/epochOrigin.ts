@@ -7,7 +7,7 @@ import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 
-/** The row of the message that raised a node's epoch at the ROLE event `row`, or -1 if no message did. */
+/** The row of the message that raised a node's epoch with a ROLE event, or -1 if no message did. */
 function epochRaisedBy(trace: Trace, row: number): number {
   const cause = kindOf(trace, row) === kind.ROLE ? causeOf(trace, row) : -1
   if (cause < 0 || !isReceivedMessage(trace, cause)) return -1

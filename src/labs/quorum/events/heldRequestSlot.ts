@@ -5,7 +5,7 @@ import type { QuorumConfig } from '../../../simulation/quorum/input/world.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { isLostOnCutLink, isSent } from '../trace/rows.ts'
 
-/** `row` is the SENT event of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
+/** `row` is the SENT of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
 export type HeldSlot = { readonly row: number; readonly until: number }
 
 /**

@@ -29,7 +29,7 @@ import { isGranted, rejectionReason } from './votes.ts'
 
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
-/** The SENT row of an event's message, or -1 if it was sent before the run. */
+/** The SENT event of the message that an event is about, or -1 if it was sent before the run. */
 export function sentRowOf(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   if (cause < 0) return -1

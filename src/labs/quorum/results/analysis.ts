@@ -8,7 +8,7 @@ import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'
 import { type UnavailableLeader, unavailableLeaders } from './workingLeader.ts'
 
-/** From its trigger to the win, or to the first candidacy if no node won. `row` is the event that it links to. */
+/** From its trigger to the win, or to the first candidacy if no node won. It links to `row`. */
 type UnnecessaryElection = { readonly from: number; readonly to: number; readonly row: number }
 
 export type QuorumAnalysis = {

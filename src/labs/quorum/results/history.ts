@@ -9,7 +9,7 @@ import type { Word } from '../../../base/core/trace/words.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
 
-/** The interval [at, to) that a node spent in one state. `row` is the ROLE event that began it. */
+/** The interval [at, to) that a node spent in one state. It began with a ROLE event. */
 export type StateInterval = {
   readonly node: number
   readonly row: number

@@ -19,7 +19,7 @@ import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 import { maxLatency } from './formula.ts'
 import type { StateInterval } from './history.ts'
 
-/** When a leader stops waiting, and the row of that event. The row is -1 if no majority has fetched by then. */
+/** When a leader stops waiting, and the event at which it does. The event is -1 if no majority has fetched by then. */
 type IdleEnd = { readonly at: number; readonly row: number }
 
 /**

@@ -38,7 +38,7 @@ const RANK_MARGIN = 0
 const PADDING_FRACTION = 0.15
 const MIN_PADDING_LATENCIES = 3
 
-/** Returns the first view of a run. Its `row` is the most important event. */
+/** Returns the first view of a run. Its `row` is the most important one of the run. */
 export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly row: EventIndex } {
   const { rank, event, from, to } = chooseHighlight(trace, world)
   const paddingMs = Math.max(Math.round((to - from) * PADDING_FRACTION), MIN_PADDING_LATENCIES * world.latency)

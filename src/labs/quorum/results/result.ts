@@ -11,7 +11,7 @@ import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
 import { quorumMetric } from './metric.ts'
 import { listLeaderlessGaps } from './workingLeader.ts'
 
-/** Returns the figure in ms as `headline`, its label as `of`, and the event as `row`. */
+/** Returns the figure in ms as `headline`, its label as `of`, and its `row`. */
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   // `metric.of` says which of the two figures applies. A margin comes with the `reset` at which it was smallest.
   const metric = quorumMetric(trace, world)

@@ -71,7 +71,7 @@ export type UnavailableLeader = {
   readonly row: number
   /** An `idle` leader can be reached again, but no majority has fetched from it yet. */
   readonly why: 'paused' | 'stopped' | 'cut off' | 'followers paused' | 'idle'
-  /** The row of the event that ended the interval, or -1. */
+  /** The event that ended the interval, or -1. */
   readonly endRow: number
 }
 

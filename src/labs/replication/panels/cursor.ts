@@ -26,7 +26,7 @@ function placeCursor(): void {
   pendingStep = undefined
 }
 
-/** Keeps the selected event at the cursor's step. After a new run, the selected row may belong to a different step. */
+/** Keeps the selected event at the cursor's step. After a new run, its index may belong to a different step. */
 function syncSelectionWithCursor(): void {
   const { run } = appState()
   const { selected, playhead } = appState().view.chosen

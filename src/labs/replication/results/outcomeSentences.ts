@@ -27,7 +27,7 @@ const stepLink = (trace: Trace, row: number): TextPiece => linkedNumber(stepName
 /** A sentence that ends with the step of an event. */
 const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']
 
-/** Groups record ids by the row of one of their events. */
+/** Groups record ids by one of their events. */
 function groupByRow(records: readonly RecordOutcome[], event: 'acked' | 'lost'): [row: number, ids: number[]][] {
   const rows = new Set(records.flatMap((record) => record[event] ?? []))
   return [...rows].map((row) => [row, idsOf(records.filter((record) => record[event] === row))])

@@ -5,7 +5,10 @@ import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '..
 import { STEP_MS, stepOfInstant } from '../../../simulation/replication/input/world.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 
-/** What happened to a record. Every field except `id` is a trace row, and is absent if that event did not occur. */
+/**
+ * What happened to a record. Every field except `id` is an event of the trace, and is absent if that event did not
+ * occur.
+ */
 export type RecordOutcome = {
   readonly id: number
   readonly acked?: number

@@ -59,7 +59,7 @@ export class ConnectionStopwatches {
     }
   }
 
-  /** A timeout closes a connection with the event `row`. */
+  /** A timeout closes a connection with `row`. */
   expire(node: number, row: number): void {
     const { now } = this.group
     const late = this.client.inFlight.get(node)?.find((each) => deadlineOf(each) <= now)

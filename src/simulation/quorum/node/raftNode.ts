@@ -93,8 +93,8 @@ export class RaftNode extends NodeState {
   // The poll timeout.
 
   /**
-   * Limits the wait to `at`. The earliest deadline wins, and on a tie the first in Kafka's order. `row` is the event
-   * that set the deadline, unless it is a timer of the state.
+   * Limits the wait to `at`. The earliest deadline wins, and on a tie the first in Kafka's order. `row` is what set the
+   * deadline, unless it is a timer of the state.
    */
   wait(at: number, why: number, row = -1): void {
     if (at >= this.wakesAt) return

@@ -63,7 +63,7 @@ export const UNPARKED = kind('UNPARKED', { from: 'count', nth: 'count' })
  */
 export const TICK = kind('TICK', { deadline: 'instant' }, 'count')
 
-// Timers. A deadline of NEVER means that the timer is stopped. An event triggered by a timer has the timer's row in
+// Timers. A deadline of NEVER means that the timer is stopped. An event triggered by a timer has the timer's event in
 // `armedBy`.
 /** `left` is the time that remained at the reset, or NONE if the timer was not running. */
 export const FETCH_TIMER = kind('FETCH_TIMER', { deadline: 'instant', left: 'ms' })

@@ -50,7 +50,7 @@ function collectSentences(variant: VariantReview, todayRows: readonly FailureRes
   }
   for (const row of finalRows) {
     if (row.status === 'fails') add('fails', row.failure.title, describeProblems(row))
-    // `unmet` has the requirements that the changes leave failing, each with the id of its row in `failure`.
+    // `unmet` has the requirements that the changes leave failing, each with the id of its failure.
     for (const unmet of variant.changes?.unmet ?? []) {
       if (unmet.failure === row.failure.id) add('fails', row.failure.title, unmet.sentences)
     }
@@ -74,14 +74,17 @@ function failsRarely({ failedRuns, runs }: FailureResult): boolean {
   return failedRuns > 0 && failedRuns <= RARE_SHARE * runs
 }
 
-/** Returns whether the table of results says all about a failing row: its cause, and a value for each failure. */
+/**
+ * Returns whether the table of results says all about a failure: its cause, and a value for each requirement that it
+ * misses.
+ */
 function isExplainedByTable(row: FailureResult): boolean {
   const { decidedBy, outcomes, amounts = [] } = row
   if (failsRarely(row) || decidedBy === undefined) return false
   const statuses = Object.values(outcomes).map((outcome) => outcome?.status)
   if (statuses.includes('not tested')) return false
-  // Each failing measure should have a sentence in `amounts`. One that fails only by a rule about the settings, as for a
-  // transaction that times out, has none. The table cannot show that failure, so the row needs its reason.
+  // Each failing measure should have a sentence in `amounts`. One that fails only by a rule about the settings, as for
+  // a transaction that times out, has none. The table cannot show that, so the failure needs its reason.
   const failingMeasures = statuses.filter((status) => status === 'fails').length
   return failingMeasures <= amounts.length
 }

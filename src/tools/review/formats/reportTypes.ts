@@ -29,7 +29,7 @@ export type ReviewedVariant = {
   readonly holds: boolean
   /** Present if Kafka would not start with these settings, with the reason. */
   readonly rejection?: string
-  /** The row without a failure, and then the worst first. */
+  /** Normal operation, and then the worst first. */
   readonly failures: readonly FailureReport[]
   /** They were tested together in all failures. */
   readonly changes: NonNullable<VariantReport['changes']>

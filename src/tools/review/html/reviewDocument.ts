@@ -32,8 +32,9 @@ import type { RowImage } from './rowImages.ts'
 const BAR = { width: 80, height: 10, minWidth: 2 }
 
 /**
- * Returns the `<main>` element. `images` are the pictures of the failing rows. `options.urlOf` returns the address of a
- * scenario on a hosted copy of the page ("the team's page"), if there is one. Only the blocks of the kind `link` use it.
+ * Returns the `<main>` element. `images` are the pictures of the failures that miss a requirement. `options.urlOf`
+ * returns the address of a scenario on a hosted copy of the page ("the team's page"), if there is one. Only the blocks
+ * of the kind `link` use it.
  */
 export function writeReviewDocument(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
   // `sharedSystemOf` returns the scenario that opens this review in the page.
@@ -167,8 +168,8 @@ function writePictures({ variant, said }: Pictures, review: Review, images: read
   const imagesOfVariant = images.filter((image) => image.variant === variant)
   return imagesOfVariant.map((image) => {
     const notes = rowNotesOf(review.variants[variant], image.failure)
-    // Of a row's notes, the table has the caveats, and the problems go below the picture. `said` has the sentences that
-    // stand elsewhere in the document, so that no problem is repeated.
+    // Of a failure's notes, the table has the caveats, and the problems go below the picture. `said` has the sentences
+    // that stand elsewhere in the document, so that no problem is repeated.
     const problems = notes.filter((note) => note.kind === 'problem')
     const newProblems = problems.filter((problem) => !said.some((sentence) => sentence.includes(problem.text)))
     return writeFigure(image, newProblems)

@@ -22,7 +22,7 @@ import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
 import { type RequestReading, type RequestReadings, readRecords } from './recordReadings.ts'
 
-/** A call that starts at the event `row`, and ends `ms` later at the event `end`. A send() also has its `record`. */
+/** A call that starts at `row`, and ends `ms` later at the event `end`. A send() also has its `record`. */
 type TimedCall = Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }
 
 /** A shorter wait is not worth mentioning, because the first send() always waits a few round trips for metadata. */

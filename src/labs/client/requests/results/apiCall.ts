@@ -28,7 +28,7 @@ import { formatSettingAsCode } from '../../../shared/client/events/settingValue.
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
 
-/** Returns the result of the call. Its `headline` is the time at which the call ends, and `row` is that event. */
+/** Returns the result of the call. Its `headline` is the time at which the call ends, with the `row` that ends it. */
 export function apiCallResult(trace: Trace): VariantResult {
   const endEvent = findMainCallEnd(trace)
   const endAt = endEvent === NO_EVENT ? undefined : timeOfRow(trace, endEvent)

@@ -151,7 +151,7 @@ function describeExpiry(trace: Trace, record: number, limit: TextPiece): RichTex
   return ['The record waits until ', limit, ' expires, and then fails.']
 }
 
-/** Returns the errors of the responses that made a batch retry or fail. `rows` are the events of the batch. */
+/** Returns the errors of the responses that made a batch retry or fail. `rows` are those of the batch. */
 export const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
   rows.flatMap((row) => {
     const cause = causeOf(trace, row)

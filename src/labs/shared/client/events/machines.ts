@@ -77,7 +77,7 @@ function shownRows(trace: Trace, rows: readonly number[]): number[] {
   })
 }
 
-/** What ends the attempt that is in progress at `row`, or would end it. `next` is the following STATE row. */
+/** What ends the attempt that is in progress at `row`, or would end it. `next` is the following STATE event. */
 function toneOfAttempt(trace: Trace, row: number, next: number | undefined, connects: readonly number[]): Tone {
   if (next !== undefined) {
     const { owner } = ruleOf(trace, Math.max(causeOf(trace, next), 0))

@@ -25,7 +25,7 @@ import { API_VERSIONS_LIMITED, API_VERSIONS_TIMED_OUT } from '../../../../simula
 export type ConnectionAttempt = {
   readonly name: string
   readonly host: number
-  /** The row and time of its CONNECT event. */
+  /** Its CONNECT event, and the time of that. */
   readonly row: number
   readonly at: number
   readonly setupTimeout: number
@@ -52,7 +52,7 @@ export type ConnectionAttempt = {
   setupCoversChecking: boolean
   /** What has closed it. It is `open` if nothing has. */
   end: AttemptEnd
-  /** The row that ended it, or -1, and the time of that event. */
+  /** The event that ended it, or -1, and the time of that. */
   endRow: number
   endAt: number
 }

@@ -42,7 +42,7 @@ export function findLeaderWaitEnd(trace: Trace, leader: string): EventIndex {
   return replacement?.readyRow ?? NO_EVENT
 }
 
-/** A blocking call starts with the event `row`, and returns or throws with `end`. That is `NO_EVENT` if it still blocks. */
+/** A blocking call starts with `row`, and returns or throws with `end`. That is `NO_EVENT` if it still blocks. */
 type ApiCallEvents = { readonly row: EventIndex; end: EventIndex }
 
 /** Returns the blocking calls of a consumer or an admin client, in order. A producer's send() does not count. */

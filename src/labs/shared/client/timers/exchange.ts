@@ -98,8 +98,8 @@ function findPeriodEvents(
   { armedAt, armedRow, endedAt }: TimerPeriod,
   startKind: number,
 ): PeriodEvents | undefined {
-  // A step is one event of the connection (`row`), with the state after it. Its `attempt` identifies the socket, so
-  // that the events of a later reconnect can be left out.
+  // A step is one event of the connection, with the state after it. Its `attempt` identifies the socket, so that the
+  // events of a later reconnect can be left out.
   const timeOfStep = (step: ConnectionStep): number => timeOfRow(trace, step.row)
   const stepsInPeriod = steps.slice(countUpTo(steps, armedAt - 1, timeOfStep), countUpTo(steps, endedAt, timeOfStep))
 

@@ -130,7 +130,7 @@ export class KernelPeriods {
     data.next = nextAt < data.period.deadline ? list.arm('retransmission', row, nextAt, 'an ACK', ends) : undefined
   }
 
-  /** `row` is the first event that shows a loss. Without `sentAt`, it is the first retransmission. */
+  /** `row` is the first one that shows a loss. Without `sentAt`, it is the first retransmission. */
   private armData(row: number, half: string, sentAt?: number): Unacknowledged | undefined {
     const { list, kernel } = this
     const { trace } = list

@@ -64,7 +64,7 @@ function markErrorResponses(trace: Trace, periods: readonly OpenPeriod[]): void 
       period.getsErrorResponse = true
 }
 
-/** Returns the row of the response that an event is, or that causes it at the same instant. */
+/** Returns the response that an event is, or that causes it at the same instant. */
 function findResponse(trace: Trace, event: number): number | undefined {
   const at = timeOfRow(trace, event)
   for (let row = event; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row))

@@ -71,7 +71,7 @@ function eventLink(
   }
 }
 
-/** The last row of a kind between the row `after` and an event, with the same subject, or -1. */
+/** The last event of a kind between `after` and the given one, with the same subject, or -1. */
 function lastOwnRow(trace: Trace, event: number, what: number, after: number): number {
   for (let row = event - 1; row > after; row--)
     if (kindOf(trace, row) === what && subjectOf(trace, row) === subjectOf(trace, event)) return row

@@ -10,7 +10,7 @@ const showsEnd = (trace: Trace, row: number): boolean =>
   hasKind(trace, row, kind.LOST) ||
   (hasKind(trace, row, kind.RESPONSE) && wordAt(trace, row, 'error') === 'UNKNOWN_MEMBER_ID')
 
-/** For an event that shows the end of a membership, the row of the timeout. Otherwise -1. */
+/** For an event that shows the end of a membership, returns the timeout. Otherwise -1. */
 export function timeoutBehind(trace: Trace, event: number): number {
   if (!showsEnd(trace, event)) return -1
   let first = -1

@@ -1,4 +1,4 @@
-// The order of the list's rows.
+// The order of the failures in the list.
 //
 // The review sorts its rows again with each result. The list follows that order only while nobody can be surprised by
 // it: it waits while the pointer or the keyboard focus is in the list, and until each row has a value. After an edit of

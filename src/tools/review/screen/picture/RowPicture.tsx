@@ -1,4 +1,4 @@
-// The picture of the selected failure, today and as proposed, with the notes and the form of its row.
+// The picture of the selected failure, today and as proposed, with its notes and its form.
 
 import { useCallback } from 'react'
 import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'

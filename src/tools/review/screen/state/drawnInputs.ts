@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
-/** The ids of the inputs whose timers the selected row's picture has. "Try another setting" lists them first. */
+/** The ids of the inputs whose timers the picture of the selected failure has. "Try another setting" lists them first. */
 export const useDrawnInputs = create<{ readonly ids: readonly string[] }>()(() => ({ ids: [] }))
