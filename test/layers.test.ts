@@ -32,8 +32,9 @@ test('each file is in a listed folder', () => expect(files.filter((file) => leve
 
 test('no import runs upward', () => expect(imports.filter(([from, to]) => levelOf(to) > levelOf(from))).toEqual([]))
 
-test('the core imports only base, and only the labs and the entry points import it', () => {
-  const layers = imports.map((pair) => pair.map((file) => file.split('/')[0])).filter(([from, to]) => from !== to)
+test('the core imports only base, and only the code of labs and the entry points import it', () => {
+  const layerOf = (file) => (/^tools\/\w+\/labs\//.test(file) ? 'labs' : file.split('/')[0])
+  const layers = imports.map((pair) => pair.map(layerOf)).filter(([from, to]) => from !== to)
   expect(new Set(layers.filter((pair) => pair.includes('simulation')).map((pair) => pair.join(' ')))).toEqual(
     new Set(['simulation base', 'labs simulation', 'entry simulation']),
   )
