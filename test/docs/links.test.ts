@@ -1,7 +1,7 @@
-// The links in the Markdown files, and the pages that the source names, lead to a file and a heading that exist.
+// The links in the Markdown files, and the pages and files that the source names, lead to a file and a heading that exist.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { marked, type Token } from 'marked'
 import { expect, test } from 'vitest'
 
@@ -58,5 +58,24 @@ test('each page of the docs that the source names exists', () => {
         isBroken(link, 'README.md') ? `${path}: ${link}` : [],
       ),
     )
+  expect(broken).toEqual([])
+})
+
+/** Matches a comment up to the end of its line. */
+const COMMENT = /(?:^\s*\*|\/\*|(?:^|\s)\/\/).*/gm
+/** Matches the name of a file of ours, such as `state.ts`, `../timers.ts` or `simulation/cluster/sends.ts`. */
+const SOURCE_PATH = /(?<![\w./*{}-])(?:\.\.?\/)*[\w-]+(?:\/[\w-]+)*(?:\.test)?\.(?:tsx?|mjs|css)\b(?!\.\w)/g
+
+test('each file that a comment or a page for developers names exists', () => {
+  const files = ['src', 'test', 'scripts', 'bench'].flatMap(filesIn).map((path) => `/${path.replaceAll(sep, '/')}`)
+  // A path may leave out its first folders, or start at the file that names it.
+  const exists = (path: string, from: string): boolean =>
+    existsSync(path) || existsSync(join(dirname(from), path)) || files.some((file) => file.endsWith(`/${path}`))
+  const broken: string[] = []
+  for (const from of ['CONTRIBUTING.md', 'docs/development.md', ...filesIn('src')]) {
+    if (!/\.(tsx?|md)$/.test(from)) continue
+    const prose = from.endsWith('.md') ? read(from) : (read(from).match(COMMENT) ?? []).join('\n')
+    for (const [path] of prose.matchAll(SOURCE_PATH)) if (!exists(path, from)) broken.push(`${from}: ${path}`)
+  }
   expect(broken).toEqual([])
 })

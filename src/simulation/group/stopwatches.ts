@@ -1,4 +1,5 @@
-// The stopwatches that record the periods of a group's timers (../timers.ts). Consumers are identified by their index.
+// The stopwatches that record the periods of a group's timers (labs/shared/group/timers.ts).
+// Consumers are identified by their index.
 
 import type { PeriodLog, Stopwatch, WatchedTimer } from '../../base/core/trace/periodLog.ts'
 import type { GroupWorld } from './input/world.ts'

@@ -16,7 +16,7 @@ export type BatchEvent = 'drained' | 'reenqueued' | 'succeeded' | 'failed' | 'ab
 export type BatchSequence = {
   readonly epoch: number
   readonly number: number
-  /** For the broker, it is a part of the batch before it (librdkafka/recordQueues.ts). */
+  /** For the broker, it is a part of the batch before it (librdkafka/producer/recordQueues.ts). */
   readonly continues?: true
 }
 

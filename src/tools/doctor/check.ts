@@ -49,7 +49,7 @@ export type Configuration = GivenConfig & {
   /** The only bootstrap server is an IP address or the client's own host. */
   readonly hasOneBootstrapServer?: boolean
   readonly hasUnknownImage?: boolean
-  /** The keys only look like Kafka's (input/conventions.ts). */
+  /** The keys only look like Kafka's (configFiles/conventions.ts). */
   readonly isGuessed?: boolean
   /** The simulated time from the failure of a leader until its partition has a new one. */
   readonly failover?: number | undefined

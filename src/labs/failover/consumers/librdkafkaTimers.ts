@@ -1,4 +1,5 @@
-// The timers that librdkafka's consumer has for some kinds of requests. simulation/requestLimits.ts assigns them.
+// The timers that librdkafka's consumer has for some kinds of requests.
+// simulation/cluster/consumers/requestLimits.ts assigns them.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { DeclaredTimer } from '../../../base/core/timerOutline.ts'

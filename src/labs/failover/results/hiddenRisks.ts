@@ -2,7 +2,7 @@
 //
 // For example, a leader with acks=1 loses the records that it got just before its crash. Without keys, the producer fills
 // one partition at a time, so 50 runs in a row can lose nothing. A risk that needs a second failure is only a caveat
-// (review/risks.ts).
+// (tools/review/labs/failover/risks.ts).
 
 import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'

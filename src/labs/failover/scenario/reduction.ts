@@ -10,7 +10,8 @@
 //   one. 60 consumers become 6, each of which works 10 times as fast.
 // - One send() stands for the records of a step of time. Near a fault or an election, a step is as short as the real
 //   time between records. There, single requests decide what is lost or duplicated, and which broker is asked for
-//   metadata. Further away, the steps grow. `simulation/sends.ts` chooses them, within the limits from this file.
+//   metadata. Further away, the steps grow. simulation/cluster/sends.ts chooses them, within the limits from
+//   this file.
 //
 // Scaling up a slow run would be wrong. For example, a producer has at most 5 requests in flight at any rate, so its
 // duplicates do not grow with the rate. A step also must not be so long that its records cause a problem which the real

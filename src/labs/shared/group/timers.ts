@@ -1,4 +1,4 @@
-// The timers of a consumer group. simulation/stopwatches.ts records their periods.
+// The timers of a consumer group. simulation/group/stopwatches.ts records their periods.
 
 import { type DeclaredTimer, type Outline, withOutline } from '../../../base/core/timerOutline.ts'
 import type { Timer, TimerAbsence } from '../../../base/core/timers.ts'

@@ -33,7 +33,7 @@ export type ProducerBehavior = {
   readonly awaitReadyUsesPollDelay: boolean
   readonly lateFailureBumpsEpoch: boolean
   readonly anyFirstSequence: boolean
-  /** Records wait, expire and are retried one by one (simulation/producer/librdkafka). It cannot be overridden. */
+  /** Records wait, expire and are retried one by one (simulation/librdkafka/producer). It cannot be overridden. */
   readonly queuesRecords?: true
 }
 

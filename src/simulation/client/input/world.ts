@@ -1,4 +1,4 @@
-// The compiled world of one variant: the input of simulation/simulation.ts. Both scenarios and recordings compile to it, so
+// The compiled world of one variant: the input of client/simulation.ts. Both scenarios and recordings compile to it, so
 // inputs that only recordings need never appear in links. All times are in ms of simulated time.
 
 import type { Instant, Ms } from '../../../base/core/time.ts'

@@ -92,7 +92,7 @@ export const effectiveBehavior = ({ variant, knobs }: PartitionSpec): Replicatio
 })
 
 /**
- * The limits of the packed state (simulation/state.ts). `each` limits the numbers of crashes, slow drops and preferred
+ * The limits of the packed state (replication/state.ts). `each` limits the numbers of crashes, slow drops and preferred
  * moves, and applies only to searches.
  */
 export const partitionLimits = { records: 6, epochs: 15, each: 15, acks: 32_767 } as const

@@ -7,7 +7,7 @@ const kind = defineKindsFrom(192)
 
 // The schedule.
 /**
- * A step is taken. `nth` counts from 1, `step` is its kind (scenario/schedule.ts), and `broker` is NONE for p. Rest:
+ * A step is taken. `nth` counts from 1, `step` is its kind (input/schedule.ts), and `broker` is NONE for p. Rest:
  * what a crash keeps, if specified. Subject: the component that acts.
  */
 export const STEP = kind('STEP', { nth: 'count', step: 'count', broker: 'count' }, 'count')
