@@ -1,8 +1,9 @@
-name: Test
+name: Test and publish
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
@@ -49,3 +50,28 @@ jobs:
       - run: npx playwright test --forbid-only
         env:
           TEST_SAMPLE: test:all
+  # In the repository's settings, set Pages > Source to "GitHub Actions" first.
+  publish:
+    needs: [test, unit-tests, browser-tests]
+    if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
+    concurrency: pages
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      # This also builds the page and the command.
+      - run: npm ci
+      - run: node lib/cli.js site _site
+      - uses: actions/upload-pages-artifact@v5
+      - id: deploy
+        uses: actions/deploy-pages@v5
