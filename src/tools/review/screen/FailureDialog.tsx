@@ -1,3 +1,5 @@
+// The dialog in which the user edits a failure that they have added to a review. Such a failure has one or more faults.
+
 import { useEffect } from 'react'
 import { parseScope } from '../../../analysis/trials/parseRequirement.ts'
 import { formatScope } from '../../../analysis/trials/requirement.ts'
@@ -16,63 +18,73 @@ import { failuresIn, withOwnRow } from '../rows.ts'
 import { selectRow } from './list/selection.ts'
 import { useEditedFailure } from './state/editedFailure.ts'
 
-/** Opens the form of the row that has this fault. Undefined closes it. */
-export const editFailure = (fault: number | undefined): void =>
-  useEditedFailure.setState({ fault, ...(fault === undefined && { without: undefined }) })
+/** Opens the form of the failure that has this fault. */
+export const editFailure = (fault: number): void => useEditedFailure.setState({ fault })
 
-/** Adds a row with the lab's usual fault and opens its form, unless a limit is reached. */
+const closeForm = (): void => useEditedFailure.setState({ fault: undefined, without: undefined })
+
+/** Adds a failure with the lab's usual fault and opens its form, unless a limit is reached. */
 export function addOwnFailure(): void {
   const { scenario, page } = appState().draft
   const fault = page.model.verification?.(withOnlyVariant(scenario, 0)).usualFaults[0].fault
-  if (fault) edit((system) => withOwnRow(system, [fault]))
-  if (appState().draft.scenario !== scenario)
-    useEditedFailure.setState({ fault: scenario.world.faults.length, without: scenario })
+  if (!fault) return
+  edit((system) => withOwnRow(system, [fault]))
+  const isAdded = appState().draft.scenario !== scenario
+  if (isAdded) useEditedFailure.setState({ fault: scenario.world.faults.length, without: scenario })
 }
 
-/** Copies a fault within its row. A fault that `review.own` does not name is in the row of all such faults anyway. */
-function withCopyInRow(system: Scenario, index: number): Scenario {
+/** Copies a fault within its failure. The faults that `review.own` does not name form one failure anyway. */
+function withCopyInFailure(system: Scenario, index: number): Scenario {
   const { faults } = system.world
   const copied = copyFault(system, index, placementOfCopy(faults[index], system))
+  if (copied === system) return system
+  const indexOfCopy = faults.length
   const own = (system.review?.own ?? []).map((text) => {
     const scope = parseScope(text, system, '')
-    return 'value' in scope && scope.value?.includes(index) ? formatScope([...scope.value, faults.length]) : text
+    if ('problem' in scope || !scope.value?.includes(index)) return text
+    return formatScope([...scope.value, indexOfCopy])
   })
-  return copied === system ? system : setReviewRows(copied, { own })
+  return setReviewRows(copied, { own })
 }
 
 /** The form that `editFailure` has opened, if any. */
 export function EditedFailure() {
   const { fault } = useEditedFailure()
-  useEffect(() => () => editFailure(undefined), [])
+  // The form closes when the user leaves the review.
+  useEffect(() => closeForm, [])
   return fault !== undefined && <FailureDialog fault={fault} />
 }
 
-/** The faults of one of the user's own rows. That row is the selected one. */
+/** Shows the faults of the failure that has this fault, and selects that failure in the list. */
 function FailureDialog({ fault }: { readonly fault: number }) {
   const system = useAppState((state) => state.draft.scenario)
-  const { without } = useEditedFailure()
+  const { without: systemWithoutFailure } = useEditedFailure()
   const { faults, nodes } = system.world
   const failures = system.variants.flatMap((_, variant) => failuresIn(system, variant))
-  const { id, own = [] } = failures.find((failure) => failure.own?.includes(fault)) ?? {}
-  useEffect(() => (id === undefined ? undefined : selectRow(id)), [id])
+  const failure = failures.find(({ own }) => own?.includes(fault))
+  const failureId = failure?.id
+  const faultIndexes = failure?.own ?? []
+  useEffect(() => {
+    if (failureId !== undefined) selectRow(failureId)
+  }, [failureId])
+
   const remove = (index: number): void => {
     edit((before) => removeFault(before, index))
-    if (index === fault) editFailure(own.filter((each) => each !== index)[0] - 1)
+    // The form knows its failure by the first fault. The next one takes over, and the removal has lowered its index.
+    const [nextFault] = faultIndexes.filter((other) => other !== index)
+    if (index === fault) editFailure(nextFault - 1)
     goToFirst('.review-form select', 'nearest')
   }
+  const copyLastFault = (): void => edit((before) => withCopyInFailure(before, Math.max(...faultIndexes)))
+  const cancelAdding = systemWithoutFailure && (() => edit(() => systemWithoutFailure))
   return (
-    <FormDialog
-      title="Your failure"
-      kind="review-form"
-      onClose={() => editFailure(undefined)}
-      onCancel={without && (() => edit(() => without))}
-    >
+    <FormDialog title="Your failure" kind="review-form" onClose={closeForm} onCancel={cancelAdding}>
       <ControlGroup>
-        {own.map((index) => (
+        {faultIndexes.map((index) => (
           <section key={index} className="part">
             <h3>
               Fault {index + 1}
-              {own.length > 1 && (
+              {faultIndexes.length > 1 && (
                 <button
                   type="button"
                   className="link aside"
@@ -83,20 +95,15 @@ function FailureDialog({ fault }: { readonly fault: number }) {
                 </button>
               )}
             </h3>
-            <FaultFields fault={faults[index]} {...{ index, nodes }} variants={[]} />
+            <FaultFields fault={faults[index]} index={index} nodes={nodes} variants={[]} />
           </section>
         ))}
       </ControlGroup>
       <p className="part">
-        {own.length === 0 ? (
+        {faultIndexes.length === 0 ? (
           'This failure was removed.'
         ) : (
-          <button
-            type="button"
-            className="link"
-            disabled={faults.length >= limits.faults}
-            onClick={() => edit((before) => withCopyInRow(before, Math.max(...own)))}
-          >
+          <button type="button" className="link" disabled={faults.length >= limits.faults} onClick={copyLastFault}>
             Add another fault
           </button>
         )}
