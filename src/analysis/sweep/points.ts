@@ -1,7 +1,7 @@
 // The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
 
 import type { Experiment } from '../../base/runs/trial.ts'
-import { clientInputIds } from '../../base/scenario/inputs/clients.ts'
+import { isClientInput } from '../../base/scenario/inputs/clients.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
@@ -37,71 +37,90 @@ export type PointFinding = {
 /** `sometimes`: a requirement fails in some runs. `fails`: one fails in all runs. */
 export type PointVerdict = 'holds' | 'sometimes' | 'fails' | 'rejected' | 'not tested'
 
+/** The release and the clients decide which settings there are. */
+const decidesSettings = ({ input }: SweepAxis): boolean => input.id === 'kafka' || isClientInput(input)
+
 /** Creates points. Those that have the same scenario share its runs. */
 export class Points {
-  private readonly known = new Map<string, CaseCheck>()
+  private readonly checksByScenario = new Map<string, CaseCheck>()
   /** The sets of faults of all cases. Undefined stands for the variant's own. */
-  private readonly allCases: readonly Requirement['faults'][]
+  private readonly allFaultSets: readonly Requirement['faults'][]
 
   constructor(readonly question: Question) {
-    this.allCases = [undefined, ...question.requirements.flatMap(({ faults }) => (faults ? [faults] : []))]
+    const namedFaultSets = question.requirements.map(({ faults }) => faults).filter(Boolean)
+    this.allFaultSets = [undefined, ...namedFaultSets]
   }
 
   get checks(): CaseCheck[] {
-    return [...this.known.values()]
+    return [...this.checksByScenario.values()]
   }
 
   get events(): number {
     return this.checks.reduce((sum, { events }) => sum + events, 0)
   }
 
-  /** `variant` is a scenario with 1 variant. An axis without a position keeps the variant's own value. */
+  /** Returns the point of a scenario with one variant. An axis without a position keeps the variant's own value. */
   at(variant: Scenario, positions: readonly (number | undefined)[]): SweepPoint {
-    const placed = this.placed(variant, positions)
-    const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
+    const placed = this.place(variant, positions)
+    if ('problem' in placed) return { rejection: placed.problem.what, checks: [] }
+    const parsed = parse(placed.value)
     if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
-    const rejected = rejectedClientOf(parsed.scenario, 0)
-    if (rejected) return { rejection: describeRejectedClient(rejected), checks: [] }
-    const checksOf = ({ faults, situation }: Requirement): CaseCheck[] =>
-      situation
-        ? [this.checkOf(situation(parsed.scenario), undefined)]
-        : [...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each)))]
-    return { checks: this.question.requirements.map(checksOf) }
+    const rejectedClient = rejectedClientOf(parsed.scenario, 0)
+    if (rejectedClient) return { rejection: describeRejectedClient(rejectedClient), checks: [] }
+    return { checks: this.question.requirements.map((requirement) => this.listChecks(parsed.scenario, requirement)) }
   }
 
   findingOf({ rejection, checks }: SweepPoint): PointFinding {
-    const tallies = checks.map((each, n) =>
-      each.map((check) => check.tallyOf(n)).reduce((a, b) => merged(this.question.requirements[n], a, b)),
-    )
-    const idleFaults = checks
-      .flat()
-      .flatMap(({ scenario, idleFaults = [] }) => idleFaults.map((each) => describeIdleFault(scenario, each)))
-    return rejection === undefined ? { tallies, idleFaults: [...new Set(idleFaults)] } : { rejection, tallies }
+    if (rejection !== undefined) return { rejection, tallies: [] }
+    const tallies = this.question.requirements.map((requirement, index) => {
+      const talliesOfChecks = checks[index].map((check) => check.tallyOf(index))
+      return talliesOfChecks.reduce((total, tally) => merged(requirement, total, tally))
+    })
+    const sentences = new Set<string>()
+    for (const { scenario, idleFaults = [] } of checks.flat())
+      for (const fault of idleFaults) sentences.add(describeIdleFault(scenario, fault))
+    return { tallies, idleFaults: [...sentences] }
   }
 
-  private placed(variant: Scenario, positions: readonly (number | undefined)[]): Parsed<Scenario> {
-    // The release and the clients decide which settings there are, so they come first.
-    const decides = ({ input }: SweepAxis): number =>
-      Number(['kafka', ...Object.values(clientInputIds)].includes(input.id))
-    const order = [...this.question.axes.entries()].sort(([, a], [, b]) => decides(b) - decides(a))
-    return order.reduce<Parsed<Scenario>>(
-      (placed, [n, axis]) => {
-        const position = positions[n]
-        return 'problem' in placed || position === undefined ? placed : withPosition(placed.value, axis, position)
-      },
-      { value: variant },
+  private place(variant: Scenario, positions: readonly (number | undefined)[]): Parsed<Scenario> {
+    const { axes } = this.question
+    const axesInOrder = [...axes.entries()].sort(
+      ([, a], [, b]) => Number(decidesSettings(b)) - Number(decidesSettings(a)),
     )
+    let scenario = variant
+    for (const [index, axis] of axesInOrder) {
+      const position = positions[index]
+      if (position === undefined) continue
+      const placed = withPosition(scenario, axis, position)
+      if ('problem' in placed) return placed
+      scenario = placed.value
+    }
+    return { value: scenario }
   }
 
-  private checkOf(scenario: Scenario, only: Requirement['faults']): CaseCheck {
-    const faults = scenario.world.faults.map((fault, n) => ({ ...fault, on: only?.includes(n) ?? fault.on }))
+  /** Returns the checks in which a requirement must hold. One that names no faults must hold in all cases. */
+  private listChecks(scenario: Scenario, { faults, situation }: Requirement): CaseCheck[] {
+    if (situation) return [this.checkOf(situation(scenario), undefined)]
+    const faultSets = faults ? [faults] : this.allFaultSets
+    return [...new Set(faultSets.map((faultSet) => this.checkOf(scenario, faultSet)))]
+  }
+
+  private checkOf(scenario: Scenario, faultSet: Requirement['faults']): CaseCheck {
+    const faults = scenario.world.faults.map((fault, index) => ({
+      ...fault,
+      on: faultSet?.includes(index) ?? fault.on,
+    }))
     const chosen = withWorld(scenario, { faults })
+    // A fault that is off changes no run, so the key leaves it out.
     const { seed, world, variants, until } = withWorld(chosen, { faults: faults.filter(({ on }) => on) })
     const key = JSON.stringify([seed, until, world, variants])
+    const knownCheck = this.checksByScenario.get(key)
+    if (knownCheck) return knownCheck
+
     const { model, axes, requirements, budget } = this.question
-    const pinned = axes.map(({ input }) => input.id)
-    const check = this.known.get(key) ?? new CaseCheck(new Cases(model, chosen, pinned), requirements, { budget })
-    this.known.set(key, check)
+    const pinnedInputs = axes.map(({ input }) => input.id)
+    const check = new CaseCheck(new Cases(model, chosen, pinnedInputs), requirements, { budget })
+    this.checksByScenario.set(key, check)
     return check
   }
 }
@@ -110,29 +129,37 @@ export const checksOf = (points: readonly SweepPoint[]): CaseCheck[] => [
   ...new Set(points.flatMap(({ checks }) => checks.flat())),
 ]
 
-/** Whether a requirement has held in all runs so far. */
+/** Returns whether a requirement has held in all runs so far. */
 export const holdsAt = ({ rejection, checks }: SweepPoint, requirement: number): boolean =>
   rejection === undefined && checks[requirement].every((check) => check.tallyOf(requirement).failed === 0)
 
-/** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
-export const witnessesOf = ({ checks }: SweepPoint, requirement: number): Case[] =>
-  checks[requirement]?.flatMap(({ tallies, failing }) => {
+/** Returns a few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
+export function witnessesOf({ checks }: SweepPoint, requirement: number): Case[] {
+  const witnesses: Case[] = []
+  for (const { tallies, failing } of checks[requirement] ?? []) {
     const { failed, worst } = tallies[requirement]
-    const all = failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
-    return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
-  }) ?? []
+    if (failed === 0) continue
+    witnesses.push(worst)
+    const cases = failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
+    const middle = Math.floor(cases.length / 2)
+    if (cases.length > 0) witnesses.push(cases[0], cases[middle], cases[cases.length - 1])
+  }
+  return witnesses
+}
 
 export function pointVerdictOf({ rejection, tallies }: PointFinding): PointVerdict {
   if (rejection !== undefined) return 'rejected'
   const failing = tallies.filter((tally) => statusOfTally(tally) === 'fails')
-  if (failing.length > 0) return failing.some(({ failed, runs }) => failed === runs) ? 'fails' : 'sometimes'
+  if (failing.some(({ failed, runs }) => failed === runs)) return 'fails'
+  if (failing.length > 0) return 'sometimes'
   return tallies.some(({ untested }) => untested > 0) ? 'not tested' : 'holds'
 }
 
-/** Of several points together. */
+/** Returns the status of several points together. */
 export function statusOfPoints(findings: readonly PointFinding[]): Status {
-  const verdicts = findings.map(pointVerdictOf).filter((verdict) => verdict !== 'holds')
-  return statusOf({ fails: verdicts.some((verdict) => verdict !== 'not tested'), isTested: verdicts.length === 0 })
+  const verdicts = findings.map(pointVerdictOf)
+  const fails = verdicts.some((verdict) => verdict !== 'holds' && verdict !== 'not tested')
+  return statusOf({ fails, isTested: verdicts.every((verdict) => verdict === 'holds') })
 }
 
 /** A few seeds at their worst start come close to the longest wait, which keeps the curve from dipping. */
