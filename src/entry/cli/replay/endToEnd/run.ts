@@ -58,16 +58,17 @@ export const FAULT_AT = 6000
 const LONGEST_ROUND_TRIP_MS = 50
 const LEADER_RETRY_MS = 100
 
-/** The cluster and one of its producers. The recording gives the time of an election. */
+/** Returns the input for the cluster and one of its producers. The recording gives the time of an election. */
 export function clusterInputOf(recording: EndToEndRecording, setup: CaseSetup, seed: number): FailoverInput {
   const input = failoverInputOf(recording, setup, seed)
   const { activeController } = recording.input
   if (!activeController) return input
-  const [electionTime] = recording.seen.find(([, what]) => what === 'controller') ?? [1]
+  const election = recording.seen.find(([, what]) => what === 'controller')
+  const electionMs = election ? election[0] : 1
   return {
     ...input,
     workload: { ...input.workload, combinedNodes: true },
-    election: { ...input.election, least: electionTime, spread: 0 },
+    election: { ...input.election, least: electionMs, spread: 0 },
     controllers: {
       count: BROKERS.length,
       combined: BROKERS.length,
@@ -78,47 +79,54 @@ export function clusterInputOf(recording: EndToEndRecording, setup: CaseSetup, s
 }
 
 export function runGroup(recording: EndToEndRecording, group: RecordedGroup, seed: number): Trace {
-  const read = recording.cases[group.reads]
-  const settings = [
-    ...Object.entries(group.consumer).map(([key, value]) => [consumerKey(key), value]),
-    ...Object.entries(group.group ?? {}).map(([key, value]) => [`group.${key}`, value]),
-    ['enable.auto.commit', String(group.commit === 'auto')],
-  ]
+  const producerCase = recording.cases[group.reads]
   const setup = {
-    ...read,
-    producer: { ...read.producer, ...Object.fromEntries(settings) },
-    given: { ...read.given, metadataAt: -FAULT_AT },
+    ...producerCase,
+    producer: { ...producerCase.producer, ...settingsOfGroup(group) },
+    given: { ...producerCase.given, metadataAt: -FAULT_AT },
   }
   const scenario = scenarioOf(recording, setup, seed)
-  const compiled = compileWithGroup(
-    withWorld(scenario, { workload: { ...failoverOf(scenario), consumers: group.members.length } }),
-    0,
-  )
-  const base = clusterInputOf(recording, setup, seed)
-  const { until } = base.world
+  const workload = { ...failoverOf(scenario), consumers: group.members.length }
+  const compiled = compileWithGroup(withWorld(scenario, { workload }), 0)
+  const clusterInput = clusterInputOf(recording, setup, seed)
+  const { until } = clusterInput.world
   const input = {
-    ...base,
+    ...clusterInput,
     world: compiled.world,
+    // The simulated producer sends nothing, because `feedRecords` takes its place.
     firstRecordAt: until + 1,
-    workload: { ...base.workload, loadTime: 3 * delayOf(seed, 'loading', 0) },
+    workload: { ...clusterInput.workload, loadTime: 3 * delayOf(seed, 'loading', 0) },
     group: { ...compiled.group, offsetsReplicas: indexesOf(group.offsets) },
   }
+
+  // Each second seed delays the records.
+  const firstRecordAt = clusterInput.firstRecordAt + (seed % 2) * delayOf(seed, 'records', 0)
+  // Broker A is the one that fails. Behind a failed follower, the simulated high watermark holds the records back.
+  const losesLeader = producerCase.replicas[0] === 'A'
+  const gaps = losesLeader ? producerCase.seen.gaps : undefined
+  const offsetsLoseFollower = group.offsets.indexOf('A') > 0
+  const { firstCommit = Infinity } = recording.given
+
   const prepare = ({ cluster, clients, offsetsPartition }: ClusterGroup): void => {
     const { context } = cluster
-    const { firstCommit = Infinity } = recording.given
     context.at(0, () => clients.forEach((client, index) => setPhases(client, group.members[index])))
     // Another group commits to the same partition.
-    if (group.offsets.indexOf('A') > 0) context.at(FAULT_AT + Math.max(0, firstCommit), () => offsetsPartition.write())
-    // Behind a failed follower, the simulated high watermark holds the records back.
-    feed(
-      cluster,
-      base.firstRecordAt + (seed % 2) * delayOf(seed, 'records', 0),
-      read.replicas[0] === 'A' ? (read.seen.gaps ?? []) : [],
-    )
+    if (offsetsLoseFollower) context.at(FAULT_AT + Math.max(0, firstCommit), () => offsetsPartition.write())
+    feedRecords(cluster, firstRecordAt, gaps)
   }
   return runToEnd(simulateWithGroup(input, until, prepare)).trace
 }
 
+/** Returns the settings of the consumers and of their group, under the keys that a scenario has for them. */
+function settingsOfGroup({ consumer, group = {}, commit }: RecordedGroup): Settings {
+  const settings: { [key: string]: Value } = {}
+  for (const [key, value] of Object.entries(consumer)) settings[consumerKey(key)] = value
+  for (const [key, value] of Object.entries(group)) settings[`group.${key}`] = value
+  settings['enable.auto.commit'] = String(commit === 'auto')
+  return settings
+}
+
+/** Gives a consumer the recorded times of its heartbeats, commits and metadata, and opens its recorded connections. */
 function setPhases(
   { self, network }: ConsumerClient,
   { heartbeatAt = 0, commitAt = 0, metadataAt = 0, connected }: RecordedMember,
@@ -132,21 +140,19 @@ function setPhases(
   for (const broker of indexesOf(connected)) network.ready(nodeId(broker), 0)
 }
 
-function feed(
-  { context, replicas: [replicas], controller }: Cluster,
-  firstAt: number,
-  gaps: readonly RecordedGap[],
-): void {
+/** Appends records to the leader's log at the workload's rate. A record that is due in a gap waits for the end of it. */
+function feedRecords(cluster: Cluster, firstAt: number, gaps: readonly RecordedGap[] = []): void {
+  const { context, controller } = cluster
+  const [replicas] = cluster.replicas
   const append = (batch: number): void => {
-    const leader = replicas.find(
-      ({ isLeader, process }) =>
-        isLeader && process.isWorking && process.id === controller.metadata.partitions[0].leader,
-    )
+    const leaderId = controller.metadata.partitions[0].leader
+    const leader = replicas.find(({ isLeader, process }) => isLeader && process.isWorking && process.id === leaderId)
     if (leader) leader.produce({ batch, queue: 0, sequence: undefined }, 1, 0, () => {})
     else context.at(context.now + LEADER_RETRY_MS, () => append(batch))
   }
-  for (let at = firstAt; at < context.engine.until; at += context.input.workload.recordEvery) {
-    const gap = gaps.find(([from, to]) => at - FAULT_AT > from && at - FAULT_AT < (to ?? Infinity))
-    context.at(gap ? FAULT_AT + (gap[1] ?? Infinity) : at, () => append(at))
+  const gapsInRun = gaps.map(([from, to]) => ({ from: FAULT_AT + from, to: FAULT_AT + (to ?? Infinity) }))
+  for (let dueAt = firstAt; dueAt < context.engine.until; dueAt += context.input.workload.recordEvery) {
+    const gap = gapsInRun.find(({ from, to }) => from < dueAt && dueAt < to)
+    context.at(gap ? gap.to : dueAt, () => append(dueAt))
   }
 }
