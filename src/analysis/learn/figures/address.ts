@@ -8,7 +8,17 @@
 // selected. The addresses of the lessons start in the same way (course.ts), so no figure and no key has the id of a lesson.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { type Figure, figureInputOf, LIBRDKAFKA, nameOfKey, releasesOf, scenarioOfFigure } from './figure.ts'
+import { releaseTable } from '../../../base/kafka/releaseTable.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
+import {
+  type Figure,
+  figureInputOf,
+  LIBRDKAFKA,
+  nameOfKey,
+  newestReleaseOf,
+  releasesOf,
+  scenarioOfFigure,
+} from './figure.ts'
 import { figures, figureWithKey, librdkafkaTimersOf } from './figures.ts'
 import { type FigureState, isFaultTime, openedFigure, timerIdsOf, withRelease, withSituation } from './state.ts'
 
@@ -17,6 +27,8 @@ const TIMER_KEY = 'timer'
 const NEVER = 'never'
 /** A sentence quotes at most this many characters of an address. */
 const MAX_QUOTED_LENGTH = 40
+/** Each of these has been the newest release of the figures. Links name them, and open the one that is the newest now. */
+const RELEASES_ONCE_NEWEST = releaseTable.map(({ id }) => id).filter((id) => compareVersions(id, '4.4') >= 0)
 
 /** Returns the address of a figure in this state. The timer with which the figure opens anyway is left out. */
 export function addressOfFigure({ figure, situation, kafka, timer, values }: FigureState): string {
@@ -96,6 +108,7 @@ function readSituation(state: FigureState, situationId: string, problems: string
 function readRelease(state: FigureState, kafka: string, problems: string[]): FigureState {
   const knownReleases = releasesOf(state.figure, state.situation).map((release) => release.kafka)
   if (knownReleases.includes(kafka)) return withRelease(state, kafka)
+  if (RELEASES_ONCE_NEWEST.includes(kafka)) return withRelease(state, newestReleaseOf(state.figure))
   if (kafka) problems.push(describeUnknown(state.figure, 'release', kafka, knownReleases))
   return state
 }

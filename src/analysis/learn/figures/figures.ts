@@ -1,5 +1,6 @@
 // The figures with which Learn opens.
 
+import { releaseTable } from '../../../base/kafka/releaseTable.ts'
 import { TAUGHT_KERNEL } from '../lesson.ts'
 import { type Figure, LIBRDKAFKA, nameOfKey, type Situation } from './figure.ts'
 import {
@@ -10,7 +11,7 @@ import {
   othersOfProducer,
 } from './others.ts'
 
-const NEWEST = { kafka: '4.4', change: 'newest' }
+const NEWEST = { kafka: releaseTable[releaseTable.length - 1].id, change: 'newest' }
 
 /** The record is sent at the last of `times`, in ms. One before it only opens the connection, before the fault starts. */
 const sending = (times: readonly number[], fault: object): object => ({
