@@ -5,7 +5,8 @@
 // Its default comes from the settings' tables, so its texts have none.
 
 /** The release in which the sources were read, unless a help names another. */
-export const SOURCE_RELEASE = 'Kafka 4.3'
+export const SOURCE_VERSION = '4.3'
+export const SOURCE_RELEASE = `Kafka ${SOURCE_VERSION}`
 
 /** A preset in which a timer has a bad length. Changing the timer's input in that variant improves the result. */
 export type TimerExample = {
