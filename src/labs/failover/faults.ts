@@ -1,11 +1,13 @@
 // The faults of a broker, a zone and a controller, and those of the producer's connections to it.
+// What a broker's fault does is declared in simulation/cluster/input/faultEffects.ts.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { type FaultKindRecord, type FaultKinds, restartWording } from '../../base/scenario/faultKind.ts'
 import type { ValuesOf } from '../../base/scenario/fields/field.ts'
 import { choice, count } from '../../base/scenario/fields/scalars.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { ClusterFaultKind } from '../../simulation/cluster/input/world.ts'
+import type { ClusterFaultKind } from '../../simulation/cluster/input/faultEffects.ts'
+import type { GroupFaultKind } from '../../simulation/group/input/world.ts'
 import { brokerFaults } from '../shared/client/faults.ts'
 import { consumerFaults } from './consumerFaults.ts'
 import { MAX_CONTROLLERS, zoneNames } from './scenario/types.ts'
@@ -142,7 +144,7 @@ const zoneFault = (does: string, usual: FaultKindRecord['usual'], help: string):
   },
 })
 
-const zoneFaults: FaultKinds = {
+const zoneFaults = {
   'stop zone': zoneFault(
     'loses',
     ['Kill all its nodes', 'Their processes end, and connections are reset'],
@@ -156,11 +158,11 @@ const zoneFaults: FaultKinds = {
     ),
     leavesOut: 'The messages within the zone.',
   },
-}
+} satisfies FaultKinds
 
 const ofController = { target: 'controller', numberedBy: 'controller', unnumbered: 'the active controller' } as const
 
-const controllerFaults: FaultKinds = {
+const controllerFaults = {
   'kill controller': {
     label: 'controller is killed',
     asVariant: 'a killed controller',
@@ -185,7 +187,23 @@ const controllerFaults: FaultKinds = {
         `is offline from ${format(at)}${until === undefined ? '' : ` to ${format(until)}`}`,
     },
   },
+} satisfies FaultKinds
+
+/** The fault of a zone or a controller acts on each broker and each consumer that it hits like one of their own kinds. */
+type CompoundFault = {
+  readonly target: 'zone' | 'controller'
+  readonly ofBroker: ClusterFaultKind
+  readonly ofConsumer: GroupFaultKind | undefined
 }
+
+export const compoundFaults: ReadonlyMap<string, CompoundFault> = new Map(
+  Object.entries({
+    'stop zone': { target: 'zone', ofBroker: 'kill', ofConsumer: 'crash' },
+    'cut zone': { target: 'zone', ofBroker: 'black hole', ofConsumer: 'cut link' },
+    'kill controller': { target: 'controller', ofBroker: 'kill', ofConsumer: undefined },
+    'cut controller': { target: 'controller', ofBroker: 'black hole', ofConsumer: undefined },
+  } satisfies Record<keyof typeof zoneFaults | keyof typeof controllerFaults, CompoundFault>),
+)
 
 const connectionKinds = [
   'cut link',
@@ -210,8 +228,6 @@ function forProducerOnly({ help, details, usual, ...kind }: FaultKindRecord): Fa
 
 /** Returns whether a fault affects only the producer's connections to a broker. */
 export const isConnectionFault = (kind: string): boolean => connectionKinds.some((each) => each === kind)
-
-export const isClusterFault = (kind: string): kind is ClusterFaultKind => Object.hasOwn(clusterFaults, kind)
 
 export const failoverFaults: FaultKinds = {
   ...clusterFaults,

@@ -5,8 +5,8 @@ import { defaultBrokerNode } from '../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { type Preset, preset } from '../../base/scenario/preset.ts'
 import { noClientDefaults, type Variant, type World } from '../../base/scenario/scenario.ts'
+import type { ClusterFaultKind } from '../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../simulation/cluster/input/settingKeys.ts'
-import type { ClusterFaultKind } from '../../simulation/cluster/input/world.ts'
 import { defaultFailover, type Failover } from './scenario/types.ts'
 
 /** 3 brokers with a one-way latency of 1 ms. */

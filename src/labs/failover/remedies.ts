@@ -16,6 +16,7 @@ import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
+import { blocksHeartbeats } from '../../simulation/cluster/input/faultEffects.ts'
 import { keys, sessionKeyOf } from '../../simulation/cluster/input/settingKeys.ts'
 import { IN_FLIGHT } from '../shared/client/commonRemedies.ts'
 import { clientRemedies } from '../shared/client/remedies.ts'
@@ -168,7 +169,7 @@ function addShorterRequestTimeouts(
   { proposedMs: sessionMs }: SessionLengths,
   otherRequestKeys: readonly string[],
 ): RemedyValues[] {
-  const brokerHangs = ['pause', 'black hole', 'isolate'].some((kind) => hasFault(scenario, kind))
+  const brokerHangs = brokerFaultsOf(scenario).some(({ on, kind }) => on && blocksHeartbeats(kind))
   if (!brokerHangs) return []
   const requestTimeoutMs = sessionMs < 10_000 ? 10_000 : 15_000
   const requestTimeouts: RemedyValues = {}

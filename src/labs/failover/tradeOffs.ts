@@ -3,12 +3,16 @@
 import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
+import { blocksHeartbeats, clusterFaultKinds, isAbrupt } from '../../simulation/cluster/input/faultEffects.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../shared/client/tradeOffs.ts'
 import { consumerTradeOffs } from '../shared/group/tradeOffs.ts'
+import { compoundFaults } from './faults.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
+import { isZoneFault } from './scenario/zones.ts'
 import { brokerSessionWords, frozenLeaderWords, replicaLagWords } from './tradeOffWords.ts'
 
-const BROKER_FAILURES = ['kill', 'pause', 'black hole', 'isolate', 'stop zone', 'cut zone']
+const ZONE_FAILURES = [...compoundFaults.keys()].filter((kind) => isZoneFault({ kind }))
+const BROKER_FAILURES = [...clusterFaultKinds.filter(isAbrupt), ...ZONE_FAILURES]
 
 /** In ms. A cluster has heartbeats, fetches and records all the time. */
 const LONGEST_DELAY = 30 * 60_000
@@ -38,7 +42,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
   const brokerSession: TradeOff = {
     timer: 'broker-session',
     failure: { ...usualFailure(kill, BROKER_FAILURES), hasRareRace: true },
-    delay: { ...brokerPause(at), kinds: ['pause', 'black hole', 'isolate'], measure: 'expired' },
+    delay: { ...brokerPause(at), kinds: clusterFaultKinds.filter(blocksHeartbeats), measure: 'expired' },
     related: { timer: 'request', world: { faults: [{ ...kill.fault, kind: 'black hole' }] } },
     hasChanceAtEnds: true,
     longestDelay: LONGEST_DELAY,

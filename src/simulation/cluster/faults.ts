@@ -2,20 +2,9 @@
 
 import type { Context } from './context.ts'
 import type { Fetchers } from './fetchers.ts'
-import type { ClusterFault, ClusterFaultKind } from './input/world.ts'
+import { effectOnBroker, type FaultState } from './input/faultEffects.ts'
+import type { ClusterFault } from './input/world.ts'
 import type { BrokerProcess } from './process.ts'
-
-type Effect = { readonly counts?: keyof BrokerProcess['faults']; readonly ends?: 'kill' | 'shutDown' }
-
-const effects: { readonly [kind in Exclude<ClusterFaultKind, 'rolling restart'>]: Effect } = {
-  kill: { counts: 'down', ends: 'kill' },
-  'shut down': { counts: 'down', ends: 'shutDown' },
-  restart: { ends: 'shutDown' },
-  pause: { counts: 'silent' },
-  'black hole': { counts: 'silent' },
-  'cut replication': { counts: 'cut' },
-  isolate: { counts: 'isolated' },
-}
 
 /** `broker` is restarting. It had this PROCESS row before. The first `count` brokers restart. */
 type RollingRestart = { readonly fault: number; readonly count: number; broker: number; row: number }
@@ -68,21 +57,18 @@ export class Faults {
 
   private begin({ kind, index, broker, until, brokers = Infinity }: ClusterFault): void {
     const process = this.processes[broker]
-    if (kind === 'rolling restart') {
+    const { state, ends, hitsAllBrokers } = effectOnBroker(kind)
+    if (hitsAllBrokers) {
       const restart = { fault: index, count: Math.min(brokers, this.processes.length), broker: 0, row: 0 }
       this.rolling.push(restart)
       return this.restart(restart, 0)
     }
-    const { counts, ends } = effects[kind]
     process.fault = index
     this.context.lastChange = process.faultRow
-    if (counts) {
-      process.faults[counts]++
+    if (state) {
+      process.faults[state]++
       const restarts = this.restarts[broker]
-      this.context.at(
-        until,
-        () => (counts !== 'down' || restarts === this.restarts[broker]) && this.end(process, counts),
-      )
+      this.context.at(until, () => (state !== 'down' || restarts === this.restarts[broker]) && this.end(process, state))
     }
     if (kind === 'restart' && process.faults.down > 0) this.startAgain(process)
     else if (ends) process[ends]()
@@ -95,10 +81,10 @@ export class Faults {
     process.start(process.faultRow)
   }
 
-  private end(process: BrokerProcess, counts: keyof BrokerProcess['faults']): void {
-    if (--process.faults[counts] > 0) return
-    if (counts === 'down') return process.start(process.faultRow)
-    if (counts === 'silent' || counts === 'isolated') process.resume()
+  private end(process: BrokerProcess, state: FaultState): void {
+    if (--process.faults[state] > 0) return
+    if (state === 'down') return process.start(process.faultRow)
+    if (state === 'silent' || state === 'isolated') process.resume()
     this.fetchers.retry(process.id, process.faultRow)
   }
 }

@@ -8,6 +8,7 @@
 // metadata still names it as the leader, so a client learns of the election only from another broker.
 // Up to Kafka 2.6, its attempt to shrink the ISR ends those acknowledgments (`lockForShrink` in replica.ts).
 
+import { type FaultState } from './input/faultEffects.ts'
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Selector } from '../network/selector.ts'
@@ -50,11 +51,8 @@ export class BrokerProcess {
   admittedRow = -1
   /** The index of its latest fault, or -1. */
   fault = -1
-  /**
-   * The number of active faults, by their effect. `down`: it cannot start. `silent`: it is paused or drops all packets.
-   * `cut`: it cannot fetch. `isolated`: only clients reach it.
-   */
-  readonly faults = { down: 0, silent: 0, cut: 0, isolated: 0 }
+  /** The number of active faults, by the state in which they keep the broker. */
+  readonly faults: Record<FaultState, number> = { down: 0, silent: 0, cut: 0, isolated: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle
   /** The selectors of all clients. */

@@ -13,6 +13,7 @@ import type { PollingClient } from '../client/pollingClient.ts'
 import type { Producer } from '../producer/producer.ts'
 import type { Cluster } from './cluster.ts'
 import type { Context } from './context.ts'
+import { effectOnBroker } from './input/faultEffects.ts'
 import { nextTick } from './input/phases.ts'
 import { type FailoverInput, faultsEndIn, usualWaitOf } from './input/world.ts'
 
@@ -88,7 +89,8 @@ function hasRegularSends({ producer, steps, workload }: FailoverInput): boolean 
 /** Returns whether all faults of brokers affect the cluster, and not just the client, and each isolation ends. */
 function hasOnlySimpleFaults({ faults: clusterFaults, world }: FailoverInput): boolean {
   // An isolated leader acknowledges records that the cluster does not keep.
-  if (clusterFaults.some(({ kind, until }) => kind === 'isolate' && until === Infinity)) return false
+  if (clusterFaults.some(({ kind, until }) => effectOnBroker(kind).state === 'isolated' && until === Infinity))
+    return false
   // `world.faults` has all faults, including those that only the client sees, such as a cut of its own link. If the
   // counts are equal, there is none of those.
   const brokerFaults = world.faults.filter(({ host }) => host !== undefined)

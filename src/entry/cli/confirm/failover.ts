@@ -8,6 +8,7 @@ import { compile } from '../../../labs/failover/scenario/compile.ts'
 import { failingZoneWithoutRacks } from '../../../labs/failover/scenario/sharedZone.ts'
 import { failoverOf, hasConsumers } from '../../../labs/failover/scenario/types.ts'
 import { zoneOf } from '../../../labs/failover/scenario/zones.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { ClusterFault } from '../../../simulation/cluster/input/world.ts'
 import { planWithConsumers, resultWithConsumers } from './consumers.ts'
@@ -38,14 +39,14 @@ const SERVER_KEYS: readonly string[] = [
 ]
 
 function stepsOf(given: readonly ClusterFault[], processOf: (index: number) => string): PlanStep[] {
-  const faults = given.map((fault) => (fault.kind.endsWith('restart') ? { ...fault, until: fault.at } : fault))
+  const faults = given.map((fault) => (effectOnBroker(fault.kind).state ? fault : { ...fault, until: fault.at }))
   return faults.flatMap((fault): PlanStep[] => {
     const { kind, broker, at, until } = fault
     const process = processOf(broker)
     if (kind === 'rolling restart') return [{ at, process, does: 'roll', brokers: fault.brokers }]
     const isPause = kind === 'pause'
     const same = faults.filter((other) => other.broker === broker && (other.kind === 'pause') === isPause)
-    const stopSignal = kind === 'kill' ? 'SIGKILL' : 'SIGTERM'
+    const stopSignal = effectOnBroker(kind).ends === 'kill' ? 'SIGKILL' : 'SIGTERM'
     const first: PlanStep = { at, process, does: isPause ? 'SIGSTOP' : stopSignal }
     return endsEffect(fault, same) ? [first, { at: until, process, does: isPause ? 'SIGCONT' : 'start' }] : [first]
   })

@@ -81,7 +81,7 @@ function headOf(
   const faults = brokers
     .map(
       (broker): Words | undefined =>
-        servers.outageOf(broker, at) ?? servers.faultAmong(broker, ['isolate', 'cut replication'], at),
+        servers.outageOf(broker, at) ?? servers.faultAmong(broker, ['isolated', 'cut'], at),
     )
     .filter((fault) => fault !== undefined)
   if (faults.length === brokers.length) return { fault: new Set(faults.map(String)).size === 1 ? faults[0] : 'failed' }

@@ -126,7 +126,7 @@ const isRefused = (servers: Servers, { backlogs }: Contact, at: number): boolean
     ({ broker, lacks }) =>
       !lacks &&
       ['down', 'starting'].includes(servers.brokers[broker].at(at).process) &&
-      !servers.hasFault(broker, 'black hole', at),
+      !servers.faultsOf(broker, at).some(({ kind }) => kind === 'black hole'),
   )
 
 export const NO_RESPONSE: LinkState = { state: 'no response', tone: 'failed', isDashed: true }

@@ -93,7 +93,7 @@ function countFailedControllers(servers: Servers, at: number): number {
   const failedControllers = new Set(listOutagesAt(servers, at).map(({ controller }) => controller))
   // A controller that is also a broker fails together with that broker.
   for (const broker of brokers.slice(0, combinedCountOf(workload, brokers.length))) {
-    if (servers.outageOf(broker, at) || servers.hasFault(broker, 'isolate', at)) failedControllers.add(broker)
+    if (servers.outageOf(broker, at) || servers.isIn(broker, 'isolated', at)) failedControllers.add(broker)
   }
   return failedControllers.size
 }

@@ -7,7 +7,8 @@ import type { RunningTimer, Words } from '../../../drawing/cluster/card.ts'
 import type { ClusterSource, TimerFilter } from '../../../drawing/cluster/cluster.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { History } from '../../../drawing/cluster/history.ts'
-import { allAssignmentsOf } from '../../../simulation/cluster/input/world.ts'
+import { effectOnBroker, type FaultState } from '../../../simulation/cluster/input/faultEffects.ts'
+import { allAssignmentsOf, type ClusterFault } from '../../../simulation/cluster/input/world.ts'
 import { COORDINATOR_MOVED } from '../../../simulation/cluster/trace/consumerEvents.ts'
 import {
   fromBits,
@@ -74,15 +75,16 @@ export class Servers {
 
   /** Why a broker does not work. Undefined if it does. */
   outageOf(broker: number, at: number): Words | undefined {
-    if (this.brokers[broker].at(at).process === 'down')
-      return this.faultAmong(broker, ['kill', 'shut down'], at) ?? 'down'
-    return this.faultAmong(broker, ['pause', 'black hole'], at)
+    if (this.brokers[broker].at(at).process === 'down') return this.faultAmong(broker, ['down'], at) ?? 'down'
+    return this.faultAmong(broker, ['silent'], at)
   }
 
-  /** `Card.fault`, if a broker has one of these kinds of fault. */
-  faultAmong(broker: number, kinds: readonly string[], at: number): Words | undefined {
-    const kind = kinds.find((each) => this.hasFault(broker, each, at))
-    return kind && faultWords([{ kind }])
+  /** Returns `Card.fault` if a fault keeps a broker in one of these states. */
+  faultAmong(broker: number, states: readonly FaultState[], at: number): Words | undefined {
+    const causesState = ({ kind }: ClusterFault): boolean =>
+      states.some((state) => effectOnBroker(kind).state === state)
+    const faults = this.faultsOf(broker, at).filter(causesState)
+    return faults.length > 0 ? faultWords(faults) : undefined
   }
 
   serves(broker: number, at: number): boolean {
@@ -91,17 +93,19 @@ export class Servers {
 
   /** Whether a broker exchanges messages with the other brokers and the controller. */
   works(broker: number, at: number): boolean {
-    return this.serves(broker, at) && !this.hasFault(broker, 'isolate', at)
+    return this.serves(broker, at) && !this.isIn(broker, 'isolated', at)
   }
 
   fetches(broker: number, at: number): boolean {
-    return this.works(broker, at) && !this.hasFault(broker, 'cut replication', at)
+    return this.works(broker, at) && !this.isIn(broker, 'cut', at)
   }
 
-  hasFault(broker: number, kind: string, at: number): boolean {
-    return this.run.input.faults.some(
-      (each) => each.broker === broker && each.kind === kind && each.at <= at && at < each.until,
-    )
+  isIn(broker: number, state: FaultState, at: number): boolean {
+    return this.faultsOf(broker, at).some(({ kind }) => effectOnBroker(kind).state === state)
+  }
+
+  faultsOf(broker: number, at: number): ClusterFault[] {
+    return this.run.input.faults.filter((fault) => fault.broker === broker && fault.at <= at && at < fault.until)
   }
 
   /** What keeps the cluster from acknowledging a write to a partition. */

@@ -21,15 +21,11 @@ import { compileHostFaults, faultsOfNode, healthyCondition } from '../../shared/
 import { groupFaults } from '../../shared/group/faults.ts'
 import { compileGroupFault, compileMembers, countJoinedPolls } from '../../shared/group/scenario/compile.ts'
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
+import { compoundFaults } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
 import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../scenario/placement.ts'
 import { membersOf } from '../scenario/zones.ts'
-
-const zoneKinds = new Map([
-  ['stop zone', 'crash'],
-  ['cut zone', 'cut link'],
-])
 
 export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?: number): GroupedInput {
   const input = compile(scenario, variant, rowLimit)
@@ -118,7 +114,8 @@ export const groupSpecOf = memoize(({ kafka, config, clients }: Variant): Config
 function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }: FailoverInput): GroupFault[] {
   const { realConsumers: consumers } = scale
   const partsOf = ({ consumer = 1, ...fault }: Fault): readonly Fault[] => {
-    const [ofZone, kind] = [zoneKinds.get(fault.kind), groupKinds.get(fault.kind)]
+    const ofZone = compoundFaults.get(fault.kind)?.ofConsumer
+    const kind = groupKinds.get(fault.kind)
     if (ofZone) return membersOf(fault, consumers, zones).map((node) => ({ ...fault, kind: ofZone, node }))
     if (!kind || consumer > consumers) return []
     return groupFaults[kind].parts?.(fault, consumers) ?? [{ ...fault, kind, node: consumer - 1 }]

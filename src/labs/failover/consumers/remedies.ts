@@ -15,6 +15,7 @@ import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/librdkafka
 import { withDetail } from '../../../base/scenario/detail.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys as clusterKeys, REQUEST_KEY, SETUP_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { LEAST_SETUP_MS } from '../../shared/client/commonRemedies.ts'
@@ -39,7 +40,7 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       { options: [atMost(now, clusterKeys.offsetsReplicas, scenario.world.nodes.length)], avoids: reduces, reduces },
       ...remedies(scenario, now),
     ]
-  const hanging = faults.filter(({ kind }) => kind === 'pause' || kind === 'black hole')
+  const hanging = faults.filter(({ kind }) => effectOnBroker(kind).state === 'silent')
   const hangs = hanging.length > 0
   const isLeaderHanging = hanging.some(({ broker }) => assignments.some(([leader]) => leader === broker))
   const [request] = adjustable(now, REQUEST_KEY, {

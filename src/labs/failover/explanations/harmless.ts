@@ -4,8 +4,9 @@ import type { ExplanationEntry, WrittenExplanation } from '../../../analysis/res
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { effectOnBroker, isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
-import { isClusterFault, isConnectionFault } from '../faults.ts'
+import { isConnectionFault } from '../faults.ts'
 import { handoversOf } from '../results/failoverRun.ts'
 import { isControllerFault } from '../scenario/zones.ts'
 import { brokerName, isElection } from '../trace/rows.ts'
@@ -31,7 +32,7 @@ const everLeads = ({ periods }: Facts, broker: number): boolean =>
   periods.some((own) => own.some(({ leader }) => leader === broker))
 
 const isOfOneBroker = ({ kind }: Fault): boolean =>
-  kind !== 'rolling restart' && (isClusterFault(kind) || isConnectionFault(kind))
+  !effectOnBroker(kind).hitsAllBrokers && (isClusterFault(kind) || isConnectionFault(kind))
 
 function nothingFails(facts: Facts): WrittenExplanation | undefined {
   if (startedFaultsOf(facts).length > 0 || facts.outages.length > 0) return undefined

@@ -6,6 +6,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasKind, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
 import { isConnectionFault } from '../faults.ts'
 import { formatLength } from '../results/periods.ts'
@@ -47,7 +48,8 @@ export function isolatedLeaderHoldsRequest(facts: PartFacts): WrittenExplanation
   if (waitsForLock(facts, wait)) return undefined
   const { key, deadline } = timerOf(trace, wait)
   const isHeldToTheEnd = hasResponse(trace, wait) && wait.to >= deadline && wait.to === part.to
-  if (faultOf(wait.broker, wait) !== 'isolate' || !isHeldToTheEnd || !hasOtherLeader(facts)) return undefined
+  const isIsolated = effectOnBroker(faultOf(wait.broker, wait) ?? '').state === 'isolated'
+  if (!isIsolated || !isHeldToTheEnd || !hasOtherLeader(facts)) return undefined
 
   const holds = `The isolated ${brokerName(trace, wait.broker)} still acts as the leader, and holds a request for ${setting(key)}.`
   const next = parts[parts.indexOf(part) + 1]?.wait
@@ -91,7 +93,7 @@ function describeSilence(facts: PartFacts, wait: ProducerWait): string {
     return 'An offline broker cannot reset a connection, so the producer does not see an error.'
   if (waitsForLock(facts, wait))
     return `${capitalize(broker)} blocks all writes while it waits for ZooKeeper to shrink the ISR.`
-  if (fault === 'isolate' && wait.batches.length > 0)
+  if (effectOnBroker(fault).state === 'isolated' && wait.batches.length > 0)
     return `The isolated ${broker} still acts as the leader, and waits for followers that cannot reach it.`
   if (isConnectionFault(fault) && !hasOtherLeader(facts))
     return `Only the producer has trouble reaching ${broker}, so the leader does not move.`

@@ -4,6 +4,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { fieldOf, hasKind, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client/trace/producerEvents.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { expiredRequestsOf } from '../results/failoverRun.ts'
@@ -80,9 +81,8 @@ function findIsolatedWriter({ trace, input, records, lost, usualWait }: Facts): 
   const row = rowsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
   if (row === undefined) return undefined
   const [{ host }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
-  return input.faults.find(
-    ({ kind, broker, at, until }) => kind === 'isolate' && broker === host && at - usualWait <= now && now < until,
-  )?.broker
+  const isolations = input.faults.filter(({ kind }) => effectOnBroker(kind).state === 'isolated')
+  return isolations.find(({ broker, at, until }) => broker === host && at - usualWait <= now && now < until)?.broker
 }
 
 export function oldLeaderCannotAcknowledge({ trace, input, lost, failed }: Facts): WrittenExplanation | undefined {

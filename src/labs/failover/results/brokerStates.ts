@@ -4,6 +4,7 @@ import { detailed, type LabelSource, labelText } from '../../../base/core/lanes/
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { effectOnBroker, type FaultState } from '../../../simulation/cluster/input/faultEffects.ts'
 import {
   fromBits,
   LOCKED,
@@ -89,22 +90,21 @@ function styleOf({
   hasReplica,
   faults,
 }: Facts): Pick<BrokerState, 'label' | 'tone'> {
-  const has = (kind: string): boolean => [...faults.values()].includes(kind)
+  const faultKinds = [...faults.values()]
+  const isIn = (state: FaultState): boolean => faultKinds.some((kind) => effectOnBroker(kind).state === state)
   const failed = (label: string, tone: Tone = 'fault') => ({
     label: isFenced ? detailed(label, 'fenced') : label,
     tone,
     isOut: true,
   })
   if (process === 'down') return failed('down')
-  if (has('pause')) return failed('frozen')
-  if (has('black hole')) return failed('offline')
+  if (isIn('silent')) return failed(faultKinds.includes('pause') ? 'frozen' : 'offline')
   if (process === 'starting') return failed('starting', 'changing')
   if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
   if (isLocked) return { label: 'waits for ZooKeeper', tone: 'fault' }
-  if (has('isolate')) return { label: leads ? detailed('isolated', 'acts as leader') : 'isolated', tone: 'fault' }
+  if (isIn('isolated')) return { label: leads ? detailed('isolated', 'acts as leader') : 'isolated', tone: 'fault' }
   if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
   if (!hasReplica) return { label: 'no replica', tone: 'plain' }
-  if (has('cut replication'))
-    return { label: detailed('cannot fetch', isInIsr ? 'in the ISR' : 'out of the ISR'), tone: 'fault' }
+  if (isIn('cut')) return { label: detailed('cannot fetch', isInIsr ? 'in the ISR' : 'out of the ISR'), tone: 'fault' }
   return isInIsr ? { label: 'follower', tone: 'healthy' } : { label: 'out of the ISR', tone: 'plain' }
 }

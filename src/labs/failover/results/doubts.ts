@@ -19,9 +19,9 @@ import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { type Open, openOf, ZOOKEEPER_SERVERS } from '../../../base/scenario/edit/openSettings.ts'
 import { effectOfOpen, type RunFacts, USUAL_RECORD_BYTES, verdictOfOpen } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { effectOnBroker, isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
-import { isClusterFault } from '../faults.ts'
 import { describeMissingOffsets, describeRefusedCommits } from '../scenario/offsetsTopic.ts'
 import { failoverOf } from '../scenario/types.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
@@ -128,7 +128,7 @@ function occursIn(scenario: Scenario, occasion: Occasion): boolean {
     case 'broker fails':
       return faultKinds.some((kind) => !isConsumerFault(kind))
     case 'broker shuts down':
-      return faultKinds.some((kind) => ['rolling restart', 'restart', 'shut down'].includes(kind))
+      return faultKinds.some((kind) => effectOnBroker(kind).ends === 'shutDown')
     case 'controller fails':
       return faultKinds.some((kind) => canHitController(kind, scenario))
     case 'zone fails':

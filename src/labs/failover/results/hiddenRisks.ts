@@ -16,12 +16,14 @@ import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { type RunFacts, USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { effectOnBroker, isAbrupt } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { requestTimeOf } from '../../../simulation/cluster/input/world.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../shared/group/faults.ts'
 import { compileMembers } from '../../shared/group/scenario/compile.ts'
 import { skipDoubtsAbout } from '../../shared/group/skipRisk.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
+import { compoundFaults } from '../faults.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
 import { saturatesLink } from './readings.ts'
@@ -48,7 +50,9 @@ function checkSkippedRecord({ scenario }: RunFacts, readings: Readings, requirem
   // There is one only if the requirement is about skipped records, and allows none.
   const [doubt] = skipDoubtsAbout(requirement, readings)
   if (!doubt) return undefined
-  const hasCrash = scenario.world.faults.some(({ on, kind }) => on && (kind === 'crash' || kind === 'stop zone'))
+  const crashesConsumer = (kind: string): boolean =>
+    kind === 'crash' || compoundFaults.get(kind)?.ofConsumer === 'crash'
+  const hasCrash = scenario.world.faults.some(({ on, kind }) => on && crashesConsumer(kind))
   return hasCrash && commitsUnfinishedIn(scenario) ? doubt : undefined
 }
 
@@ -168,10 +172,11 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
 function losesLeaderAbruptly(scenario: Scenario, { expired: expiredSessions }: Readings): boolean {
   const { faults, assignments } = trialInputOf(scenario)
   // A broker that only hangs is not replaced unless its session expires.
-  const abruptKinds = expiredSessions?.value ? ['kill', 'black hole', 'pause', 'isolate'] : ['kill']
+  const replacesBroker = (kind: string): boolean =>
+    expiredSessions?.value ? isAbrupt(kind) : effectOnBroker(kind).ends === 'kill'
   // Each assignment lists the brokers of a partition’s replicas, the leader first.
   const leadersWithFollowers = assignments.filter((replicas) => replicas.length > 1).map(([leader]) => leader)
-  return faults.some(({ kind, broker }) => abruptKinds.includes(kind) && leadersWithFollowers.includes(broker))
+  return faults.some(({ kind, broker }) => replacesBroker(kind) && leadersWithFollowers.includes(broker))
 }
 
 /** Records without a size never fill the buffer. Real ones can, either while writes stop or because the producer is overloaded. */
@@ -255,8 +260,8 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
   const mayGiveUp = isKRaft && setting(keys.registration) <= setting(keys.session)
   if (!mayGiveUp) return undefined
   const restartsBroker = trialInputOf(scenario).faults.some(({ kind, until }) => {
-    if (kind === 'kill' || kind === 'shut down') return until < Infinity
-    return kind === 'restart' || kind === 'rolling restart'
+    const { state, ends } = effectOnBroker(kind)
+    return state === 'down' ? until < Infinity : ends !== undefined
   })
   if (!restartsBroker) return undefined
   return {

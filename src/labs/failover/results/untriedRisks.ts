@@ -8,6 +8,7 @@ import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { effectOnBroker, isAbrupt } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { ClusterFault, FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { PROCESS } from '../../../simulation/cluster/trace/events.ts'
@@ -20,8 +21,6 @@ import { UNFETCHED_NOTE } from './hiddenRisks.ts'
 /** From this many records per second on, a producer's buffer can fill during a failover. */
 const BUSY_RECORDS_PER_SECOND = 1000
 const LONG_OUTAGE_MS = 5000
-/** These faults give a leader no time to hand over its partitions. */
-const ABRUPT_FAULT_KINDS = ['kill', 'pause', 'black hole']
 
 /** Returns a note for each risk that the run of a variant leaves untried. */
 export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: number): LabNote[] {
@@ -71,7 +70,7 @@ function noteFaultOfFollower(scenario: Scenario, { input }: FailoverRun): string
 /** Returns a note if a leader fails without acks=all, and happens to lose nothing. */
 function noteUnfetchedRecords({ input, counts }: FailoverRun): LabNote | undefined {
   if (input.config.waitsForIsr || counts.lost !== 0) return undefined
-  const hasAbruptFault = input.faults.some(({ kind }) => ABRUPT_FAULT_KINDS.includes(kind))
+  const hasAbruptFault = input.faults.some(({ kind }) => isAbrupt(kind) && effectOnBroker(kind).state !== 'isolated')
   if (!hasAbruptFault || !hitsLeader(input)) return undefined
   return {
     id: UNFETCHED_NOTE,
@@ -84,13 +83,15 @@ function noteUnfetchedRecords({ input, counts }: FailoverRun): LabNote | undefin
 
 /** Returns the faults that affect a whole broker, and not only its replication. */
 function listBrokerFaults(input: FailoverInput): ClusterFault[] {
-  return input.faults.filter(({ kind }) => kind !== 'cut replication')
+  return input.faults.filter(({ kind }) => effectOnBroker(kind).state !== 'cut')
 }
 
 /** Returns whether a fault hits a broker that leads a partition at the start. */
 function hitsLeader(input: FailoverInput): boolean {
   const leaders = input.assignments.map(([leader]) => leader)
-  return listBrokerFaults(input).some(({ kind, broker }) => kind === 'rolling restart' || leaders.includes(broker))
+  return listBrokerFaults(input).some(
+    ({ kind, broker }) => effectOnBroker(kind).hitsAllBrokers || leaders.includes(broker),
+  )
 }
 
 /** Returns a note if, of two zones, only the one with fewer controllers fails. */

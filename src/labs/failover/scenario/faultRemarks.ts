@@ -14,6 +14,7 @@ import {
 } from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { remarkOnConsumerFault } from '../../shared/group/scenario/faultRemarks.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
@@ -96,14 +97,14 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
   const { nodes } = scenario.world
   const { kind, node } = fault
   if (node >= nodes.length) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
+  const { ends, hitsAllBrokers } = effectOnBroker(kind)
   // A rolling restart hits all brokers, so the state of this one does not matter.
-  if (kind === 'rolling restart') return undefined
+  if (hitsAllBrokers) return undefined
 
   const { name } = nodes[node]
   if (isBrokerDownThroughout(fault, scenario)) return alreadyDown(name, fault.at)
   // A controlled shutdown needs a process that runs and reaches its controller.
-  const isControlledShutdown = kind === 'shut down' || kind === 'restart'
-  if (isControlledShutdown && isBrokerSilentForGood(fault, scenario))
+  if (ends === 'shutDown' && isBrokerSilentForGood(fault, scenario))
     return noEffect(
       `${name} is already frozen or offline, and does not come back`,
       'Set an end time for the other fault.',
@@ -126,7 +127,8 @@ function isBrokerDownThroughout({ kind, node, at, until = Infinity }: Fault, sce
   return faults.some((other) => {
     // An earlier shutdown only counts against another shutdown, because a kill also ends a broker that is still
     // shutting down.
-    const takesBrokerDown = other.kind === 'kill' || (other.kind === 'shut down' && kind === 'shut down')
+    const { state, ends } = effectOnBroker(other.kind)
+    const takesBrokerDown = state === 'down' && (ends === 'kill' || effectOnBroker(kind).ends === 'shutDown')
     const coversFault = other.at < at && until <= (other.until ?? Infinity)
     const isUndoneByRestart = restarts.some((restart) => other.at <= restart.at && restart.at <= until)
     return takesBrokerDown && coversFault && !isUndoneByRestart
@@ -135,7 +137,7 @@ function isBrokerDownThroughout({ kind, node, at, until = Infinity }: Fault, sce
 
 /** Returns whether a fault without an end has already frozen the broker, or cut it off, when this one starts. */
 function isBrokerSilentForGood({ node, at }: Fault, scenario: Scenario): boolean {
-  const silences = faultsOfBroker(scenario, node).filter(({ kind }) => kind === 'pause' || kind === 'black hole')
+  const silences = faultsOfBroker(scenario, node).filter(({ kind }) => effectOnBroker(kind).state === 'silent')
   return silences.some((silence) => silence.at <= at && silence.until === undefined)
 }
 

@@ -7,7 +7,7 @@
 import { arrayOf } from '../../../base/core/arrays.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { isClusterFault } from '../faults.ts'
+import { effectOnBroker, isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
 import type { Assignments } from './placement.ts'
 import type { CompleteFailover } from './types.ts'
 
@@ -38,7 +38,7 @@ function kindsOfPartitions(
   faults: readonly Fault[],
 ): (replicas: readonly number[]) => string {
   const byBroker = groupBy(
-    faults.filter(({ kind }) => kind !== 'rolling restart'),
+    faults.filter(({ kind }) => !effectOnBroker(kind).hitsAllBrokers),
     ({ node }) => node,
   )
   const faultsOf = (broker: number): string =>

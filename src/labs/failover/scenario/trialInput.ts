@@ -1,5 +1,6 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { compile } from './compile.ts'
 import { reductionOf } from './reduction.ts'
@@ -11,4 +12,4 @@ export const trialInputOf = memoize(
 
 /** Whether the process of a broker ends or stops responding. */
 export const losesBroker = (scenario: Scenario): boolean =>
-  trialInputOf(scenario).faults.some(({ kind }) => kind !== 'cut replication')
+  trialInputOf(scenario).faults.some(({ kind }) => effectOnBroker(kind).state !== 'cut')

@@ -3,23 +3,17 @@
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
+import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import type { Controllers } from '../../../simulation/cluster/input/world.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
+import { compoundFaults } from '../faults.ts'
 import { type CompleteFailover, failoverOf, zoneNames } from './types.ts'
 
-/** What the fault of a zone or a controller does to each process that it affects. */
-const brokerKinds = new Map([
-  ['stop zone', 'kill'],
-  ['cut zone', 'black hole'],
-  ['kill controller', 'kill'],
-  ['cut controller', 'black hole'],
-])
-
-export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => kind === 'stop zone' || kind === 'cut zone'
+export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => compoundFaults.get(kind)?.target === 'zone'
 
 export const isControllerFault = ({ kind }: Pick<Fault, 'kind'>): boolean =>
-  kind === 'kill controller' || kind === 'cut controller'
+  compoundFaults.get(kind)?.target === 'controller'
 
 /** Of a broker, a controller or a consumer, by its index. */
 export const zoneOf = (index: number, zones: number): string => zoneNames[index % zones]
@@ -46,7 +40,7 @@ export function faultsByBroker(
   // The fault of a missing broker has no effect, even if a variant turns it on.
   const ofNoBroker = (fault: Fault): Fault => ({ ...fault, node: brokers, on: false })
   const parts = faults.map((fault): Fault[] => {
-    const kind = brokerKinds.get(fault.kind)
+    const kind = compoundFaults.get(fault.kind)?.ofBroker
     if (!kind) return [isConsumerFault(fault.kind) ? ofNoBroker(fault) : fault]
     if (isControllerFault(fault)) {
       const node = controllerIndexOf(fault.controller, workload)
@@ -68,14 +62,14 @@ export function controllersOf(
   const combined = combinedCountOf(workload, brokers)
   const outages = faults.flatMap((fault, index) => {
     const { on, at, until = Infinity } = fault
-    const kind = brokerKinds.get(fault.kind)
+    const kind = compoundFaults.get(fault.kind)?.ofBroker
     if (!on || !kind) return []
     const members = isZoneFault(fault)
       ? membersOf(fault, count, zones)
       : [controllerIndexOf(fault.controller, workload)]
     return members
       .filter((controller) => combined <= controller && controller < count)
-      .map((controller) => ({ controller, index, at, until, endsProcess: kind === 'kill' }))
+      .map((controller) => ({ controller, index, at, until, endsProcess: effectOnBroker(kind).ends === 'kill' }))
   })
   return combinedNodes || outages.length > 0
     ? { count, combined, active: controllerIndexOf(undefined, workload), outages }

@@ -5,6 +5,7 @@ import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { ClientInput, ClientWorld, ProducerWorld } from '../../client/input/world.ts'
 import type { GroupWorld } from '../../group/input/world.ts'
 import type { ClusterBehavior } from './behavior.ts'
+import type { ClusterFaultKind } from './faultEffects.ts'
 import type { Scale, SendSteps } from './scale.ts'
 
 /** The values in force under the variant's release and mode. */
@@ -205,16 +206,6 @@ export function effectiveMinIsr(input: FailoverInput, partition: number, replica
 /** The last time at which a fault of a broker or a controller starts or ends. */
 export const faultsEndIn = ({ faults, controllers }: FailoverInput): number =>
   Math.max(0, ...[...faults, ...(controllers?.outages ?? [])].map(({ at, until }) => (until < Infinity ? until : at)))
-
-export type ClusterFaultKind =
-  | 'kill'
-  | 'shut down'
-  | 'restart'
-  | 'pause'
-  | 'black hole'
-  | 'cut replication'
-  | 'rolling restart'
-  | 'isolate'
 
 export type GroupedInput = FailoverInput & { readonly group: GroupInput }
 
