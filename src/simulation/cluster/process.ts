@@ -8,12 +8,12 @@
 // metadata still names it as the leader, so a client learns of the election only from another broker.
 // Up to Kafka 2.6, its attempt to shrink the ISR ends those acknowledgments (`lockForShrink` in replica.ts).
 
-import { type FaultState } from './input/faultEffects.ts'
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Selector } from '../network/selector.ts'
 import type { Context } from './context.ts'
 import type { ClusterMetadata, Controller } from './controller.ts'
+import type { FaultState } from './input/faultEffects.ts'
 import { PROCESS, type ProcessState } from './trace/events.ts'
 import * as rule from './trace/rules.ts'
 
