@@ -143,6 +143,8 @@ export type PresetAnswer = {
   readonly text: string
   /** The events that they name. */
   readonly moments?: { readonly [name: string]: string }
+  /** It is a yes or a no, so the page puts the preset's question before it. */
+  readonly isYesOrNo?: true
   /** It is about something that no edit can follow, such as a recording. */
   readonly needsUnchanged?: true
   /** It also holds with another number of nodes. */

@@ -22,7 +22,7 @@ import { isStopped, type Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
 import type { ShownRun } from '../view.ts'
 import { fallbackExplanationOf } from './fallback.ts'
-import { answerOf, prependQuestion } from './presetAnswer.ts'
+import { answerOf, answerWithQuestionOf } from './presetAnswer.ts'
 import type { WrittenExplanation } from './table.ts'
 
 export type ExplanationLine = WrittenExplanation & {
@@ -42,8 +42,8 @@ const getCache = memoize((_: Run['readings'][number]) => new Map<string, Written
 
 /** Returns the lines for the page and its images. There is always at least one. */
 export function explanationLinesOf(run: ShownRun, compared: Compared): ExplanationLine[] {
-  const answer = answerOf(run, compared)
-  if (answer) return [{ text: prependQuestion(answer, run.scenario) }]
+  const answer = answerWithQuestionOf(run, compared)
+  if (answer) return [{ text: answer }]
 
   // The lines explain the measure that the headline starts with.
   const measureId = storyMeasureOf(run, compared)

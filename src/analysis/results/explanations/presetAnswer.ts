@@ -34,13 +34,21 @@ import type { Compared, ComparedVariant, PresetAnswer } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
 
-/** Matches the start of `Yes. Each broker hands over…` or `Not with these steps`. */
-const STARTS_WITH_YES_OR_NO = /^((Yes|No)[,.:]|Not with )/
+type FoundAnswer = Pick<PresetAnswer, 'text' | 'isYesOrNo'>
+
 /** Matches the `v2` of `v2.failed = 0`, and captures its number. */
 const VARIANT_REFERENCE = /\bv(\d)\b/g
 
 /** Returns the text of the answer. Returns undefined if the run supports none, or did not test the question. */
-export function answerOf(run: Run, compared: Compared): string | undefined {
+export const answerOf = (run: Run, compared: Compared): string | undefined => findAnswer(run, compared)?.text
+
+/** Returns the same text, but a yes or a no follows its question. */
+export function answerWithQuestionOf(run: Run, compared: Compared): string | undefined {
+  const answer = findAnswer(run, compared)
+  return answer?.isYesOrNo ? `${sourcePresetOf(run.scenario)?.question} ${answer.text}` : answer?.text
+}
+
+function findAnswer(run: Run, compared: Compared): FoundAnswer | undefined {
   const { scenario, model } = run
   const sourcePreset = sourcePresetOf(scenario)
   if (!sourcePreset) return undefined
@@ -63,13 +71,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   const fittingAnswers = answers.filter(
     (answer) => fitsEdits(run, preset, answer) && isAboutCompared(run, compared, answer),
   )
-  return firstSupported(fittingAnswers, run)?.text
-}
-
-/** Returns an answer after its question if it starts with a yes or a no, and otherwise the answer alone. */
-export function prependQuestion(answer: string, scenario: Scenario): string {
-  if (!STARTS_WITH_YES_OR_NO.test(answer)) return answer
-  return `${sourcePresetOf(scenario)?.question} ${answer}`
+  return firstSupported(fittingAnswers, run)
 }
 
 /** Returns the first answer whose conditions are true, in variants that tested them. Its text has the numbers of the run. */
@@ -88,17 +90,17 @@ function answerQuestion(
   preset: Preset,
   answers: readonly PresetAnswer[],
   variants: readonly ComparedVariant[],
-): string | undefined {
+): FoundAnswer | undefined {
   if (!variants.every(({ index }) => hasClientsAndFaultsOf(preset.scenario, run.scenario, index))) return undefined
-  const texts: string[] = []
+  const found: PresetAnswer[] = []
   for (const { index } of variants) {
     if (!isTested(run, index)) return undefined
     const answer = findFirstTrue(answers, isolateWorstRun(run, index))
     if (!answer) return undefined
-    texts.push(answer.text)
+    found.push(answer)
   }
-  if (new Set(texts).size === 1) return texts[0]
-  return variants.map((variant, position) => formatVariantPrefix(variant) + texts[position]).join(' ')
+  if (found.every(({ text }) => text === found[0].text)) return found[0]
+  return { text: variants.map((variant, position) => formatVariantPrefix(variant) + found[position].text).join(' ') }
 }
 
 /** Returns whether the user's edits leave the situation that the answer of an example was written for. */
