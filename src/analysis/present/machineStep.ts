@@ -30,8 +30,8 @@ type Exit = { readonly name: string; readonly state: string; readonly timeout: s
  */
 function exitOf(run: ShownRun, compared: Compared, variant: number, at: number): Exit | undefined {
   const { machine, step } = storyMomentOf(run, compared, variant) ?? {}
-  if (!machine || !step?.from || !step.isFailure) return undefined
+  if (!machine || !step?.from || !step.isUsualTimeout) return undefined
   if (!machinesIn(run, variant).some((each) => stepAt(each, at).state === step.from)) return undefined
   const timeout = machine.diagram[step.from][step.state]
-  return timeout === step.label ? { name: variantName(run.scenario, variant), state: step.from, timeout } : undefined
+  return { name: variantName(run.scenario, variant), state: step.from, timeout }
 }

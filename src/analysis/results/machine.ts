@@ -17,6 +17,8 @@ export type MachineStep = {
   readonly label?: string | undefined
   /** A timeout or a fault caused it. */
   readonly isFailure?: boolean
+  /** The timeout that the diagram names for this transition caused it. Only a connection's machine says so. */
+  readonly isUsualTimeout?: boolean
 }
 
 export type Machine = {

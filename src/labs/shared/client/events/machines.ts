@@ -24,12 +24,25 @@ const CLOSED = 'DISCONNECTED'
 /** What a release has: the check of API versions since 0.10.2, and the timeouts of KIP-601 and KIP-19. */
 type Features = Readonly<Record<'checksVersions' | 'hasSetupTimeout' | 'hasRequestTimeout', boolean>>
 
+/** The timeouts that the diagram names. */
+type Timeout = 'kernel' | 'setup' | 'request'
+
+/** Returns the timeout that ends a connection which is stuck in a state. */
+function usualTimeoutIn(state: string, { hasSetupTimeout, hasRequestTimeout }: Features): Timeout {
+  if (state === 'CONNECTING') return hasSetupTimeout ? 'setup' : 'kernel'
+  return hasRequestTimeout ? 'request' : 'kernel'
+}
+
+const nameTimeout = (trace: Trace, timeout: Timeout): string =>
+  ({ kernel: 'kernel timeout', setup: 'setup timeout', request: termsOf(trace).requestTimeout })[timeout]
+
 /** Kafka: clients/ConnectionState and ClusterConnectionStates. */
-function diagramOf({ checksVersions, hasSetupTimeout, hasRequestTimeout }: Features, trace: Trace): Diagram {
-  const ofSetup = { DISCONNECTED: hasSetupTimeout ? 'setup timeout' : 'kernel timeout' }
-  const ofRequest = { DISCONNECTED: hasRequestTimeout ? termsOf(trace).requestTimeout : 'kernel timeout' }
+function diagramOf(features: Features, trace: Trace): Diagram {
+  const ofSetup = { DISCONNECTED: nameTimeout(trace, usualTimeoutIn('CONNECTING', features)) }
+  const ofRequest = { DISCONNECTED: nameTimeout(trace, usualTimeoutIn('READY', features)) }
   const start = { DISCONNECTED: { CONNECTING: 'connect' } }
-  if (!checksVersions) return { ...start, CONNECTING: { CONNECTED: 'SYN-ACK', ...ofSetup }, CONNECTED: ofRequest }
+  if (!features.checksVersions)
+    return { ...start, CONNECTING: { CONNECTED: 'SYN-ACK', ...ofSetup }, CONNECTED: ofRequest }
   return {
     ...start,
     CONNECTING: { CHECKING_API_VERSIONS: 'SYN-ACK', ...ofSetup, READY: 'SYN-ACK' },
@@ -39,13 +52,17 @@ function diagramOf({ checksVersions, hasSetupTimeout, hasRequestTimeout }: Featu
 }
 
 /** By the rule of the event that ends a connection. */
-const endingsIn = (trace: Trace): { readonly [rule: string]: string | undefined } => ({
-  'kernel-gave-up': 'kernel timeout',
-  'data-gave-up': 'kernel timeout',
+const timeoutsByRule: { readonly [rule: string]: Timeout | undefined } = {
+  'kernel-gave-up': 'kernel',
+  'data-gave-up': 'kernel',
+  'setup-timed-out': 'setup',
+  'setup-timed-out-lazily': 'setup',
+  'request-timed-out': 'request',
+}
+
+/** The labels of the other rules that end a connection. */
+const otherEndings: { readonly [rule: string]: string | undefined } = {
   'keepalive-gave-up': 'TCP keepalive',
-  'setup-timed-out': 'setup timeout',
-  'setup-timed-out-lazily': 'setup timeout',
-  'request-timed-out': termsOf(trace).requestTimeout,
   'api-versions-timed-out': 'ApiVersions timeout',
   'produce-expired': 'record expires',
   'broker-dropped': 'not in metadata',
@@ -61,7 +78,7 @@ const endingsIn = (trace: Trace): { readonly [rule: string]: string | undefined 
   'broker-closed-on-error': 'broker closes',
   'rebootstrap-triggered': 'rebootstrap',
   'rebootstrap-required': 'rebootstrap',
-})
+}
 
 /** The diagram has one state for all those in which there is no connection. */
 export const isOpenState = (state: string): boolean => !['ABSENT', CLOSED, 'AUTHENTICATION_FAILED'].includes(state)
@@ -91,9 +108,8 @@ function toneOfAttempt(trace: Trace, row: number, next: number | undefined, conn
     : 'kernel'
 }
 
-function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram): MachineStep[] {
+function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram, features: Features): MachineStep[] {
   const steps: MachineStep[] = [{ at: 0, row: -1, state: CLOSED, tone: 'backoff' }]
-  const endings = endingsIn(trace)
   const connects = all.filter((row) => hasKind(trace, row, CONNECT))
   const rows = shownRows(
     trace,
@@ -107,8 +123,12 @@ function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram): Machin
       const from = wordAt(trace, row, 'from').replace('ABSENT', CLOSED)
       steps.push({ at, row, state: to, tone, from, label: diagram[from]?.[to] ?? 'connect' })
     } else if (last.state !== CLOSED) {
-      const label = endings[ruleOf(trace, Math.max(causeOf(trace, row), 0)).id]
-      addStep(steps, diagram, { at, row, state: CLOSED, tone: 'backoff', label: label ?? 'close', isFailure: !!label })
+      const rule = ruleOf(trace, Math.max(causeOf(trace, row), 0)).id
+      const timeout = timeoutsByRule[rule]
+      const label = timeout ? nameTimeout(trace, timeout) : otherEndings[rule]
+      const isUsualTimeout = timeout === usualTimeoutIn(last.state, features)
+      const cause = { label: label ?? 'close', isFailure: label !== undefined, isUsualTimeout }
+      addStep(steps, diagram, { at, row, state: CLOSED, tone: 'backoff', ...cause })
     }
   }
   return steps
@@ -139,7 +159,7 @@ export function connectionMachines(trace: Trace, features: Features): Machine[] 
           names: [name, `broker ${host + 1}`],
           subjects: trace.subjects.flatMap((subject, n) => (subject.host === host ? n : [])),
           isConnection: true,
-          ...withStateNames(trace, diagram, stepsOf(trace, rows.get(host) ?? [], diagram)),
+          ...withStateNames(trace, diagram, stepsOf(trace, rows.get(host) ?? [], diagram, features)),
         }
       : [],
   )
