@@ -11,7 +11,7 @@
 // The tested value is the one that Kafka or librdkafka gets, and the written value is the one in the file.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
+import { capitalize, lowerFirstWord } from '../../base/core/text/grammar.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import type { LibrdkafkaClient } from '../../base/kafka/librdkafka/definitions.ts'
@@ -82,8 +82,6 @@ const REQUEST_TIMEOUT_MARGIN_MS = 5000
 const CLIENT_INPUT = /^(kafka|bootstrapServers|call\..*timeout)$/
 /** Matches a key such as `group.consumer.min.session.timeout.ms`. */
 const BOUND_KEY = /\.(min|max)\./
-/** Matches the first letter of `Request timeout`, but not that of `Kafka release` or `DNS cache`. */
-const CAPITAL_OF_ORDINARY_WORD = /^(?!Kafka)[A-Z](?=[a-z]+\b)/
 
 /** The owner of a setting that does not declare one, by what the lab simulates. */
 const usualOwners: { readonly [component in Component]: Owner } = {
@@ -156,13 +154,14 @@ function findHint(key: string, value: string): string | undefined {
 function describeStep(step: ValueChange): string {
   if (addsRacks(step)) return RACKS_CHANGE
   const { input, from, to } = step
-  const labelWithoutOwner = input.label.replace(/^Consumer /, '')
-  const name = labelWithoutOwner.replace(CAPITAL_OF_ORDINARY_WORD, (letter) => letter.toLowerCase())
+  const label = input.labelWithoutOwner ?? input.label
+  // The label of the release starts with the name Kafka.
+  const name = input.id === 'kafka' ? label : lowerFirstWord(label)
   return `${name} ${formatStepValue(input, from)} → ${formatStepValue(input, to)}`
 }
 
 function formatStepValue(input: Input, value: Value): string {
-  const isWholeMebibytes = input.note === 'bytes' && Number(value) % MIB === 0
+  const isWholeMebibytes = input.bounds?.unit === 'bytes' && Number(value) % MIB === 0
   return isWholeMebibytes ? `${Number(value) / MIB} MiB` : formatInputValue(input, value)
 }
 

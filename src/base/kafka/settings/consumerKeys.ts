@@ -28,6 +28,8 @@ export const prefixedKeys: readonly string[] = [
 /** The key of a consumer's setting among those of a cluster. */
 export const consumerKey = (key: string): string => (prefixedKeys.includes(key) ? CONSUMER_PREFIX + key : key)
 
+export const hasConsumerPrefix = (key: string): boolean => key.startsWith(CONSUMER_PREFIX)
+
 /** The default of the cluster, which the offsets topic has. Without the prefix, it is the value of the topic. */
 export const CLUSTER_MIN_ISR_KEY = 'broker.min.insync.replicas'
 
@@ -36,6 +38,6 @@ export const OWN_SESSION_KEY = 'broker.broker.session.timeout.ms'
 
 /** The name in Kafka. */
 export const withoutPrefix = (key: string): string =>
-  key.startsWith(CONSUMER_PREFIX) || key === CLUSTER_MIN_ISR_KEY || key === OWN_SESSION_KEY
+  hasConsumerPrefix(key) || key === CLUSTER_MIN_ISR_KEY || key === OWN_SESSION_KEY
     ? key.slice(key.indexOf('.') + 1)
     : key

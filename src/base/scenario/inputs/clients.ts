@@ -14,6 +14,7 @@ export const isClientInput = ({ id }: Pick<Input, 'id'>): boolean =>
 export const clientInput = (role: ClientRole): Input => ({
   id: clientInputIds[role],
   label: role === 'producer' ? 'Producer client' : 'Consumer client',
+  labelWithoutOwner: role === 'producer' ? undefined : 'Client',
   help: `The library of the ${role}. Confluent’s Python, Go and .NET clients use librdkafka.`,
   choices: ({ variants }, variant) =>
     clients.map((client) => [client, clientNameOf({ ...variants[variant], clients: { [role]: client } }, role)]),

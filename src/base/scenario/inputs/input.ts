@@ -18,6 +18,8 @@ export type Input = InputOptions & {
   /** A setting's id is its Kafka key, and a sysctl's id is its name. */
   readonly id: string
   readonly label: string
+  /** It replaces `label` below a heading that names the owner: `Request timeout` for `Consumer request timeout`. */
+  readonly labelWithoutOwner?: string | undefined
   /** Variants cannot have values of their own. */
   readonly isShared?: true
   /** It is a number of nodes. A change adds or removes nodes, together with their faults. */

@@ -9,6 +9,7 @@
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
+import { hasConsumerPrefix, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { librdkafkaLabels } from '../../kafka/settings/declared/librdkafka.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
@@ -89,6 +90,7 @@ export function settingInput(
   return {
     id: key,
     label,
+    ...(hasConsumerPrefix(key) && { labelWithoutOwner: chooseLabelWithoutOwner(key, settings) }),
     ...(note && { note }),
     ...(declared.slider && { range: fitSliderToLibrdkafka(declared.slider, key, settings) }),
     ...(settings.some(hasWords) ? { choices: listChoices } : { bounds: findSharedBounds(key, settings) }),
@@ -158,13 +160,19 @@ function chooseLabel(inputKey: string, settings: readonly SettingRow[]): string 
   return librdkafkaLabels[settings[0].key] || usualLabel
 }
 
+/** Returns the label that a consumers' setting would have without its prefix. */
+function chooseLabelWithoutOwner(inputKey: string, settings: readonly SettingRow[]): string {
+  const unprefixedSettings = settings.map((setting) => ({ ...setting, key: withoutPrefix(setting.key) }))
+  return chooseLabel(withoutPrefix(inputKey), unprefixedSettings)
+}
+
 /** Returns the word after the label: the unit of a size, or the process that has the setting, such as `broker`. */
 function chooseNote(inputKey: string, label: string, component: Component): string | undefined {
   if (declaredSetting(inputKey).unit === 'bytes') return inputKey === QUEUE_KBYTES_KEY ? 'kilobytes' : 'bytes'
   // A cluster mixes the settings of clients, topics, brokers and the controller. Only there does the user need to know
   // whose setting this is, and only if the label does not say so already.
   if (component !== 'cluster') return undefined
-  const isLabelSpecific = label.startsWith('Consumer ') || label.includes('(')
+  const isLabelSpecific = hasConsumerPrefix(inputKey) || label.includes('(')
   return isLabelSpecific ? undefined : ownersOf(component, inputKey)[0]
 }
 
