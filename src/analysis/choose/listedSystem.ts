@@ -53,7 +53,9 @@ export function isListedSystem(scenario: Scenario, choice: TimeoutChoice): boole
   const client = clientOfChoice(choice, scenario)
   const listedSystem = buildSystem(choice, client)
   const withDefaultTimeout = resetSetting(scenario, keyOfChoice(choice, client))
-  return scenario.title === listedSystem.title && !differsFromPreset(listedSystem, withDefaultTimeout)
+  // The title is a stored value like the others. A user who edits it makes the system their own.
+  const isRenamed = scenario.title !== listedSystem.title
+  return !isRenamed && !differsFromPreset(listedSystem, withDefaultTimeout)
 }
 
 function buildSystem(choice: TimeoutChoice, client: Client): Scenario {
