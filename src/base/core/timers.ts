@@ -25,6 +25,8 @@ export type Timer = {
   readonly within?: string | undefined
   /** Its name above its key, if `name` would only repeat the key: `Call of send()`. */
   readonly title?: string | undefined
+  /** Its name on a bar in Messages, if `name` would not read as a timer there: `Linger timer`. */
+  readonly barName?: string
   /** What happens if a record does not have to wait for it: `send() returns at once`. */
   readonly withoutWait?: string | undefined
   /** What happens to it when its node is killed: `heartbeats stop`. A figure draws such a timer on the node that fails. */
@@ -63,6 +65,8 @@ export type Timer = {
   readonly sends?: string
   /** The name of the lane with the events that it checks at each expiry (timerChecks.ts). A lab has at most one such timer. */
   readonly checks?: string
+  /** The API of the request that it sends to a peer that fails such a check. */
+  readonly sendsApi?: string
 }
 
 /** Why a variant lacks a timer. A list of values shows these words in place of the value, and a lane has a sentence for each. */

@@ -127,6 +127,8 @@ export type ClusterMessage = MessageType &
     readonly to: string
     /** What the picture calls it, if that is not its API. */
     readonly label?: Words | undefined
+    /** Its name in Messages, if that says more than its API: `Vote granted`. */
+    readonly name?: string | undefined
     readonly sentAt: number
     /** When it arrives, or would have arrived. */
     readonly endsAt: number

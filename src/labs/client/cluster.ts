@@ -8,7 +8,6 @@
 import { isReply, type MessageType, type SequenceMessage } from '../../analysis/results/sequence.ts'
 import { type EventIndex, kindOf, restFieldsOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
-import type { Words } from '../../drawing/cluster/card.ts'
 import type { Action, ClusterBuilder, ClusterMessage, ClusterNode } from '../../drawing/cluster/cluster.ts'
 import { lossAction } from '../../drawing/cluster/faults.ts'
 import { ownCards } from '../../drawing/cluster/ownCards.ts'
@@ -79,7 +78,7 @@ function listMessages(client: Client, brokerCards: readonly Brokers[]): ClusterM
   return messages.map((message) => {
     const { at: sentAt, endsAt = sentAt } = message
     return {
-      label: labelWithSequence(trace, message.row, sequences),
+      ...labelWithSequence(trace, message.row, sequences),
       ...message,
       from: cardNameBySubject[message.from],
       to: cardNameBySubject[message.to],
@@ -96,14 +95,16 @@ function labelWithSequence(
   trace: Trace,
   event: EventIndex,
   sequences: ReturnType<typeof sequencesOf>,
-): Words | undefined {
+): Pick<ClusterMessage, 'label' | 'name'> {
   const isProduce = kindOf(trace, event) === kind.SEND && wordAt(trace, event, 'api') === 'PRODUCE'
   // A failed record restarts the sequence numbers, so they are known only up to that event.
-  if (!isProduce || event >= sequences.lastRow) return undefined
+  if (!isProduce || event >= sequences.lastRow) return {}
   // The remaining fields of the event list the batches in the request. `numbers` has the sequence number of each batch.
   const firstBatch = restFieldsOf(trace, event)[0]
   const sequence = sequences.numbers.at(firstBatch)
-  return sequence === undefined ? undefined : [`Produce, seq ${sequence}`, `seq ${sequence}`]
+  if (sequence === undefined) return {}
+  const name = `Produce, seq ${sequence}`
+  return { name, label: [name, `seq ${sequence}`] }
 }
 
 /** Returns a function that makes the edit "Lose this message", or undefined if the message is lost already or cannot be. */

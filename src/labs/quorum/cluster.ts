@@ -8,7 +8,6 @@ import { NONE } from '../../base/core/trace/eventKinds.ts'
 import { fieldOf, NO_EVENT, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { type FaultSite, hostIdOf } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
-import type { Words } from '../../drawing/cluster/card.ts'
 import type {
   Action,
   ClusterBuilder,
@@ -170,7 +169,7 @@ function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessa
     ...message,
     from: trace.subjects[message.from].name,
     to: trace.subjects[message.to].name,
-    label: labelVote(trace, message),
+    ...labelVote(trace, message),
     sentAt: at,
     // A message travels for at least 1 ms in the picture, even on a link without latency.
     endsAt: Math.max(endsAt, at + 1),
@@ -180,13 +179,17 @@ function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessa
 }
 
 /**
- * Labels a request for a vote with its epoch, and its response with the result. Returns undefined for other messages.
+ * Labels a request for a vote with its epoch, and its response with the result. Other messages keep their usual names.
  */
-function labelVote(trace: Trace, { api, kind, row: sendEvent, error }: SequenceMessage): Words | undefined {
-  if (api !== 'Vote' && api !== 'PreVote') return undefined
-  if (kind === 'request') return [`${api}, epoch ${fieldOf(trace, sendEvent, 'epoch')}`, api]
+function labelVote(
+  trace: Trace,
+  { api, kind, row: sendEvent, error }: SequenceMessage,
+): Pick<ClusterMessage, 'label' | 'name'> {
+  if (api !== 'Vote' && api !== 'PreVote') return {}
+  if (kind === 'request') return { label: [`${api}, epoch ${fieldOf(trace, sendEvent, 'epoch')}`, api] }
   const result = !error && isGranted(trace, sendEvent) ? 'granted' : 'rejected'
-  return [`${api} ${result}`, result]
+  const name = `${api} ${result}`
+  return { name, label: [name, result] }
 }
 
 /**

@@ -124,8 +124,7 @@ function timesOutBeforeResponse(bar: LifelineBar, request: ClusterMessage, respo
  * own word for it, such as `granted`. Any other message needs a name with its API, such as `Fetch response`.
  */
 function chooseShortName(message: ClusterMessage, isRequestDrawn: boolean): string {
+  if (!isRequestDrawn) return message.name ?? nameOfMessage(message)
   // The lab's label is absent, one text, or several with the shortest last.
-  const labels = [message.label ?? []].flat()
-  if (isRequestDrawn) return labels.at(-1) ?? 'response'
-  return labels.findLast((label) => label.startsWith(message.api)) ?? nameOfMessage(message)
+  return [message.label].flat().at(-1) ?? 'response'
 }

@@ -7,9 +7,7 @@ import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.
 import { type Hold, type MessageHistory, participantOf } from '../history.ts'
 import type { DiagramNote, LifelineBar, Phrase } from './parts.ts'
 
-/** An interval has the name of the message that it sends, so its bar must say that it is a timer. */
-const nameOf = ({ name, isInterval, sends }: Timer): string =>
-  isInterval && (sends === name || !name.includes(' ')) ? `${name} timer` : name
+const nameOf = ({ name, barName }: Timer): string => barName ?? name
 
 /** Returns the bar of a period. `ending` replaces the usual words at its end. */
 export function timerBar(

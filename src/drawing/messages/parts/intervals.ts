@@ -53,9 +53,8 @@ function listPeriodsOfNode(timer: TimerInRun, node: string, at: number): TimerPe
 
 /** Returns the peer's last Fetch, which is what the node checks, and the request that the node sends. Either can be missing. */
 function findMessagesOfCheck(history: MessageHistory, timer: TimerInRun, node: string, at: number): ClusterMessage[] {
-  // The timer is named after the API of its request.
   const sentNow = sentWithin(history, { from: at, to: at })
-  const request = sentNow.find((message) => message.from === node && message.api === timer.name)
+  const request = sentNow.find((message) => message.from === node && message.api === timer.sendsApi)
 
   const sentSoFar = sentWithin(history, { from: 0, to: at })
   const fetches = sentSoFar.filter((message) => isFetchReceivedBefore(message, node, at))

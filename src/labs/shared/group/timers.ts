@@ -69,13 +69,16 @@ export function groupTimers(world: GroupWorld): Timer[] {
       ),
       whenKilled: 'commits stop',
     },
-    interval(
-      'auto-commit',
-      'Auto-commit',
-      'consumer',
-      keys.autoCommitInterval,
-      commitsSync || config.autoCommitInterval === Infinity ? 'turned off' : undefined,
-    ),
+    {
+      ...interval(
+        'auto-commit',
+        'Auto-commit',
+        'consumer',
+        keys.autoCommitInterval,
+        commitsSync || config.autoCommitInterval === Infinity ? 'turned off' : undefined,
+      ),
+      barName: 'Auto-commit timer',
+    },
     interval('join-backoff', 'Join backoff', 'consumer', behavior.joinInterval ? undefined : keys.retryBackoff),
     timer('new-member', 'Join timeout', 'coordinator', undefined, onlyClassic ?? since(behavior.newMemberTimeout)),
   ]

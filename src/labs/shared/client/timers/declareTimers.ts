@@ -97,6 +97,7 @@ export function declareClientTimers(
       ...withinCall,
       isInterval: true,
       title: 'Wait for more records',
+      barName: 'Linger timer',
       withoutWait: 'the producer does not wait',
     },
     request: {
@@ -252,6 +253,7 @@ function declareKernelTimers({ kernel, faults }: World): Record<KernelTimerId, T
       ...declare('Retransmission'),
       otherKeys: [sysctlNames.linearTimeouts],
       term: 'retransmission timeout',
+      barName: 'Retransmission timer',
       rules: ['syn', 'syn-doubled', 'data-retransmitted'],
       isInterval: true,
     },
