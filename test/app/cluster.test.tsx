@@ -4,12 +4,12 @@ import { FaultMenu } from '../../src/app/faults/FaultMenu.tsx'
 import { StateMachine } from '../../src/app/machine/StateMachine.tsx'
 import { currentImage } from '../../src/app/share/downloads.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
-import { allLanesOf } from '../../src/app/state/results.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
 import { cursorTime, seek, selectLane } from '../../src/app/state/view/view.ts'
+import { visibleLaneGroups } from '../../src/app/state/view/visibleLanes.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
 import { fromLink } from '../../src/entry/library/index.ts'
 import { stubCanvas } from '../support/canvas.ts'
@@ -73,7 +73,8 @@ test('the state machine follows the cursor, the variant and the selected lane, a
   expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 2: CONNECTING/)
   act(() => seek(131_000))
   expect(machine.getByRole('img')).toHaveAccessibleName(/DISCONNECTED.*from CONNECTING: kernel timeout/)
-  const { lanes } = allLanesOf(appState().run)[1]
+  act(() => changeView({ eachNode: true }))
+  const { lanes } = visibleLaneGroups(appState())[1]
   act(() =>
     selectLane(
       1,

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, pictured, settled, showEachNode } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, pictured } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -51,34 +51,6 @@ test('Play starts at the beginning, and stays on a message of 1 ms long enough t
   await cluster(page, 'Kafka 3.9').waitFor()
   await page.getByRole('button', { name: 'Play' }).click()
   await page.waitForFunction(() => window.clocksWithMessage.filter((text) => /^0\.0\d\d s$/.test(text)).length >= 10)
-})
-
-test('a click on the label of a short wait zooms in', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 1400 })
-  await page.addInitScript(() => {
-    const { fillText } = CanvasRenderingContext2D.prototype
-    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
-      if (text.includes('↑ backoff'))
-        window.shortWait = this.getTransform()
-          .transformPoint({ x: x + 10, y })
-          .toJSON()
-      fillText.call(this, text, x, y)
-    }
-  })
-  await openLab(page, 'c1.mute.2')
-  await showEachNode(page)
-  await settled(page)
-  const { x, y } = await page.evaluate(() => window.shortWait)
-  // The nodes of the second variant are below the window.
-  await page
-    .locator('li.timeline-name')
-    .last()
-    .evaluate((name) => name.scrollIntoView({ block: 'center' }))
-  const box = await page.locator('.timeline-marks').boundingBox()
-  await page.mouse.click(box.x + x, box.y + y)
-  await expect
-    .poll(() => Number(/to=(\d+)/.exec(page.url())?.[1]) - Number(/from=(\d+)/.exec(page.url())?.[1]))
-    .toBeLessThan(3000)
 })
 
 for (const [width, height] of [

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, openViewMenu, showEachNode } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -15,8 +15,4 @@ test('a slow batch shows its consumer, and a longer poll interval keeps it in th
   await page.getByRole('textbox', { name: /Max poll interval/ }).fill('6000')
   await page.keyboard.press('Enter')
   await expect(headline(page)).toContainText(/for 5\ss/)
-
-  await (await openViewMenu(page)).getByRole('checkbox', { name: 'All lanes' }).check()
-  await expect(names.filter({ hasText: /^Partition \d/ })).not.toHaveCount(1)
-  await expect(names.filter({ hasText: /^Coordinator/ })).toBeVisible()
 })

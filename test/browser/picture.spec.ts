@@ -64,7 +64,7 @@ test('the picture follows a slider, nothing moves under the pointer, and the dra
   await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
 })
 
-test('the lanes by node open with a click, and the side column can be folded away', async ({ page }) => {
+test('the lanes of each node open with a click, and the side column can be folded away', async ({ page }) => {
   await openLab(page)
   await showEachNode(page)
   await expect(page.locator('li.timeline-name > span', { hasText: /^Broker \d/ })).toHaveCount(6)

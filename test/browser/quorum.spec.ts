@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { framesLater, holdTrials, openLab, openViewMenu, settled, showEachNode } from './lab.ts'
+import { holdTrials, openLab, settled, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -34,26 +34,9 @@ test.beforeEach(async ({ page }) => {
   await page.locator('.marked').waitFor({ state: 'attached' })
 })
 
-test('a compared variant has a leader lane and a lane for each node', async ({ page }) => {
+test('a compared variant has a lane for each node', async ({ page }) => {
   const names = page.locator('.timeline-group').nth(1).locator('.timeline-name:not([data-kind=timer])')
-  await expect(names).toHaveText([/^Elections/, /^Roles/, 'Leader', 'n1', 'n2', 'n3'])
-})
-
-test('hovering over a message shows its tooltip', async ({ page }) => {
-  await (await openViewMenu(page)).getByRole('checkbox', { name: 'All messages' }).check()
-  await page.keyboard.press('Escape')
-  await lane(page, 'n2').evaluate((name) => name.scrollIntoView({ block: 'center' }))
-  const { y } = await boxOf(lane(page, 'n2'))
-  const canvas = await boxOf(page.locator('canvas.timeline-marks'))
-  const tip = page.locator('.timeline-tip')
-  // The first responses cross the gap above n2's lane at about 515 ms.
-  let x = canvas.x + canvas.width * 0.27
-  await expect(async () => {
-    x += 4
-    await page.mouse.move(x, y - 8)
-    await framesLater(page)
-    expect(await tip.textContent()).toMatch(/^n[123] (sends|responds).*Fetch/)
-  }).toPass({ intervals: [20] })
+  await expect(names).toHaveText([/^Elections/, /^Roles/, /^n1/, /^n2/, /^n3/])
 })
 
 test('a double click on the bar of a healthy node adds a fault of that node', async ({ page }) => {

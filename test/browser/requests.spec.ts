@@ -124,11 +124,8 @@ const opened: Scenario = {
   view: { opened: ['partition 0', 50] },
 }
 
-test('a link restores the page of batches in an expanded partition', async ({ page }) => {
+test('a link with an expanded lane opens with the lanes of each node', async ({ page }) => {
   await openLab(page, linkTo(opened))
-  await expect(page.getByText('51 to 100 of 200')).toBeVisible()
-  await expect(page.getByText('Batch 50', { exact: true })).toBeVisible()
-  await page.getByRole('button', { name: 'Later batches' }).click()
-  await expect(page.getByText('Batch 100', { exact: true })).toBeVisible()
-  await expect.poll(() => new URL(page.url()).hash).toContain('opened=partition+0,101')
+  await expect(page.getByRole('checkbox', { name: 'Each node' })).toBeChecked()
+  await expect(page.locator('.timeline-name[data-kind=node]')).toContainText('Broker 1')
 })

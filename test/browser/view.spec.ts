@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { framesLater, holdTrials, openLab, openViewMenu, pixels, settled, showEachNode } from './lab.ts'
+import { framesLater, holdTrials, openLab, openViewMenu, settled } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -45,22 +45,10 @@ test('a click on a label keeps the View menu open, and Escape closes it', async 
   await expect(page.getByRole('button', { name: 'View', exact: true })).toBeFocused()
 })
 
-test('the View menu shows all messages, and a link restores that', async ({ page }) => {
-  await openLab(page, 'c1.answer.1')
-  const allMessages = (await openViewMenu(page)).getByLabel('All messages')
-  const before = await pixels(page)
-  await allMessages.check()
-  await expect.poll(async () => (await pixels(page)) === before).toBe(false)
-  await expect(page).toHaveURL(/allMessages=yes/)
-  await page.reload()
-  await openViewMenu(page)
-  await expect(allMessages).toBeChecked()
-})
-
 test('a checkbox of the View menu works as soon as it appears', async ({ page }) => {
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {
-      const box = document.querySelector('[aria-label="All messages"]')
+      const box = document.querySelector('[aria-label="Minimap"]')
       if (!box) return
       observer.disconnect()
       box.click()
@@ -70,19 +58,6 @@ test('a checkbox of the View menu works as soon as it appears', async ({ page })
   await openLab(page, 'c1.answer.1')
   await openViewMenu(page)
   await expect(page.locator('body')).toHaveAttribute('data-checked', 'true')
-})
-
-test('the View menu shows all lanes, and a link restores that', async ({ page }) => {
-  await openLab(page)
-  await showEachNode(page)
-  const lanes = page.locator('.timeline-name')
-  const mainCount = await lanes.count()
-  await (await openViewMenu(page)).getByLabel('All lanes').check()
-  await expect(page).toHaveURL(/allLanes=yes/)
-  await page.reload()
-  await expect.poll(() => lanes.count()).toBeGreaterThan(mainCount)
-  await (await openViewMenu(page)).getByLabel('All lanes').uncheck()
-  await expect(lanes).toHaveCount(mainCount)
 })
 
 test('the minimap selects a range, pans, zooms and centers', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Shorthand for lanes. A track is a mark type and one line per mark.
 
-import { shownLanes } from '../../src/analysis/results/picture/shownLanes.ts'
+import { type SequenceMessage, textOfMessage } from '../../src/analysis/results/sequence.ts'
 import type { Label } from '../../src/base/core/lanes/label.ts'
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
 
@@ -11,7 +11,7 @@ export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefin
 export type LaneSpec = readonly [
   name: string,
   about: string,
-  ...tracks: readonly (readonly [Mark | 'lost', ...(readonly MarkSpec[])])[],
+  ...tracks: readonly (readonly [Mark, ...(readonly MarkSpec[])])[],
 ]
 
 /** Tests write a label as its name and its details, with a dot between them: `leader · epoch 1`. */
@@ -26,20 +26,19 @@ export function readLabel(text: string): Label {
 
 let rows = 0
 
-function trackOf([mark, ...lines]: readonly [Mark | 'lost', ...(readonly MarkSpec[])], labels: string[]): Track {
+function trackOf([mark, ...lines]: readonly [Mark, ...(readonly MarkSpec[])], labels: string[]): Track {
   const sorted = [...lines].sort((a, b) => a[0] - b[0])
   const labelled = (text = '') => {
     if (!labels.includes(text)) labels.push(text)
     return labels.indexOf(text)
   }
   return {
-    mark: mark === 'lost' ? 'message' : mark,
+    mark,
     from: Float64Array.from(sorted, ([from]) => from),
     to: Float64Array.from(sorted, ([, to]) => to),
     tone: Uint8Array.from(sorted, ([, , tone = 'plain']) => tones.indexOf(tone)),
     label: Uint16Array.from(sorted, ([, , , label]) => labelled(label)),
     row: Int32Array.from(sorted, ([, , , , row = rows++]) => row),
-    lost: Uint8Array.from(sorted, () => Number(mark === 'lost')),
   }
 }
 
@@ -81,12 +80,12 @@ export const periodLines = ({ periods = [] }: LaneGroup, id: string, name?: stri
     .filter(({ timer, node, peer }) => timer === id && (name === undefined || name === node || name === peer))
     .map(({ armedAt, endedAt, deadline }) => `${armedAt}-${endedAt} of ${deadline - armedAt}`)
 
-/** The lanes of a variant that is open (`main`) or shows all lanes. */
-export const lanesAt = (group: LaneGroup, level: 'main' | 'all', measure = ''): LaneGroup =>
-  shownLanes([group], {
-    open: [0],
-    measures: [measure],
-    allLanes: level === 'all',
-    revealed: [],
-    opened: undefined,
-  })[0]
+/** The spans of a lane as `from-to tone label`, in ms. */
+export const spanLines = ({ tracks, labels }: Pick<Lane, 'tracks' | 'labels'>): string[] =>
+  tracks.flatMap(({ from, to, tone, label }) =>
+    Array.from(from, (at, i) => `${at}-${to[i]} ${tones[tone[i]]} ${writeLabel(labels[label[i]])}`),
+  )
+
+/** Messages as `sent-arrived text`, in ms. */
+export const messageLines = (messages: readonly SequenceMessage[]): string[] =>
+  messages.map((message) => `${message.at}-${message.endsAt} ${textOfMessage(message)}${message.isLost ? ' LOST' : ''}`)

@@ -24,7 +24,7 @@ export function brokenPartLaws(scenario: Scenario, applies: Applies = () => {}):
 function partsWithoutExpiry(run: Run, variant: number, applies: Applies): string[] {
   const { model, scenario, traces, readings } = run
   const { periods } = buildLanes(
-    partOf(scenario.lab, 'engine').lanes(traces[variant], model.compile(scenario, variant), 'main').builder,
+    partOf(scenario.lab, 'engine').lanes(traces[variant], model.compile(scenario, variant)).builder,
   )
   return Object.keys(readings[variant]).flatMap((id) =>
     measuredPartsOf(run, variant, id).flatMap((part) => {

@@ -72,7 +72,7 @@ export function textsOfVariant(given: Run, variant: number): RunText[] {
       flattened({ [`timer ${timer.id}`]: timer, [`help ${timer.id}`]: writeHelpOfTimer(scenario, variant, timer) }),
     ),
     ...flattened({
-      lanes: [group, model.allLanes?.(trace, model.compile(scenario, variant)).lanes],
+      lanes: [group, model.nodeStates?.(trace, scenario, variant)],
       readings: readings[variant],
       waits: waitsIn(run, variant).map(({ parts }) => parts.map(({ label, error }) => [label, error])),
       wait: measures.map((id) => toPlainText(waitSentenceOf(waitSummaryOf(run, variant, id)))),

@@ -37,7 +37,7 @@ export function expectTimerLaws(scenario: Scenario): { run: Run; groups: LaneGro
   linkFailuresTo(scenario)
   const run = runScenario(scenario)
   const groups = run.traces.map((trace, variant) =>
-    buildLanes(partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant), 'main').builder),
+    buildLanes(partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant)).builder),
   )
   for (const [variant, group] of groups.entries()) {
     const broken = [...brokenTimerLaws(run, variant, group), ...wrongLengths(run, variant, group)]

@@ -6,7 +6,7 @@ import type { ShownRun } from '../results/view.ts'
 
 /** A run as it is shown. Its scenario has the view. Lists have one entry per variant. Times are in ms. */
 export type Snapshot = ShownRun & {
-  /** All lanes. */
+  /** What the lab has built, such as the periods of the timers. */
   readonly groups: readonly LaneGroup[]
   /** The visible lanes. */
   readonly shown: readonly LaneGroup[]

@@ -6,12 +6,11 @@
 
 import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
-import { statedMeasures } from '../results/headline/topics.ts'
 import { comparedOf } from '../results/measures.ts'
+import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
 import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
 import { withRealRuns } from '../results/picture/realRun.ts'
-import { drawnVariants, withRevealed } from '../results/picture/shownLanes.ts'
 import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
 import type { Compared, EventRef } from '../results/result.ts'
 import { storyMomentOf } from '../results/shownMachine.ts'
@@ -90,7 +89,7 @@ function findEventAtPlayhead(run: ShownRun, compared: Compared): EventRef | unde
 
 const hasEvent = ({ traces }: ShownRun, event: EventRef): boolean => event.row < traces[event.variant].rows
 
-/** Returns all lanes, those that are visible, the lane of the faults, and the variants that are drawn. */
+/** Returns what the lab has built, the visible lanes, the lane of the faults, and the variants that are drawn. */
 function chooseLanes(
   run: ShownRun,
   compared: Compared,
@@ -100,15 +99,14 @@ function chooseLanes(
   const { view = {} } = run.scenario
   const groups = run.variants.map(({ group }) => group)
   const drawn = drawnVariants(run.traces.length, compared, storedEvent?.variant, view.allVariants)
-  // `revealed` lists the hidden lanes that are shown only because they have the selected event.
-  const choice = { open: drawn, measures: statedMeasures(run, compared), ...readUnfoldedLanes(view), revealed: [] }
-
-  // The lane of the selected event is unfolded, unless the selection only follows the playhead.
-  const revealsEvent = storedEvent !== undefined && view.playhead === undefined
-  const revealed = revealsEvent ? withRevealed(groups, choice, storedEvent) : []
   // These timers decide the result, so they are drawn although the question lacks them.
   const extraTimers = extraTimersOf(run, compared)
-  const timeline = timelineLanesOf(run, groups, { ...choice, revealed, was: baselineRun, extraTimers })
+  const timeline = timelineLanesOf(run, groups, {
+    open: drawn,
+    ...readUnfoldedLanes(view),
+    was: baselineRun,
+    extraTimers,
+  })
   // A real run is a recording of the same scenario on real Kafka.
   const shown = showsRealRun(run.scenario) ? withRealRuns(timeline.groups, run, baselineRun) : timeline.groups
   return { groups, shown, faults: timeline.faults, drawn }

@@ -45,9 +45,13 @@ export type SequenceMessage = MessageType & {
 /** An event to describe at a participant. */
 export type SequenceNote = { readonly row: number; readonly over: number }
 
+/** The time in ms for which a participant holds a request before it responds. `label` is like `waits up to 500 ms`. */
+export type SequenceHold = SequenceNote & { readonly from: number; readonly to: number; readonly label: string }
+
 export type Sequence = {
   readonly messages: readonly SequenceMessage[]
   readonly notes: readonly SequenceNote[]
+  readonly holds?: readonly SequenceHold[]
   /** What a reader must know about the lab's diagrams, such as traffic that is never shown. */
   readonly remark?: string
 }

@@ -16,7 +16,6 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { topicsOf } from './headline/topics.ts'
 import { chooseMainMeasure, gradeDifference, isBad, rankSeverity } from './measures.ts'
-import type { ExpandedLane } from './picture/shownLanes.ts'
 import type { Compared, EventRef } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { listExplainedMeasures } from './table.ts'
@@ -177,7 +176,7 @@ export function leavesRangeOpen({ tab = 'messages', ...otherOptions }: View = {}
   return Object.keys(otherOptions).every((key) => KEYS_WITHOUT_RANGE.includes(key))
 }
 
-/** Returns whether the timeline has the lanes of each node: as the view says, or else if it has an option that needs them. */
+/** Returns whether the timeline has the lanes of each node: as the view says, or else if it has a key that implies them. */
 export function showsEachNode({ eachNode, allLanes, allMessages, opened, overlay, node, tab }: View = {}): boolean {
   if (eachNode !== undefined) return eachNode
   const selectsNodeWithoutTab = node && !tab
@@ -185,7 +184,7 @@ export function showsEachNode({ eachNode, allLanes, allMessages, opened, overlay
 }
 
 /** What a view unfolds below the picture. These are options of a `TimelineChoice`. */
-type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; allLanes: boolean; opened: ExpandedLane | undefined }
+type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; allLanes: boolean }
 
 /** Returns what a stored view unfolds below the picture. */
 export function readUnfoldedLanes(view: View = {}): UnfoldedLanes {
@@ -193,7 +192,6 @@ export function readUnfoldedLanes(view: View = {}): UnfoldedLanes {
     allTimers: view.allTimers ?? false,
     eachNode: showsEachNode(view),
     allLanes: view.allLanes ?? false,
-    opened: view.opened && { lane: view.opened[0], first: view.opened[1] },
   }
 }
 

@@ -58,7 +58,7 @@ function* runWithLanes(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOu
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {
     const input = inputOfTrace(plan, variant, trace)
-    const { builder, ...viewHints } = engine.lanes(trace, input, 'main')
+    const { builder, ...viewHints } = engine.lanes(trace, input)
     // The lanes are built in steps, with a pause before each.
     let isBuilt = false
     while (!isBuilt) {

@@ -10,7 +10,7 @@ import { fontScaleOf } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
 import { VariantSwitch } from '../picture/VariantSwitch.tsx'
 import { usePanels } from '../state/panels.ts'
-import { allLanesOf, comparedIn } from '../state/results.ts'
+import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
@@ -30,7 +30,7 @@ type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly i
 const built = memoize(() => new Map<number, MessageHistory>())
 
 function historyIn(run: StoredRun, variant: number): MessageHistory {
-  const history = built(run).get(variant) ?? historyOf(run, variant, allLanesOf(run)[variant])
+  const history = built(run).get(variant) ?? historyOf(run, variant, run.variants[variant].group)
   built(run).set(variant, history)
   return history
 }

@@ -122,7 +122,6 @@ function PictureWithLanes(props: PictureProps & { readonly renderHeader: RenderH
           groups={groups}
           faults={lanes.faults}
           navigation={navigation}
-          room={room?.height}
           spacing={fit.spacing}
           resultsFirst={fit.resultsFirst}
           growth={fit.growth}

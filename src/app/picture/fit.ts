@@ -5,7 +5,6 @@
 
 import type { TimelineChoice, TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
-import { selectLanes } from '../../base/core/lanes/selectLanes.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
 import type { Room } from '../state/state.ts'
@@ -81,12 +80,11 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
 /** Returns the lanes of a variant that a fit has room for. */
 export function lanesWithin({ hidesState, told }: Fit, group: LaneGroup, variant: number): LaneGroup {
   if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
-  return hidesState ? withLanesWhere(group, ({ kind }) => kind !== 'state') : group
+  return hidesState ? withLanesWhere(group, ({ id }) => id !== 'state') : group
 }
 
 function withLanesWhere(group: LaneGroup, isKept: (lane: Lane) => boolean): LaneGroup {
-  const ids = group.lanes.filter(isKept).map(({ id }) => id)
-  return selectLanes(group, ids, ids)
+  return { ...group, lanes: group.lanes.filter(isKept) }
 }
 
 /** Returns the variant that a presentation has begun and not finished, or else the only one that it has begun. */

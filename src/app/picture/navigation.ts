@@ -18,7 +18,7 @@ class OwnView implements ViewStateSource {
 
   constructor(until: number) {
     const view = { from: 0, to: until }
-    this.state = { view, axis: 'linear', cursor: 0, selected: undefined, chain: undefined, allMessages: false }
+    this.state = { view, axis: 'linear', cursor: 0, selected: undefined }
   }
 
   readonly get = (): TimelineViewState => this.state

@@ -3,7 +3,7 @@ import type { CardOptions } from '../../analysis/sweep/card.ts'
 import { assert } from '../../base/core/assert.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import { useAnalysis } from '../state/analysis.ts'
-import { allLanesOf, comparedIn } from '../state/results.ts'
+import { comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'
 import { fitsLink, scenarioWithView } from '../state/view/storedView.ts'
 import { activeOverlay, cursorTime, selectedEvent, visibleRange } from '../state/view/view.ts'
@@ -20,7 +20,7 @@ export function currentSnapshot(): Snapshot {
     ...run,
     analysis: useAnalysis.getState().analysis,
     scenario: scenarioWithView(state),
-    groups: allLanesOf(run),
+    groups: run.variants.map(({ group }) => group),
     shown: visibleLanes(state).groups,
     faults: visibleLanes(state).faults,
     drawn: drawnVariantsIn(run, state),

@@ -1,6 +1,5 @@
 // The clusters of a run's variants. Each is built when it is first needed.
 
-import { withLabLanes } from '../../analysis/results/picture/labLanes.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { buildCluster } from '../../drawing/cluster/build.ts'
 import type { RunningTimer } from '../../drawing/cluster/card.ts'
@@ -11,8 +10,7 @@ import type { StoredRun } from './state.ts'
 const built = memoize(() => new Map<number, ClusterHistory>())
 
 export function clusterIn(run: StoredRun, variant: number): ClusterHistory {
-  const cluster =
-    built(run).get(variant) ?? buildCluster(run, variant, withLabLanes(run, variant, run.variants[variant].group))
+  const cluster = built(run).get(variant) ?? buildCluster(run, variant, run.variants[variant].group)
   built(run).set(variant, cluster)
   return cluster
 }

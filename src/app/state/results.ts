@@ -1,9 +1,7 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
 import { chooseCompared, shortResultsOf } from '../../analysis/results/measures.ts'
-import { withLabLanes } from '../../analysis/results/picture/labLanes.ts'
 import type { Compared, ShortResult, VariantResult } from '../../analysis/results/result.ts'
-import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { StoredRun } from './state.ts'
@@ -22,11 +20,6 @@ export const headlineTimes = (run: StoredRun): (number | undefined)[] =>
     if (of === undefined) return headline
     return row < 0 ? undefined : timeOfRow(run.traces[variant], row)
   })
-
-/** The lanes of each variant, including those that the worker has left out. */
-export const allLanesOf: (run: StoredRun) => readonly LaneGroup[] = memoize((run: StoredRun) =>
-  run.variants.map(({ group }, variant) => withLabLanes(run, variant, group)),
-)
 
 /** The result of each variant in a few words. */
 export const bandResultsOf: (run: StoredRun) => readonly ShortResult[] = memoize(shortResultsOf)

@@ -2,7 +2,6 @@ import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { LegendList } from '../picture/LegendList.tsx'
 import { useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { showEachNode } from '../state/view/openLane.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 
 /** The row below the lanes: the switches that unfold details, and what the colors and marks mean. */
@@ -16,7 +15,7 @@ export function Legend() {
       {isTimed && (
         <div className="detail-switches">
           <DetailSwitch label="All timers" isOn={allTimers} onChange={(isOn) => changeView({ allTimers: isOn })} />
-          <DetailSwitch label="Each node" isOn={eachNode} onChange={showEachNode} />
+          <DetailSwitch label="Each node" isOn={eachNode} onChange={(isOn) => changeView({ eachNode: isOn })} />
         </div>
       )}
       <LegendList groups={groups} />

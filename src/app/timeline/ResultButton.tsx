@@ -6,7 +6,10 @@ import { useAnalysis } from '../state/analysis.ts'
 import { explainCell } from '../state/explained.ts'
 import { useAppState } from '../state/state.ts'
 import { shownUntilIn } from '../state/view/hiddenFuture.ts'
-import { stopPointerPropagation } from './LaneOpener.tsx'
+
+/** Keeps pointer presses from reaching the timeline, which uses native listeners rather than React's. */
+const stopPointerPropagation = (element: HTMLElement | null): void =>
+  element?.addEventListener('pointerdown', (event) => event.stopPropagation())
 
 /** Makes the name of a result's lane a button that leads to its Why. Screen readers get the figure from it. */
 export function ResultButton({ variant }: { readonly variant: number }) {

@@ -24,14 +24,13 @@ import { type StoredRun, useAppState } from '../state/state.ts'
 import { hidesFuture, isLiveRun } from '../state/view/hiddenFuture.ts'
 import { selectTimer, useSelectedTimer } from '../state/view/selectedTimer.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { drawnVariantsIn, hasNodeLanes, visibleLanes } from '../state/view/visibleLanes.ts'
+import { drawnVariantsIn, visibleLanes } from '../state/view/visibleLanes.ts'
 import { editSteps } from '../steps/editSteps.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
 import { describeCursor } from './cursor/cursorText.ts'
 import { fitIn } from './fit.ts'
 import { LabFitButton } from './LabFitButton.tsx'
-import LaneOpener from './LaneOpener.tsx'
 import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { ResultButton } from './ResultButton.tsx'
@@ -197,7 +196,9 @@ function useConnected(run: StoredRun): Connected {
     return isTable ? registerShortcuts(rangeShortcuts()) : undefined
   }, [isTable])
   const until = useAppState(axisEnd)
-  const lanesEnd = useAppState(hasNodeLanes) ? run.until : (run.drawnUntil ?? run.until)
+  // Only the picture’s own lane of state goes on to the end of the axis.
+  const eachNode = useAppState((state) => state.view.chosen.eachNode)
+  const lanesEnd = eachNode || isTable ? run.until : (run.drawnUntil ?? run.until)
   const navigation: Navigation = {
     until,
     live: liveView,
@@ -216,9 +217,8 @@ function clickLane(variant: number | undefined, lane: Lane): void {
   else selectLane(variant, lane)
 }
 
-/** The button of a lane's name: that of a result, or one that expands the lane if it has inner lanes. */
-const toolOf = (lane: Lane, variant: number): ReactNode =>
-  lane.kind === 'result' ? resultButtons[variant] : lane.inside && <LaneOpener lane={lane} />
+/** The button of a lane's name. Only a result has one. */
+const toolOf = (lane: Lane, variant: number): ReactNode => (lane.kind === 'result' ? resultButtons[variant] : undefined)
 
 /** React skips these elements during a drag, because they stay the same objects. */
 const resultButtons = Array.from({ length: limits.variants }, (_, variant) => (

@@ -13,7 +13,6 @@ import { toggleOverlay } from '../state/view/compared.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
 import { activeOverlay, markedRange, showsMinimap, toggleAxis } from '../state/view/view.ts'
-import { hasNodeLanes } from '../state/view/visibleLanes.ts'
 import { stepBy } from './cursor/stepping.ts'
 import { centerCursor, fitAll, zoomIn, zoomOut } from './zoom.ts'
 
@@ -84,19 +83,7 @@ function MoreOptions({ run, close }: Props) {
   return (
     <>
       {tab === 'timeline' && isTimed && (
-        <>
-          <Switch
-            label="All lanes"
-            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allLanes}
-            onChange={(allLanes) => changeView({ allLanes, eachNode: true, revealed: [] })}
-          />
-          <Switch
-            label="All messages"
-            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allMessages}
-            onChange={(allMessages) => changeView({ allMessages, eachNode: true })}
-          />
-          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
-        </>
+        <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
       )}
       {showsWholeRun && <ComparisonOptions run={run} close={close} />}
       <hr />
@@ -121,7 +108,7 @@ function MoreOptions({ run, close }: Props) {
   )
 }
 
-/** The selection is reset too, because it would keep its lane open. */
+/** The selection is reset too, because it would keep its variant open. */
 const hideRevealed = (): void => changeView({ revealed: [], selected: undefined, playhead: undefined })
 
 function ComparisonOptions({ run, close }: Props) {

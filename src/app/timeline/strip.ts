@@ -5,7 +5,6 @@
 // A lab that counts steps instead of time has no such lane. Its strip has the list of steps, and each variant's summary.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { asOneRow } from '../../analysis/results/picture/shownLanes.ts'
 import { type TimelineChoice, timelineLanesOf } from '../../analysis/results/picture/timelineLanes.ts'
 import { hasSteps } from '../../analysis/results/steps/stepRun.ts'
 import { stepsLaneOf } from '../../analysis/results/steps/stepsLane.ts'
@@ -28,10 +27,9 @@ type StripOptions = Pick<TimelineChoice, 'open' | 'was' | 'shownUntil'> & {
 export function buildStrip(run: StoredRun, options: StripOptions): Pick<TimelineProps, 'groups' | 'faults'> {
   const { hasTimers, namesMeasure, isBrief, ...choice } = options
   const countsSteps = isStepBased(run.scenario)
-  // A group is the lanes of one variant. This takes the lanes of the full timeline, and filters them below. With steps,
-  // the summary is among the lanes by node, so `eachNode` asks for those.
+  // A group is the lanes of one variant. This takes the lanes of the full timeline, and filters them below.
   const simulatedGroups = run.variants.map(({ group }) => group)
-  const timeline = timelineLanesOf(run, simulatedGroups, { ...choice, eachNode: countsSteps })
+  const timeline = timelineLanesOf(run, simulatedGroups, choice)
 
   const chooseName = (lane: Lane, nameOfVariant: string): string => {
     if (!namesMeasure) return nameOfVariant
@@ -48,7 +46,7 @@ export function buildStrip(run: StoredRun, options: StripOptions): Pick<Timeline
     const lanes: Lane[] = []
     for (const lane of group.lanes) {
       if (countsSteps) {
-        if (isSummary(lane)) lanes.push(rename(asOneRow(lane), name))
+        if (!hasFaults(lane)) lanes.push(rename(lane, name))
       } else if (lane.kind === 'result') {
         lanes.push(rename(lane, name))
       } else if (hasFaults(lane) || (hasTimers && lane.timer)) {
@@ -63,9 +61,6 @@ export function buildStrip(run: StoredRun, options: StripOptions): Pick<Timeline
   const showsSteps = hasSteps(run) && !choice.shownUntil
   return { faults: showsSteps ? stepsLaneOf(run) : undefined, groups }
 }
-
-/** Returns whether this is the lab's own summary of a variant. The lanes of results and timers have a `kind`. */
-const isSummary = (lane: Lane): boolean => lane.role === 'summary' && !lane.kind
 
 /** A variant has its own lane of faults if it differs from the others in them. */
 const hasFaults = (lane: Lane): boolean => lane.bars !== undefined

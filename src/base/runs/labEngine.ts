@@ -1,7 +1,7 @@
 // The part of a lab that runs in a worker. It imports no other lab and no `Lab`, so that the worker stays small.
 
 import type { Simulation } from '../core/engine/simulation.ts'
-import type { LaneBuilder, LaneLevel } from '../core/lanes/laneBuilder.ts'
+import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
 import type { Progress, Readings } from '../core/measure.ts'
 import type { Range } from '../core/range.ts'
 import type { Trace } from '../core/trace/trace.ts'
@@ -28,15 +28,8 @@ export type LabEngine = {
   measureExtras?(trace: Trace, readings: Readings, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
   progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
-  /**
-   * Starts building the lanes of a finished run. `opens` is what to show first. For the level `main`, a lab that has
-   * `allLanes` may leave out the lanes by node.
-   */
-  lanes(
-    trace: Trace,
-    input: RunInput,
-    level?: LaneLevel,
-  ): { readonly builder: LaneBuilder; readonly opens?: InitialView }
+  /** Starts building the lanes of a finished run. `opens` is what to show first. */
+  lanes(trace: Trace, input: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
 }
 
 /** What to show first: an instant and the time range around it. The variant with the highest `rank` is shown. */

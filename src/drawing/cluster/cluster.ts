@@ -1,7 +1,7 @@
 // What a lab provides for the cluster view of one variant. Times are in ms.
 
 import type { Machine } from '../../analysis/results/machine.ts'
-import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'
+import type { MessageType, SequenceHold, SequenceMessage } from '../../analysis/results/sequence.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
@@ -42,6 +42,7 @@ export type LabCluster = {
 /** A lab's cluster, with what `buildCluster` adds for all labs. */
 export type ClusterHistory = LabCluster &
   Pick<ClusterSource, 'timers' | 'runningAt'> & {
+    readonly holds: readonly SequenceHold[]
     machineAt(at: number, choice: MachineChoice): Machine
   }
 

@@ -46,7 +46,7 @@ function nameOf(lane: Lane, box: LaneBox, { left }: Layout, { width, palette }: 
   }
   const spans = [name, { ...about, text: about.text && `  ${about.text}` }]
   const { xml, height } = upTo(width - MARGIN, ...spans)
-  // Keeps the name readable over the arrows and the playhead.
+  // Keeps the name readable over the playhead.
   const ground = element('rect', { x: MARGIN, width: spansWidth(spans), height, fill: palette.card })
   return moved(ground + xml, 0, box.top)
 }

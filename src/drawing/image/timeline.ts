@@ -3,7 +3,6 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
-import { collectCauseEvents } from '../../analysis/results/view.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { widthInImage } from '../svg/interWidths.ts'
 import { fontOf, textElement } from '../svg/text.ts'
@@ -17,7 +16,6 @@ import { SPACINGS } from '../timeline/laneRows.ts'
 import { layoutOf, OVERLAY_MARKERS, RIGHT_MARGIN } from '../timeline/layout.ts'
 import { outlineOf } from '../timeline/overlay/highlight.ts'
 import { drawScene, type TimelineScene } from '../timeline/scene.ts'
-import { withShownMessages } from '../timeline/shownMessages.ts'
 import { type ImageBlock, moved, stack } from './block.ts'
 import { faultBars } from './faultBars.ts'
 import { headBlock, onBand, tallest } from './heads.ts'
@@ -32,7 +30,7 @@ export const AXIS_FONT = { size: 12 }
 
 /** The axis, and the head and the lanes of each drawn variant. */
 export function timelineBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
-  const { scenario, shown, faults, overlay, selected, allMessages } = snapshot
+  const { scenario, shown, faults, overlay } = snapshot
   // An edit that shortens the run keeps the axis, which has the outline of the earlier result.
   const until = Math.max(snapshot.until, snapshot.range.to)
   const heads = headsOf(snapshot, layoutOf(shown, { overlay }).left, sheet)
@@ -40,12 +38,10 @@ export function timelineBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
   const plotWidth = sheet.width - layout.left - RIGHT_MARGIN
   const axis = axisOf(axisLayoutOf(folds, until), clampView(snapshot.range, until), plotWidth)
-  const chain = selected && collectCauseEvents(snapshot, selected)
-  const groups = withShownMessages(shown, axis, { chain, allMessages })
 
   const marking = axisLabelsOf(axis, (text) => widthInImage(text, AXIS_FONT), [], labOf(scenario).steps !== undefined)
   const runEnd = snapshot.until < until ? snapshot.until : undefined
-  const scene = { groups, layout, marking, runEnd, omitsFaults: true, top: 0, bottom: layout.height }
+  const scene = { groups: shown, layout, marking, runEnd, omitsFaults: true, top: 0, bottom: layout.height }
   const placed = [
     ...(layout.faults ? [layout.faults] : []),
     ...shown.flatMap(({ lanes }, variant) =>

@@ -4,7 +4,7 @@
 
 import type { Run } from '../../analysis/results/run.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
-import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
 import { subjectAt, type Trace } from '../../base/core/trace/trace.ts'
 import { buildCluster } from '../cluster/build.ts'
@@ -27,18 +27,22 @@ export type MessageHistory = {
 
 export const bySendTime = (a: ClusterMessage, b: ClusterMessage): number => a.sentAt - b.sentAt || a.row - b.row
 
-/** Returns the history of a variant. `group` has all of its lanes. */
+/** Returns the history of a variant. `group` has the periods of its timers. */
 export function historyOf(run: Run, variant: number, group: LaneGroup): MessageHistory {
-  const { nodes, timers, ...cluster } = buildCluster(run, variant, group)
+  const { nodes, timers, holds, ...cluster } = buildCluster(run, variant, group)
   const messages = cluster.messages.filter(({ from, to }) => from !== to).sort(bySendTime)
+  const trace = run.traces[variant]
   return {
     variant,
-    trace: run.traces[variant],
+    trace,
     nodes,
     messages,
     messagesByRow: groupBy(messages, ({ row }) => row),
     timers,
-    holds: group.lanes.flatMap((lane) => holdsIn(lane, nodes)),
+    holds: holds.flatMap(({ over, ...hold }) => {
+      const node = participantOf(nodes, trace.subjects[over].name)
+      return node === undefined ? [] : { ...hold, node }
+    }),
   }
 }
 
@@ -58,17 +62,4 @@ export function participantAt({ trace, nodes }: MessageHistory, row: number): st
   const subject = row < 0 ? undefined : subjectAt(trace, row)
   const process = subject?.kind === 'connection' ? undefined : subject?.name
   return participantOf(nodes, process) ?? nodes[0].name
-}
-
-function holdsIn({ name, tracks, labels }: Lane, nodes: readonly ClusterNode[]): Hold[] {
-  const node = participantOf(nodes, name)
-  if (node === undefined) return []
-  return tracks
-    .filter(({ within }) => within)
-    .flatMap((track) =>
-      Array.from(track.from, (from, n) => {
-        const [label = 'waits'] = labels[track.label[n]].details
-        return { node, from, to: track.to[n], label, row: track.row[n] }
-      }),
-    )
 }

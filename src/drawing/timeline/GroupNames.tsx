@@ -130,7 +130,7 @@ const MAX_SPOKEN_LABELS = 8
  * label, and a `placeholder` says why it is empty. A lane of state has only the `labels` of its bars.
  */
 function describeDrawing({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
-  // A note says enough by itself. The lane of a node, which has no kind, is described by nothing else.
+  // A note says enough by itself. A plain lane, which has no kind, is described by nothing else.
   if (note || !kind) return note
   if (!captions) return placeholder ?? labels.slice(0, MAX_SPOKEN_LABELS).map(labelText).join('; ')
 

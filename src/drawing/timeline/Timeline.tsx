@@ -46,7 +46,7 @@ export type TimelineHandle = PictureHandle & {
   readonly join: (make: LayerFactory) => () => void
 }
 
-export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room' | 'resultsFirst'> & {
+export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'resultsFirst'> & {
   readonly groups: readonly TimelineGroup[]
   /** The factor by which the lanes and their text are larger than the page's font size asks for. By default, 1. */
   readonly growth?: number | undefined
@@ -94,13 +94,12 @@ export function Timeline(props: TimelineProps) {
   const axis = useRef<HTMLDivElement>(null)
   const { narrow, scale: fontScale } = useTimelineSize(axis)
   const scale = fontScale * growth
-  const room = props.room && props.room / growth
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
   const measured = useHeaderHeight(root, laneGroups)
   const header = isCompact ? 0 : measured
   const layout = useMemo(
-    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, header, spacing, room, resultsFirst }),
-    [laneGroups, narrow, scale, overlay, faults, header, spacing, room, resultsFirst],
+    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, header, spacing, resultsFirst }),
+    [laneGroups, narrow, scale, overlay, faults, header, spacing, resultsFirst],
   )
   const content: TimelineContent = { ...props, groups: laneGroups, layout }
 

@@ -3,10 +3,9 @@
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import type { AxisView } from './axis/axis.ts'
 import type { SelectableContent, SelectedRow } from './overlay/highlight.ts'
-import type { MessageChoice } from './shownMessages.ts'
 
 /** The state that changes without a React render. It is read in each frame. */
-export type TimelineViewState = MessageChoice & {
+export type TimelineViewState = {
   readonly view: AxisView
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */

@@ -1,30 +1,12 @@
 // Finds the mark at a point, by binary search in the track columns, and the mark of an event.
 
-import type { Lane, LaneGroup, Mark, Track } from '../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup, Track } from '../../base/core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
 import type { Box, Layout } from './layout.ts'
-import { isIdle } from './marks/mark.ts'
 import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
-import { pickArrow } from './marks/pickArrow.ts'
-import { stackedMarkAt } from './marks/stacks.ts'
 
-/**
- * A distance penalty per kind of mark, in eighths of a pixel. Among equally near marks the smaller kind wins. A fault
- * wins only if nothing else is near.
- */
-const DISTANCE_PENALTY: Record<Mark, number> = {
-  dot: 0,
-  message: 1,
-  span: 3,
-  timer: 3,
-  density: 3,
-  curve: 3,
-  arrow: 1,
-  band: 1000,
-}
-
-/** Marks that fill the height of their row. */
-const SOLID = new Set<Mark>(['span', 'band'])
+/** Among equally near marks, a dot wins. So a bar counts as this many eighths of a pixel further away. */
+const BAR_PENALTY = 3
 
 /** The mark at a point. `x` is measured from the left edge of the plot, and `y` from the top of the first group. */
 export function hitTest(
@@ -41,10 +23,7 @@ export function hitTest(
     if (lane < 0) continue
     const lanes = groups[group]?.lanes ?? []
     const boxes = groupBox.lanes[lane]?.tracks ?? []
-    const found = nearestMark(lanes[lane], boxes, axis, x, y, { group, lane })
-    if (found && lanes[lane]?.tracks[found.track]?.mark === 'dot') return found
-    const arrow = pickArrow(lanes, groupBox, axis, x, y)
-    return arrow ? { group, ...arrow } : found
+    return nearestMark(lanes[lane], boxes, axis, x, y, { group, lane })
   }
   return undefined
 }
@@ -52,7 +31,7 @@ export function hitTest(
 const within = (box: Box, y: number, slack: number): boolean => y >= box.top - slack && y < box.top + box.height + slack
 
 function nearestMark(
-  { tracks, labels }: Lane,
+  { tracks }: Lane,
   boxes: readonly Box[],
   axis: Axis,
   x: number,
@@ -62,15 +41,12 @@ function nearestMark(
   let best: MarkRef | undefined
   let least = Number.POSITIVE_INFINITY
   for (const [track, columns] of tracks.entries()) {
-    if (columns.mark === 'arrow' || columns.mark === 'curve') continue
-    if (!within(boxes[track], y, SOLID.has(columns.mark) ? 0 : 3)) continue
-    const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track], axis.at(x), y) : undefined
-    for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
+    if (!within(boxes[track], y, columns.mark === 'span' ? 0 : 3)) continue
+    for (const index of marksNear(columns, axis, x)) {
       if (columns.row[index] < 0) continue
-      if (columns.idle && isIdle(columns, labels[columns.label[index]])) continue
       const away = distance(columns, index, axis, x)
       // A dot can lie on a span, which is at distance 0 all around it.
-      const score = (columns.mark === 'dot' ? away / HIT_TOLERANCE : away * 8) + DISTANCE_PENALTY[columns.mark]
+      const score = columns.mark === 'dot' ? away / HIT_TOLERANCE : away * 8 + BAR_PENALTY
       if (away > HIT_TOLERANCE || score >= least) continue
       least = score
       best = { ...place, track, index, row: columns.row[index] }
@@ -82,25 +58,24 @@ function nearestMark(
 /** The horizontal distance from a mark to the pointer in pixels, or 0 inside the mark. */
 function distance(track: Track, i: number, axis: Axis, x: number): number {
   const left = axis.x(track.from[i])
-  const right = track.lost[i] ? left : axis.x(track.to[i])
+  const right = axis.x(track.to[i])
   return Math.max(left - x, x - right, 0)
 }
 
 const isDot = ({ mark }: Track): number => Number(mark === 'dot')
 
 /**
- * The first mark that links to an event, or undefined if there is none. Fault bands and tracks with `refers` are used
- * only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
+ * The first mark that links to an event, or undefined if there is none. Tracks with `refers` are
+ * used only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
  */
 export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
   let behind: MarkRef | undefined
   for (const [lane, { tracks }] of (groups[group]?.lanes ?? []).entries()) {
     for (const [track, columns] of [...tracks.entries()].sort(([, a], [, b]) => isDot(b) - isDot(a))) {
-      const own = columns.row.indexOf(row)
-      const index = own < 0 ? (columns.arrival?.indexOf(row) ?? -1) : own
+      const index = columns.row.indexOf(row)
       if (index < 0) continue
-      const spot: MarkRef = { group, lane, track, index, row, ...(own < 0 && { head: true }) }
-      if (columns.mark !== 'band' && !columns.refers) return spot
+      const spot: MarkRef = { group, lane, track, index, row }
+      if (!columns.refers) return spot
       behind ??= spot
     }
   }

@@ -1,13 +1,11 @@
 // Turns the pointer and the keys on a timeline into a drag, a selection, a zoom or a move of the playhead.
 
-import type { Axis, AxisView } from './axis/axis.ts'
+import type { Axis } from './axis/axis.ts'
 import type { TimelineContent, TimelineParts, ViewStateSource } from './content.ts'
 import { attachGestures, type DragHandler, type GestureTarget, type PlotPoint } from './gestures.ts'
-import { LINE_HEIGHT } from './labels.ts'
 import { zoomRangeOf } from './marks/span.ts'
-import type { MarkHighlighter, SelectableContent } from './overlay/highlight.ts'
+import type { MarkHighlighter } from './overlay/highlight.ts'
 import type { TimelineLayer } from './overlay/layer.ts'
-import type { DrawnLabel } from './scene.ts'
 
 /** What the input needs of the renderer. */
 export type InputHost = {
@@ -16,9 +14,6 @@ export type InputHost = {
   readonly highlighter: MarkHighlighter
   readonly layers: Iterable<TimelineLayer>
   content(): TimelineContent
-  selectableContent(axis: Axis): SelectableContent
-  /** The labels that were drawn last. */
-  labels(): readonly DrawnLabel[]
   axis(): Axis
   redraw(): void
   setDragging(isDragging: boolean): void
@@ -58,7 +53,6 @@ export class TimelineInput {
       onView: (view) => this.host.content().onView(view),
       onClick: (point, event) => this.onClick(point, event),
       onHover: (point) => {
-        this.host.parts.root.classList.toggle('zooms', point !== undefined && this.zoomRangeAt(point) !== undefined)
         this.host.highlighter.hover(point)
         this.host.redraw()
       },
@@ -108,22 +102,11 @@ export class TimelineInput {
     return Math.round(Math.min(Math.max(at, 0), this.host.content().until))
   }
 
-  /** The range that a click on the label at this point zooms to. */
-  private zoomRangeAt(point: PlotPoint): AxisView | undefined {
-    const reach = (LINE_HEIGHT * this.host.content().layout.scale) / 2
-    return this.host
-      .labels()
-      .find(({ x, y, width, zoom }) => zoom && point.x >= x && point.x <= x + width && Math.abs(point.y - y) <= reach)
-      ?.zoom
-  }
-
   /** A click on a mark selects it, and zooms in if it is too short to see. A click on the background moves the playhead. */
   private onClick(point: PlotPoint, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider], .fault-bar, .timeline-timer-note')) return
-    const labeled = this.zoomRangeAt(point)
-    if (labeled) return this.host.content().onView(labeled)
     const axis = this.host.axis()
-    const content = this.host.selectableContent(axis)
+    const content = this.host.content()
     const spot = this.host.highlighter.click(content, axis, point)
     const zoom = spot && zoomRangeOf(content.groups[spot.group].lanes[spot.lane].tracks[spot.track], spot.index, axis)
     if (zoom) this.host.content().onView(zoom)

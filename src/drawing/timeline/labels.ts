@@ -4,12 +4,11 @@
 
 import { type Label, labelText } from '../../base/core/lanes/label.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import type { Range } from '../../base/core/range.ts'
 
 /**
- * Label priorities, highest first: a chip, inside a span, for an instantaneous event, next to a mark, for a minor message.
+ * Label priorities, highest first: a chip, inside a span, next to a mark.
  */
-export const LABEL_RANK = { chip: 0, inside: 1, moment: 2, beside: 3, last: 4 } as const
+export const LABEL_RANK = { chip: 0, inside: 1, beside: 2 } as const
 export type LabelRank = (typeof LABEL_RANK)[keyof typeof LABEL_RANK]
 
 /** A candidate position for a label: a horizontal range at one y position, with an alignment. */
@@ -30,8 +29,6 @@ export type LabelSlot = {
   readonly texts: readonly string[]
   /** Of the labels with one key, only the first is shown. By default, it is the shortest text. */
   readonly key?: string | undefined
-  /** The range that a click on the label zooms to. */
-  readonly zoom?: Range
   /** The label covers what is behind it with a small box. By default, only those of the rank `chip` do. */
   readonly isChip?: boolean
   /** Replaces the font of the request. */
@@ -52,7 +49,6 @@ export type PlacedLabel = {
   /** Whether the label overlaps a line. */
   readonly isOver: boolean
   readonly isChip: boolean
-  readonly zoom: Range | undefined
 }
 
 export type WidthOf = (text: string, font: string) => number
@@ -128,12 +124,12 @@ export class LabelPlacer {
   private placeOf(request: LabelRequest, rank: LabelRank, widthOf: WidthOf): PlacedLabel | undefined {
     for (const slot of request.slots) {
       if (slot.rank !== rank) continue
-      const { y, ink, zoom, font = request.font, isChip = rank === LABEL_RANK.chip } = slot
+      const { y, ink, font = request.font, isChip = rank === LABEL_RANK.chip } = slot
       for (const text of slot.texts) {
         const width = widthOf(text, font)
         const x = this.freeStartIn(slot, width)
         if (x === undefined) continue
-        return { text, x, y, font, ink, zoom, isChip, isOver: this.obstacleIn(this.lines, y, x, width) !== undefined }
+        return { text, x, y, font, ink, isChip, isOver: this.obstacleIn(this.lines, y, x, width) !== undefined }
       }
     }
     return undefined

@@ -14,8 +14,6 @@ export const NAME_LINE_HEIGHT = 16
 const MARGINS = 22
 /** How far the name of a timer is indented below the one that bounds it. */
 export const INDENT = 14
-/** The height of the buttons of an expandable lane. */
-const BUTTON_HEIGHT = 28
 
 const MIN_COLUMN_WIDTH = 112
 const MAX_COLUMN_WIDTH = 152
@@ -49,15 +47,12 @@ export function nameColumnWidth(groups: readonly LaneGroup[]): number {
 export function nameHeightAbove(lane: Lane, isNarrow: boolean): number {
   if (lane.hasKey && isNarrow) return hasKeyBelow(lane) ? 2 * NAME_LINE_HEIGHT : NAME_LINE_HEIGHT
   if (!isNameAbove(lane, isNarrow)) return 0
-  // The name of a result, a timer or a state has one line. That of a node can wrap.
+  // The name of a result, a timer or a state has one line. That of a plain lane can wrap.
   if (lane.kind) return NAME_LINE_HEIGHT
 
   const textWidth = estimateWidth(`${lane.name}  ${lane.about}`, NAME_FONT_SIZE)
   const lineWidth = isNarrow ? NARROW_LINE_WIDTH : WIDE_LINE_WIDTH
-  const textHeight = Math.ceil(textWidth / lineWidth) * NAME_LINE_HEIGHT
-  if (!lane.inside) return textHeight
-  // The buttons get a line of their own on a phone. Elsewhere, they share the line of the name.
-  return isNarrow ? textHeight + BUTTON_HEIGHT : BUTTON_HEIGHT
+  return Math.ceil(textWidth / lineWidth) * NAME_LINE_HEIGHT
 }
 
 /** Returns whether a lane's name gets a line above it, instead of standing in the column. */
@@ -74,7 +69,6 @@ export function hasKeyBelow(lane: Lane): boolean {
 }
 
 function fitsInColumn(lane: Lane): boolean {
-  if (lane.inside) return false
   const maxWidth = lane.isBrief ? MAX_BRIEF_COLUMN_WIDTH : MAX_COLUMN_WIDTH
   return estimateColumnWidth(lane) <= maxWidth
 }

@@ -1,14 +1,10 @@
 // Divides one lane of the timeline into rows, and gives each row its top and height in pixels.
 //
-// The lane of a node has only the rows that its tracks need. With the usual spacing, those are:
-//
-//   ████ state ████ ▓▓▓      the state row, 24 px
-//   ▒▒ waiting ▒▒            a smaller row for each further track of spans, 18 px
-//    ╲  ✕  ✕  label          the row of words, for messages and labels, 15 px
-//
-// The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `layOutPictureRows`.
+// The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. A plain lane, such as that of the
+// faults, has a row for each track of spans, and one for its note if it has one. A "race" is the request that a timer waits
+// for, drawn below the timer's bar so that the reader sees which ends first.
 
-import type { Lane, Mark, Track } from '../../base/core/lanes/lane.ts'
+import type { Lane } from '../../base/core/lanes/lane.ts'
 
 export type Box = { readonly top: number; readonly height: number }
 
@@ -18,7 +14,7 @@ export type RaceBox = Box & { readonly hasName: boolean }
 export type LaneRows = {
   /** The first row, which has the main bars. */
   readonly states: Box
-  /** The row for messages and for labels that do not fit in the state row. */
+  /** The row for a note. */
   readonly words: Box | undefined
   /** The row of each track, in track order. */
   readonly tracks: readonly Box[]
@@ -30,31 +26,29 @@ export type LaneRows = {
 export type Spacing = {
   /** The state row. */
   readonly span: number
-  /** Each further row of spans. */
+  /** The bar of a timer. */
   readonly smallSpan: number
-  /** The state row, if it has a chart: a curve, or the number of active marks at each instant. */
-  readonly density: number
   readonly words: number
   readonly padding: number
 }
 
-export const USUAL_SPACING: Spacing = { span: 24, smallSpan: 18, density: 40, words: 15, padding: 6 }
+export const USUAL_SPACING: Spacing = { span: 24, smallSpan: 18, words: 15, padding: 6 }
 
 /** From roomy to tight. The page takes the first with which the lanes fit into the window. Text has one size in all. */
 export const SPACINGS: readonly Spacing[] = [
-  { span: 28, smallSpan: 22, density: 56, words: 15, padding: 10 },
+  { span: 28, smallSpan: 22, words: 15, padding: 10 },
   USUAL_SPACING,
-  { span: 22, smallSpan: 18, density: 34, words: 14, padding: 4 },
-  { span: 20, smallSpan: 17, density: 30, words: 14, padding: 3 },
-  { span: 18, smallSpan: 16, density: 28, words: 13, padding: 2 },
+  { span: 22, smallSpan: 18, words: 14, padding: 4 },
+  { span: 20, smallSpan: 17, words: 14, padding: 3 },
+  { span: 18, smallSpan: 16, words: 13, padding: 2 },
 ]
 
 /** Taller spacings, from the tallest down, for a picture that would otherwise leave much of its space empty. */
 export const TALL_SPACINGS: readonly Spacing[] = [
-  { span: 48, smallSpan: 34, density: 80, words: 26, padding: 28 },
-  { span: 42, smallSpan: 30, density: 72, words: 23, padding: 22 },
-  { span: 37, smallSpan: 27, density: 66, words: 20, padding: 17 },
-  { span: 32, smallSpan: 24, density: 60, words: 17, padding: 13 },
+  { span: 48, smallSpan: 34, words: 26, padding: 28 },
+  { span: 42, smallSpan: 30, words: 23, padding: 22 },
+  { span: 37, smallSpan: 27, words: 20, padding: 17 },
+  { span: 32, smallSpan: 24, words: 17, padding: 13 },
 ]
 
 const ROW_GAP = 2
@@ -70,13 +64,11 @@ const VERDICT_HEIGHT = 15
 type RowOptions = {
   /** The browser's font size relative to the default. */
   readonly scale: number
-  /** Whether the lane is the last one of its group. */
-  readonly isLast: boolean
   readonly spacing: Spacing
 }
 
-/** Returns the rows of a node's lane or of the lane of faults, stacked from `top` down. */
-export function layOutLaneRows(lane: Lane, top: number, { scale, isLast, spacing }: RowOptions): LaneRows {
+/** Returns the rows of a plain lane, stacked from `top` down. */
+export function layOutLaneRows(lane: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
   let bottom = top - ROW_GAP
   function addRow(height: number): Box {
     const row = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
@@ -84,45 +76,12 @@ export function layOutLaneRows(lane: Lane, top: number, { scale, isLast, spacing
     return row
   }
 
-  const spanTracks = lane.tracks.filter(({ mark }) => mark === 'span')
-  const isFaultLane = lane.bars !== undefined
-  const smallHeight = isFaultLane ? FAULT_HEIGHT : spacing.smallSpan
-  const hasDensity = hasMark(lane, 'density')
-
-  // A chart needs a tall first row. A fault needs only a small one, and so does a wait `within` a state.
-  let stateHeight = spacing.span
-  if (hasDensity || hasMark(lane, 'curve')) stateHeight = spacing.density
-  else if (isFaultLane || spanTracks[0]?.within) stateHeight = smallHeight
-  const states = addRow(stateHeight)
-
-  // The first track of spans is in the state row, unless a density chart takes that.
-  const furtherTracks = hasDensity ? spanTracks : spanTracks.slice(1)
-  const furtherRows = new Map<Track, Box>()
-  for (const track of furtherTracks) furtherRows.set(track, addRow(smallHeight))
-
-  const words = needsRowOfWords(lane, isLast) ? addRow(spacing.words) : undefined
-
-  // With several rows of spans, a dot on the first would seem to belong to that row.
-  const putsDotsBelow = furtherTracks.length > 0 || hasDensity
-  const tracks = lane.tracks.map((track) => {
-    const belongsWithWords = track.mark === 'message' || (track.mark === 'dot' && putsDotsBelow)
-    const row = belongsWithWords ? words : furtherRows.get(track)
-    return row ?? states
-  })
+  const spanHeight = lane.bars ? FAULT_HEIGHT : spacing.span
+  // A lane without tracks has a row too, for its placeholder.
+  const states = addRow(spanHeight)
+  const tracks = lane.tracks.map((_, index) => (index === 0 ? states : addRow(spanHeight)))
+  const words = lane.note ? addRow(spacing.words) : undefined
   return { states, words, bottom, tracks }
-}
-
-const hasMark = (lane: Lane, mark: Mark): boolean => lane.tracks.some((track) => track.mark === mark)
-
-function needsRowOfWords(lane: Lane, isLast: boolean): boolean {
-  if (lane.note || lane.hasLabelRow) return true
-  // A brief lane stands for a closed variant, and must stay low.
-  if (lane.isBrief) return false
-  if (hasMark(lane, 'message')) return true
-  const hasBars = hasMark(lane, 'span') || hasMark(lane, 'density')
-  if (hasBars && hasMark(lane, 'dot')) return true
-  // Arrows are labeled between lanes, so they need no row below the last.
-  return hasMark(lane, 'arrow') && !isLast
 }
 
 /** Returns the rows of a result, a timer or a lane of state. Their `bottom` includes the space below them. */

@@ -17,11 +17,11 @@ import {
 export type { Box }
 
 export type LaneBox = Box & {
-  /** One box per track, in track order. A fault can be pointed at in the whole height of its lane. */
+  /** One box per track, in track order. */
   readonly tracks: readonly Box[]
   /** The y positions of labels in the state row (`span`) and in the row below the marks (`words`), if there is one. */
   readonly rows: { readonly span: number; readonly words: number | undefined }
-  /** The state row, where arrows start and end. */
+  /** The first row, which has the main bars. */
   readonly states: Box
   readonly race?: RaceBox | undefined
   readonly isNameAbove: boolean
@@ -64,8 +64,6 @@ export type LayoutOptions = {
   readonly spacing?: Spacing | undefined
   /** The heads and results of all groups come first, and then the other lanes of each. An overlay has that order anyway. */
   readonly resultsFirst?: boolean | undefined
-  /** The height that is available without the header bands, at the default font size. Arrows between lanes get what is left. */
-  readonly room?: number | undefined
 }
 
 /** The margin to the right of the plot. */
@@ -78,8 +76,6 @@ const HEADING_HEIGHT = 20
 const NARROW_LEFT_MARGIN = 16
 /** In an overlay, each name starts with a marker for its variant. */
 const MARKER_WIDTH = 16
-/** The most space that is added between 2 lanes for arrows. */
-const MAX_ARROW_SPACE = 48
 /** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
 const GROUP_PADDING = 2
 /** A name and a subtitle need 2 lines. */
@@ -88,18 +84,7 @@ const NAME_WITH_SUBTITLE = 32
 /** In an overlay, the markers of the upper and the lower variant. */
 export const OVERLAY_MARKERS = ['●', '○'] as const
 
-const hasArrows = (lane: Lane): boolean => lane.tracks.some(({ mark }) => mark === 'arrow')
-
 export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
-  const tight = layoutWith(groups, options, 0)
-  const gaps = groups.flatMap(({ lanes }) => lanes.slice(0, -1).filter(hasArrows)).length
-  const headers = tight.header * groups.filter(({ lanes }) => lanes.length > 0).length
-  const free = (options.room ?? 0) * tight.scale + headers - tight.height
-  const space = Math.min(Math.floor(free / gaps), MAX_ARROW_SPACE)
-  return gaps > 0 && space > 0 ? layoutWith(groups, options, space) : tight
-}
-
-function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowSpace: number): Layout {
   const {
     narrow = false,
     scale = 1,
@@ -110,7 +95,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
   } = options
   const boxes: GroupBox[] = []
   // Its labels say what the lane is, so it needs no name above it.
-  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace, spacing }) }
+  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, spacing }) }
   let bottom = faults?.box.height ?? 0
   const hasResultsFirst = options.resultsFirst && !overlay && groups.filter(({ lanes }) => lanes.length > 0).length > 1
   const upper = groups.map(({ lanes }) => (hasResultsFirst ? upToResult(lanes) : lanes))
@@ -125,7 +110,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     for (const [n, { member, index, lane }] of entries.entries()) {
       // In an overlay, both variants share the headings.
       const place = member === 0 ? boxBelowHeading : laneBox
-      const box = place(lane, bottom, { narrow, scale, arrowSpace, spacing, isLast: lane === entries.at(-1)?.lane })
+      const box = place(lane, bottom, { narrow, scale, spacing })
       lanes[member][index] = { ...box, isBelowWords: endsWithWords(entries[n - 1]?.lane) }
       bottom = box.top + box.height
     }
@@ -139,7 +124,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     const lanes = [...boxes[i].lanes]
     bottom += caption.height + GROUP_PADDING
     for (const [n, each] of lower.entries()) {
-      const box = boxBelowHeading(each, bottom, { narrow, scale, arrowSpace, spacing, isLast: each === lower.at(-1) })
+      const box = boxBelowHeading(each, bottom, { narrow, scale, spacing })
       lanes.push({ ...box, isBelowWords: endsWithWords(lower[n - 1]) })
       bottom = box.top + box.height
     }
@@ -176,8 +161,6 @@ const endsWithWords = (lane: Lane | undefined): boolean => Boolean(lane?.timer?.
 type LaneOptions = {
   readonly narrow: boolean
   readonly scale: number
-  readonly isLast: boolean
-  readonly arrowSpace: number
   readonly spacing: Spacing
 }
 
@@ -188,27 +171,22 @@ function boxBelowHeading(lane: Lane, top: number, options: LaneOptions): LaneBox
 }
 
 function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
-  const { narrow, scale, isLast, arrowSpace, spacing } = options
+  const { narrow, scale, spacing } = options
   const above = nameHeightAbove(lane, narrow)
   if (lane.kind) {
     const fixed = layOutPictureRows(lane, top + Math.round(above * scale), options)
-    return boxWith(lane, fixed, { top, height: fixed.bottom - top, isNameAbove: above > 0 })
+    return boxWith(fixed, { top, height: fixed.bottom - top, isNameAbove: above > 0 })
   }
   const rows = layOutLaneRows(lane, top + Math.round((above + spacing.padding) * scale), options)
-  const { states, words, bottom } = rows
-  // The label row is mostly empty, so it also separates two lanes unless it holds messages.
-  const isSeparatedByLabels = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message')
-  // A node's unfolded lane has its timers below it, and their red ticks must not touch the labels.
-  const gapBelowLabels = lane.isUnfolded ? 1 : 0
-  const padding = (isSeparatedByLabels ? gapBelowLabels : spacing.padding) * scale
-  const space = hasArrows(lane) && !isLast ? arrowSpace : 0
+  const { states, bottom } = rows
+  // The row of a note is mostly empty, so it also separates its lane from the next.
+  const padding = rows.words ? 0 : spacing.padding * scale
   const nameBottom = lane.about && above === 0 ? states.top + (NAME_WITH_SUBTITLE + spacing.padding / 2) * scale : 0
-  const height = Math.ceil(Math.max(bottom + padding + space, nameBottom) - top)
-  return boxWith(lane, rows, { top, height, isNameAbove: above > 0 })
+  const height = Math.ceil(Math.max(bottom + padding, nameBottom) - top)
+  return boxWith(rows, { top, height, isNameAbove: above > 0 })
 }
 
 function boxWith(
-  lane: Lane,
   { states, words, tracks, race }: LaneRows,
   { top, height, isNameAbove }: Box & Pick<LaneBox, 'isNameAbove'>,
 ): LaneBox {
@@ -219,6 +197,6 @@ function boxWith(
     race,
     isNameAbove,
     rows: { span: states.top + states.height / 2, words: words && words.top + words.height / 2 },
-    tracks: tracks.map((box, i) => (lane.tracks[i]?.mark === 'band' ? { top, height } : box)),
+    tracks,
   }
 }

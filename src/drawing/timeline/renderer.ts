@@ -13,7 +13,6 @@
 // A "group" is the lanes of one variant. `until` is the end of the axis, and `cursor` is the time of the playhead, both in
 // ms.
 
-import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { type Axis, type AxisLayout, axisLayoutOf, axisOf } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
 import { axisLabelsOf } from './axis/ticks.ts'
@@ -23,14 +22,13 @@ import { CanvasSurface } from './canvas.ts'
 import { PART_NAMES, type TimelineContent, type TimelineParts, type ViewStateSource } from './content.ts'
 import { type InputHost, TimelineInput } from './input.ts'
 import { RIGHT_MARGIN } from './layout.ts'
-import { MarkHighlighter, type SelectableContent } from './overlay/highlight.ts'
+import { MarkHighlighter } from './overlay/highlight.ts'
 import type { LayerFactory, LayerHost, TimelineLayer } from './overlay/layer.ts'
 import { findParts, renderAxis } from './overlay/overlay.ts'
 import { placePlayhead, playheadGapsOf } from './overlay/playhead.ts'
 import { ZoomLayer } from './overlay/zoomLayer.ts'
 import { PaleFuture } from './playback/paleFuture.ts'
 import { type DrawnLabel, drawScene } from './scene.ts'
-import { withShownMessages } from './shownMessages.ts'
 import { onThemeChange } from './themeChanges.ts'
 
 /** In pixels, from the top of the timeline. */
@@ -73,8 +71,6 @@ export class TimelineRenderer {
   private frameId = 0
   /** Measured in the first frame and after a resize, so that other frames force no layout. */
   private width: number | undefined
-  /** The last result of `filterMessages`. */
-  private filteredGroups: readonly LaneGroup[] = []
   /** Everything that the last paint depended on. Hovering and playing do not change these values. */
   private paintInputs: readonly unknown[] = []
   /** The labels that the last paint has placed. */
@@ -161,17 +157,16 @@ export class TimelineRenderer {
     if (isAxisAnimating) this.schedule()
 
     const axis = this.axis()
-    const drawnContent = this.filterMessages(axis)
     // While the future is pale, `paleFuture` draws the labels on a canvas of its own.
     const omitsLabels = paleAfter < Infinity
-    this.paint(axis, drawnContent, range, omitsLabels)
+    this.paint(axis, range, omitsLabels)
 
     // Place everything else.
     this.paleFuture.show(paleAfter, { axis, layout, labels: this.labels, marks: this.surface })
     placePlayhead(this.parts, cursor, axis, { until, spoken, left: layout.left })
     // The playhead's line is hidden until the user has played, moved the playhead or selected an event.
     this.parts.line.classList.toggle('unused', isCursorUnused)
-    this.highlighter.show(drawnContent, axis, selected)
+    this.highlighter.show(this.content, axis, selected)
     for (const layer of this.layers) layer.place(axis, layout, paleAfter)
 
     if (this.hasNewRun && this.surface.isAvailable) {
@@ -197,22 +192,10 @@ export class TimelineRenderer {
     surface.resize(width, keepsHeight ? surface.height : layout.height, layout.scale)
   }
 
-  /** Returns the content without the messages that are not drawn, for example because the zoom leaves no room for them. */
-  private filterMessages(axis: Axis): SelectableContent {
-    const groups = withShownMessages(this.content.groups, axis, this.viewState.get())
-    // Keep the old array if it has the same groups, because `paint` compares it by identity.
-    if (!haveSameItems(groups, this.filteredGroups)) this.filteredGroups = groups
-    return { ...this.content, groups: this.filteredGroups }
-  }
-
   /** Draws the canvas and the labels of the axis, unless they would look the same as before. */
-  private paint(
-    axis: Axis,
-    { groups, layout }: SelectableContent,
-    { top, bottom }: VerticalRange,
-    omitsLabels: boolean,
-  ): void {
+  private paint(axis: Axis, { top, bottom }: VerticalRange, omitsLabels: boolean): void {
     const { surface } = this
+    const { groups, layout, runEnd } = this.content
     const layers = [...this.layers]
     // No label may go where a layer has an element, either on the axis or in a lane.
     const coveredAxisRanges = layers.flatMap((layer) => layer.covers?.(axis, layout) ?? [])
@@ -230,7 +213,6 @@ export class TimelineRenderer {
     // In a lab without time, the axis counts steps.
     const countsSteps = groups.some(({ step }) => step !== undefined)
     const axisLabels = axisLabelsOf(axis, measureText, coveredAxisRanges, countsSteps)
-    const { runEnd } = this.content
     const scene = { groups, layout, marking: axisLabels, obstacles, omitsFaults, omitsLabels, runEnd, top, bottom }
     // The plot starts at `left`. Marks may reach a little into the column of names, but not past `clip`.
     const area = { top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }
@@ -304,8 +286,6 @@ export class TimelineRenderer {
       highlighter: this.highlighter,
       layers: this.layers,
       content: () => this.content,
-      selectableContent: (axis) => this.filterMessages(axis),
-      labels: () => this.labels,
       axis: () => this.axis(),
       redraw: this.schedule,
       setDragging: (isDragging) => {
@@ -323,7 +303,7 @@ export class TimelineRenderer {
       body,
       axis: () => this.axis(),
       layout: () => this.content.layout,
-      groups: () => this.filterMessages(this.axis()).groups,
+      groups: () => this.content.groups,
       point: (event) => this.input.pointOf(event),
       toPlayhead: () => {
         this.highlighter.hover(undefined)

@@ -1,16 +1,10 @@
 // Draws everything on the timeline canvas: gridlines, and lanes with their marks and labels.
 
-import type { Lane, LaneGroup, Mark } from '../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { AxisLabels } from './axis/ticks.ts'
 import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type Obstacle, type PlacedLabel, type WidthOf } from './labels.ts'
 import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
-import { drawArrows, type GroupDrawing } from './marks/arrow.ts'
-import { drawBands } from './marks/band.ts'
-import { drawCurve } from './marks/curve.ts'
-import { drawDensity } from './marks/density.ts'
-import { drawDots } from './marks/dot.ts'
-import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
-import { drawMessages } from './marks/message.ts'
+import { type DrawContext, type LaneLabels, snapToPixel } from './marks/mark.ts'
 import { drawSpans } from './marks/span.ts'
 import { drawCheckedEvents } from './picture/checks.ts'
 import { drawResult } from './picture/result.ts'
@@ -34,15 +28,6 @@ export type TimelineScene = {
   readonly bottom: number
 }
 
-const drawByMark = {
-  band: drawBands,
-  span: drawSpans,
-  curve: drawCurve,
-  message: drawMessages,
-  dot: drawDots,
-  density: drawDensity,
-} satisfies Partial<Record<Mark, DrawMark>>
-
 const drawByKind = { result: drawResult, timer: drawTimer, events: drawCheckedEvents, state: drawState }
 
 /** The space around the text of a chip, and before a placeholder. */
@@ -50,11 +35,14 @@ const PADDING = 4
 /** The width of the halo around a label that overlaps a line. */
 const HALO = 4
 
-/** The marks drawn under and over the arrows between lanes, from back to front. */
-const UNDER_ARROWS = ['band', 'curve'] as const
-const OVER_ARROWS = ['density', 'span', 'message', 'dot'] as const
+/** A group with the labels of each lane. A lane that is out of view has none. */
+type GroupDrawing = {
+  readonly lanes: readonly Lane[]
+  readonly box: GroupBox
+  readonly labels: readonly (LaneLabels | undefined)[]
+}
 
-/** `y` is the center of the label. A click on it zooms to `zoom`. */
+/** `y` is the center of the label. */
 export type DrawnLabel = PlacedLabel & {
   readonly width: number
   readonly lane: Lane
@@ -72,7 +60,7 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
     ...groups.flatMap((box, g) => (shows(box) ? drawingOf(drawnOf(scene.groups[g]?.lanes), box, scale, shows) : [])),
     ...(faults ? [drawingOf(drawnOf([faults.lane]), { ...faults.box, lanes: [faults.box] }, scale, shows)] : []),
   ]
-  drawGroups(paint, drawings)
+  for (const drawing of drawings) drawPlainLanes(paint, drawing)
   const drawn: DrawnLabel[] = []
   for (const { lanes, box, labels: byLane } of drawings)
     for (const [l, lane] of lanes.entries()) {
@@ -103,9 +91,9 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
 const endsBy = ({ kind, tracks }: Lane, runEnd: number): boolean =>
   !kind || (kind === 'state' && tracks.every(({ to }) => (to.at(-1) ?? 0) <= runEnd))
 
-/** The details begin below the picture, and the timers of a node belong to its lane. */
-const startsSection = ({ isUnfolded, kind }: Lane, above: Lane | undefined): boolean =>
-  isUnfolded === true && (!above?.isUnfolded || !kind)
+/** The details begin below the picture, and the timers of a node belong to its state. */
+const startsSection = ({ isUnfolded, timer }: Lane, above: Lane | undefined): boolean =>
+  isUnfolded === true && (!above?.isUnfolded || !timer)
 
 function drawDivider(paint: DrawContext, y: number): void {
   paint.canvas.fillStyle = paint.theme.line2
@@ -129,31 +117,16 @@ const drawingOf = (
   lanes,
   box,
   labels: box.lanes.map((lane) =>
-    shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, merged: [] } : undefined,
+    shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows } : undefined,
   ),
 })
 
-/** Draws layer by layer instead of group by group, because two groups may be overlaid. */
-function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[]): void {
-  const drawLanes = (order: readonly LaneMark[]) => {
-    for (const { lanes, box, labels } of drawings)
-      for (const [l, laneLabels] of labels.entries()) {
-        const lane = lanes[l]
-        if (lane && !lane.kind && laneLabels) drawTracks(paint, lane, box.lanes[l], laneLabels, order)
-      }
-  }
-  drawLanes(UNDER_ARROWS)
-  const arrowLabelRequests = drawings.map((drawing) => drawArrows(paint, drawing))
-  drawLanes(OVER_ARROWS)
-  for (const request of arrowLabelRequests) request()
-}
-
-type LaneMark = (typeof UNDER_ARROWS | typeof OVER_ARROWS)[number]
-
-function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, labels: LaneLabels, order: readonly LaneMark[]) {
-  for (const mark of order) {
-    for (const [i, track] of lane.tracks.entries())
-      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i], labels)
+/** Draws the lanes without a kind, which have only spans. */
+function drawPlainLanes(paint: DrawContext, { lanes, box, labels }: GroupDrawing): void {
+  for (const [l, lane] of lanes.entries()) {
+    const words = labels[l]?.words
+    if (lane.kind || !words) continue
+    for (const [t, track] of lane.tracks.entries()) drawSpans(paint, lane, track, box.lanes[l].tracks[t], words)
   }
 }
 

@@ -27,7 +27,6 @@ export type Theme = {
   readonly line2: string
   readonly act: string
   readonly fail: string
-  readonly failSoft: string
   readonly good: string
   readonly leads: string
   /** For a label on the bar of a wait or a timer. */
@@ -117,7 +116,6 @@ export function themeFrom(
     line2: faint('line2'),
     act: ink('act'),
     fail: ink('fail'),
-    failSoft: faint('fail-soft'),
     good: ink('good'),
     leads: ink('leads-line'),
     barInk: token('ink'),

@@ -1,11 +1,11 @@
 // The worker's entry point: simulates a failover, measures a run and builds its lanes.
 
-import { builderAtOnce, isPartialAt } from '../../base/core/lanes/laneBuilder.ts'
+import { builderAtOnce } from '../../base/core/lanes/laneBuilder.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { simulateFailover } from '../../simulation/cluster/simulation.ts'
 import { engineWithGroup } from './consumers/engine.ts'
-import { failoverLanes, initialViewOf, partialFailoverLanes } from './lanes.ts'
+import { failoverLanes, initialViewOf } from './lanes.ts'
 import { extraReadingsOf } from './results/extraReadings.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
@@ -15,11 +15,10 @@ const ofProducer: LabEngine = {
   begin: simulateFailover,
   measure: (trace, input: FailoverInput) => readingsOf(failoverRun(trace, input)),
   progress: (trace, input: FailoverInput, faultsEndAt) => progressOf(failoverRun(trace, input), faultsEndAt),
-  lanes(trace, input: FailoverInput, level) {
+  lanes(trace, input: FailoverInput) {
     const run = failoverRun(trace, input)
     const opens = initialViewOf(run)
-    const build = isPartialAt(level, trace) ? partialFailoverLanes : failoverLanes
-    return { builder: builderAtOnce(() => build(run)), ...(opens && { opens }) }
+    return { builder: builderAtOnce(() => failoverLanes(run)), ...(opens && { opens }) }
   },
 }
 
@@ -33,5 +32,5 @@ export const engine: LabEngine = {
     outage: withRaceMarked(failoverRun(trace, input), readings.outage),
   }),
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
-  lanes: (trace, input: FailoverInput, level) => engineOf(input).lanes(trace, input, level),
+  lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
 }

@@ -3,13 +3,16 @@
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { detailed, labelText } from '../../base/core/lanes/label.ts'
-import type { Lane, Tone, Track } from '../../base/core/lanes/lane.ts'
+import type { Lane, NodeState, Tone, Track } from '../../base/core/lanes/lane.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
 import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
-import { brokerStatesOf } from './results/brokerStates.ts'
+import { type BrokerState, brokerStatesOf } from './results/brokerStates.ts'
+import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { isrStatesOf } from './results/isrStates.ts'
 import { joinPeriods, type Period } from './results/periods.ts'
+import { zoneOf } from './scenario/zones.ts'
 import { brokerName } from './trace/rows.ts'
 
 const MAX_ROWS = 5
@@ -29,6 +32,23 @@ export function stateLane(run: FailoverRun): Lane {
     )
   if (!failsSeveralReplicas(input, partition)) return laneOf('Leader', [leaderTrack(run, labels)])
   return laneOf('Partition', [{ ...leaderTrack(run, labels), name: 'leader' }, isrTrack(run, labels)])
+}
+
+/** Returns what each broker does, and where the controller is if it can fail. */
+export function nodeStatesOf(run: FailoverRun): NodeState[] {
+  const { trace, input } = run
+  const { zones } = input.workload
+  const brokers = input.brokers.map((broker) => {
+    const about = zones > 1 ? `zone ${zoneOf(broker, zones)}` : ''
+    const state = toNodeState(trace, brokerName(trace, broker), brokerStatesOf(run, broker))
+    return { ...state, id: `broker ${broker + 1}`, about }
+  })
+  return input.controllers ? [...brokers, toNodeState(trace, 'controller', controllerStatesOf(run))] : brokers
+}
+
+export function toNodeState(trace: Trace, node: string, states: readonly BrokerState[]): NodeState {
+  const labels = new Labels()
+  return { id: node, node, about: '', labels: labels.all, tracks: [trackOfStates(trace, states, labels)] }
 }
 
 /** The faults decide this, and not the run, so that the lane keeps its height while a slider moves. */
@@ -78,10 +98,14 @@ function brokerTrack(run: FailoverRun, broker: number, labels: Labels): Track {
   const states = brokerStatesOf(run, broker)
     .map((state) => (state.isOut ? { ...state, label: 'down', tone: 'fault' as const } : state))
     .filter(({ label }, n, all) => n === 0 || labelText(label) !== labelText(all[n - 1].label))
+  return { ...trackOfStates(trace, states, labels), name: brokerName(trace, broker) }
+}
+
+function trackOfStates(trace: Trace, states: readonly BrokerState[], labels: Labels): Track {
   const spans = new TrackColumns('span', labels)
   for (const [n, { at, row, label, tone }] of states.entries()) {
     const to = states[n + 1]?.at ?? trace.until
     if (to > at) spans.push(at, to, tone, label, row)
   }
-  return { ...spans.finish(trace.until), name: brokerName(trace, broker) }
+  return spans.finish(trace.until)
 }

@@ -1,7 +1,6 @@
 // Prepares the runs of the `groups` lab and puts them into words.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
-import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { remarksOn } from '../../base/scenario/faultRemarks.ts'
 import { endOf, type Scenario } from '../../base/scenario/scenario.ts'
@@ -17,7 +16,7 @@ import { remedies } from './advice/remedies.ts'
 import { answers } from './answers.ts'
 import { events } from './events/events.ts'
 import { explain } from './explanations/table.ts'
-import { groupLanes } from './lanes/group.ts'
+import { nodeStatesOf } from './lanes/members.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
 import { keyRow, statements } from './results/reason.ts'
@@ -72,5 +71,5 @@ export const model: LabModel = {
   machines: (trace, scenario, variant) =>
     groupMachines(trace, groupWorldOf(scenario, variant).config.protocol, COORDINATOR_SUBJECT),
   events,
-  allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),
+  nodeStates: (trace, scenario, variant) => nodeStatesOf(trace, groupWorldOf(scenario, variant)),
 }

@@ -7,13 +7,12 @@
 // The input of each step is the variant, compiled to plain data: `quorum` has its nodes, settings and faults.
 
 import { seededRandomSource } from '../../base/core/engine/randomSource.ts'
-import { isPartialAt } from '../../base/core/lanes/laneBuilder.ts'
 import { instant } from '../../base/core/time.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { QuorumInput } from '../../simulation/quorum/input/world.ts'
 import { simulateQuorum } from '../../simulation/quorum/quorum.ts'
-import { partialQuorumLanes, quorumLanes } from './lanes/quorum.ts'
+import { quorumLanes } from './lanes/quorum.ts'
 import { analyzeRun } from './results/analysis.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
@@ -32,12 +31,8 @@ export const engine: LabEngine = {
     return progressOf(trace, quorum, faultsEndAt)
   },
 
-  lanes(trace: Trace, { quorum }: QuorumInput, level) {
-    const analysis = analyzeRun(trace, quorum)
-    // If the caller asks only for the main lanes of a short run, those of the single nodes are left out.
-    const skipsNodeLanes = isPartialAt(level, trace)
-    const builder = skipsNodeLanes ? partialQuorumLanes(trace, quorum) : quorumLanes(trace, quorum, analysis)
+  lanes(trace: Trace, { quorum }: QuorumInput) {
     // `opens` has the instant and the range of time that the picture shows first.
-    return { builder, opens: analysis.opens }
+    return { builder: quorumLanes(trace, quorum), opens: analyzeRun(trace, quorum).opens }
   },
 }

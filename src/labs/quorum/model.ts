@@ -2,10 +2,8 @@
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { notableRows } from '../../analysis/results/story/notableEvents.ts'
-import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
-import type { QuorumInput } from '../../simulation/quorum/input/world.ts'
 import { HAPPENED, SPIN } from '../../simulation/quorum/trace/events.ts'
 import { AT_START, ROLE_AT_START } from '../../simulation/quorum/trace/rules.ts'
 import { checksOf } from './announcements/checks.ts'
@@ -13,7 +11,6 @@ import { answers } from './answers.ts'
 import { displayedRule } from './events/decidingTimer.ts'
 import { faultHadEffect } from './events/faultEffect.ts'
 import { quorumMachines } from './events/machines.ts'
-import { messageOf } from './events/messageType.ts'
 import { milestoneOf, symptomOf } from './events/milestones.ts'
 import { outlineOf } from './events/outline.ts'
 import { fullText, sentence } from './events/sentences.ts'
@@ -21,9 +18,8 @@ import { snapText } from './events/snapText.ts'
 import { topicOf, topics } from './events/topics.ts'
 import { causes, decided } from './events/why.ts'
 import { explain } from './explanations/table.ts'
-import { quorumLanes } from './lanes/quorum.ts'
+import { nodeStatesOf } from './lanes/state.ts'
 import { remedies } from './remedies.ts'
-import { analyzeRun } from './results/analysis.ts'
 import { describe } from './results/describe.ts'
 import { quorumExchangeOf } from './results/exchange.ts'
 import { openingViewOf } from './results/openingView.ts'
@@ -36,6 +32,7 @@ import { proposedBoundMarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
 import { quorumFaultRemarks } from './scenario/faultRemarks.ts'
 import { verification } from './scenario/verification.ts'
+import { sequenceOf } from './sequence/sequence.ts'
 import { timersOf } from './timers.ts'
 import { isSent } from './trace/rows.ts'
 import { textOf } from './trace/ruleTexts.ts'
@@ -60,7 +57,7 @@ const events: LabEvents = {
 
   topics,
   topicOf,
-  messageOf,
+  sequence: (trace, scenario, variant) => sequenceOf(trace, quorumWorldOf(scenario, variant)),
   notable: [['fault starts', 'faults start']],
   notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault starts' : undefined),
   snapText,
@@ -99,6 +96,6 @@ export const model: LabModel = {
       ? openingViewOf(trace, quorumWorldOf(scenario, variant)).row
       : undefined,
   outlineOf: (trace, scenario, variant, measure) => outlineOf(trace, quorumWorldOf(scenario, variant), measure),
-  allLanes: (trace, { quorum }: QuorumInput) => buildLanes(quorumLanes(trace, quorum, analyzeRun(trace, quorum))),
+  nodeStates: (trace, scenario, variant) => nodeStatesOf(trace, quorumWorldOf(scenario, variant)),
   events,
 }

@@ -82,7 +82,7 @@ class ProducerLanePass implements RowPass {
     const tracks = finishTracks([this.track], this.trace.until)
     return {
       step: STEP_MS,
-      lanes: [{ id: 'producer', name: 'Producer', role: 'summary', about: '', labels: this.labels.all, tracks }],
+      lanes: [{ id: 'producer', name: 'Producer', about: '', labels: this.labels.all, tracks }],
     }
   }
 

@@ -60,8 +60,8 @@ test.each(Object.entries(expectedLines))('%s has its messages and notes in order
 
 test('a busy range has 60 messages, lost and delivered, and counts the others', async () => {
   const snapshot = shownRun('five-voters', () => ({ view: { compared: [0, 1] } }))
-  const tracks = snapshot.groups.slice(0, 2).flatMap(({ lanes }) => lanes.flatMap((lane) => lane.tracks))
-  const total = tracks.reduce((sum, { mark, row }) => sum + (mark === 'arrow' ? row.length : 0), 0)
+  const { model, scenario, traces } = snapshot
+  const total = [0, 1].flatMap((variant) => model.events.sequence(traces[variant], scenario, variant).messages).length
   const lines = await linesOf(snapshot)
   expect(messagesIn(lines)).toHaveLength(60)
   expect(lines.filter((line) => line.includes('-x['))).toHaveLength(30)

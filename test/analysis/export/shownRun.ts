@@ -8,7 +8,7 @@ import { replyTo } from '../../support/worker.ts'
 /** Runs a preset with some fields replaced. */
 export function shownRun(preset: string, change?: (scenario: Scenario) => Partial<Scenario>): Snapshot {
   const scenario = { ...presetScenario(preset), ...change?.(presetScenario(preset)) }
-  const { outcome, variants } = replyTo({ kind: 'run', id: 1, plan: compilePlan(modelOf(scenario), scenario) }, 'all')
+  const { outcome, variants } = replyTo({ kind: 'run', id: 1, plan: compilePlan(modelOf(scenario), scenario) })
   const run = { ...outcome, variants, scenario, model: modelOf(scenario) }
   return snapshotOf(run, { url: `https://example.org/#${preset}`, date: '2026-01-02' })
 }

@@ -1,25 +1,27 @@
 // What All timers and Each node add below the picture.
 
 import { describe, expect, test } from 'vitest'
-import { withLabLanes } from '../../../src/analysis/results/picture/labLanes.ts'
+import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { legendOf } from '../../../src/analysis/results/picture/legend.ts'
-import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
+import { MAX_NODES } from '../../../src/analysis/results/picture/nodeLanes.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
-import { tones } from '../../../src/base/core/lanes/lane.ts'
-import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { formatList } from '../../../src/base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../src/base/core/timerOutline.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
-import { compilePlan, inputOfTrace } from '../../../src/base/runs/plan.ts'
-import { partOf } from '../../../src/base/scenario/labs.ts'
-import { decode } from '../../../src/base/scenario/link/link.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+import { decode, encode, withChecksum } from '../../../src/base/scenario/link/link.ts'
+import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { expectPictureLaws, pictureIn, textsOfPicture } from '../../support/pictureLaws.ts'
+import { runOf, withLanes } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const preset = (link: string) => decode(`c1.${link}`).scenario
 const cases = [
-  ...['frozen.1', 'offline.1', 'zone-fails.2'].map((link) => [link, preset(link)]),
+  ...['frozen.1', 'offline.1', 'zone-fails.2', 'answer.1', 'slow-batch.1', 'mute.2'].map((link) => [
+    link,
+    preset(link),
+  ]),
   ...ordinaryCases(sampledRuns(30)),
 ].filter(([, scenario]) => !isStepBased(scenario))
 
@@ -58,12 +60,34 @@ describe.each(cases)('%s', (_, scenario) => {
     }
   })
 
+  test('each node has its state for the whole run, and a lane for each drawn timer that runs on it', () => {
+    const { run, groups, variants } = pictureIn(scenario, { eachNode: true })
+    for (const variant of variants) {
+      const { lanes, periods } = groups[variant]
+      const trace = run.traces[variant]
+      const states = lanes.filter(({ node }) => node)
+      expect(states).toHaveLength(Math.min(run.model.nodeStates(trace, scenario, variant).length, MAX_NODES))
+      expect(states.length).toBeGreaterThan(0)
+      const drawn = lanes.flatMap(({ timer, isUnfolded }) => (timer && !isUnfolded ? timer : []))
+      for (const { id, node, tracks } of states) {
+        const [{ from, to }] = tracks
+        expect([...from, trace.until], id).toEqual([0, ...to])
+        for (const timer of drawn) {
+          // A timer that is not run by each node belongs to the node that it waits for.
+          const isOfNode = (period) => (timer.isPerNode ? period.node : (period.peer ?? period.node)) === node
+          if (periods.some((period) => period.timer === timer.id && period.armedAt <= trace.until && isOfNode(period)))
+            expect(lanes.map((lane) => lane.id)).toContain(`${id} timer ${timer.id}`)
+        }
+      }
+    }
+  })
+
   test('the timers below a node are drawn ones, with its own periods, pale and without a grip', () => {
     for (const { lanes } of pictureIn(scenario, { eachNode: true }).groups) {
       const drawn = lanes.flatMap(({ timer, isUnfolded }) => (timer && !isUnfolded ? timer.id : []))
       for (const [n, { timer, isUnfolded }] of lanes.entries()) {
         if (!timer || !isUnfolded) continue
-        const { node } = lanes.slice(0, n).findLast(({ kind }) => !kind)
+        const { node } = lanes.slice(0, n).findLast(({ kind }) => kind === 'state')
         expect(drawn).toContain(timer.id)
         expect(timer.input).toBeUndefined()
         expect(timer.periods.length).toBeGreaterThan(0)
@@ -71,26 +95,12 @@ describe.each(cases)('%s', (_, scenario) => {
       }
     }
   })
-
-  test('an edit builds no lanes by node, and those that are built later are the same', () => {
-    const { run, all, variants } = pictureIn(scenario)
-    const plan = compilePlan(run.model, scenario)
-    const sent = run.traces.map((trace, variant) =>
-      buildLanes(partOf(scenario.lab, 'engine').lanes(trace, inputOfTrace(plan, variant, trace), 'main').builder),
-    )
-    for (const [variant, group] of sent.entries()) {
-      if (run.traces[variant].rows <= 50_000) expect(group.lanes).toEqual([])
-      expect({ ...withLabLanes(run, variant, group), isPartial: false }).toEqual({ ...all[variant], isPartial: false })
-    }
-    const withoutLanes = { ...run, model: { ...run.model, allLanes: () => expect.unreachable() } }
-    timelineLanesOf(withoutLanes, structuredClone(sent), { open: variants, allTimers: true })
-  })
 })
 
-test('a frozen leader has all 3 brokers below the timers, and no second bar of its wait', () => {
+test('a frozen leader has all 3 brokers below the timers', () => {
   const { lanes } = pictureIn(preset('frozen.1'), { eachNode: true }).groups[1]
   const added = lanes.filter(({ isUnfolded }) => isUnfolded)
-  expect(added.flatMap(({ kind, name }) => (kind ? [] : name))).toEqual(['Broker 1', 'Broker 2', 'Broker 3'])
+  expect(added.flatMap(({ node, name }) => (node ? name : []))).toEqual(['Broker 1', 'Broker 2', 'Broker 3'])
   const sessions = added.filter(({ timer }) => timer?.id === 'broker-session')
   expect(sessions.map(({ about, timer }) => [about, timer.periods[0].end])).toEqual([
     ['for broker 1', 'expired'],
@@ -99,11 +109,24 @@ test('a frozen leader has all 3 brokers below the timers, and no second bar of i
   ])
 })
 
-test('the lane of the writes has no red wait', () => {
-  const { run, all } = pictureIn(preset('frozen.1'))
-  const { lanes } = timelineLanesOf(run, all, { open: [1], eachNode: true, allLanes: true }).groups[1]
-  const [{ tone }] = lanes.find(({ id }) => id === 'writes').tracks
-  expect(Array.from(tone, (each) => tones[each])).toEqual(['healthy', 'setting', 'healthy'])
+test('a large group has lanes for the consumer that fails and for the first others, and counts the rest', () => {
+  const faults = [{ kind: 'crash', at: 10_000, node: 28, on: true }]
+  const world = worldWithGroup(30, { partitions: 30, recordEvery: 1000 }, faults)
+  const [{ lanes }] = pictureIn({ ...labOf({ lab: 'groups' }).blank, until: 70_000, world }, { eachNode: true }).groups
+  expect(lanes.flatMap(({ node }) => node ?? []).slice(-2)).toEqual(['consumer 19', 'consumer 29'])
+  expect(lanes.at(-1).placeholder).toBe('10 nodes without a lane')
+})
+
+test.each([
+  ['eachNode=yes', { eachNode: true }],
+  ['allLanes=yes', { allLanes: true }],
+  ['opened=partition+0,51', { opened: ['partition 0', 50] }],
+])('a link with %s keeps that key, and opens with the lanes of each node', (key, view) => {
+  const { scenario } = decode(withChecksum(`c1.e.mute.2&${key}`))
+  expect(scenario.view).toEqual(view)
+  expect(decode(encode(scenario)).scenario).toEqual(scenario)
+  const { shown, drawn } = snapshotOf(withLanes(runOf(scenario)), { url: undefined, date: '2026-01-01' })
+  for (const variant of drawn) expect(shown[variant].lanes.map(({ node }) => node)).toContain('broker 1')
 })
 
 test('a short fault in the lane of state has its label and an entry in the legend', () => {

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest'
 import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { faultLaneOf, ownFaultLaneOf } from '../../../src/analysis/results/picture/faultLane.ts'
-import { shownLanes } from '../../../src/analysis/results/picture/shownLanes.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { initialRange } from '../../../src/analysis/results/view.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
@@ -22,19 +21,11 @@ function firstView(scenario) {
   const run = { ...plain, variants }
   const open = chooseCompared(run)
   const groups = variants.map(({ group }) => group)
-  const choice = {
-    open,
-    measures: [chooseMainMeasure(run)],
-    allLanes: false,
-    revealed: [],
-    opened: undefined,
-  }
   return {
     run,
     open,
     groups,
-    choice,
-    shown: shownLanes(groups, choice),
+    shown: timelineLanesOf(run, groups, { open }).groups,
     range: initialRange(run, open) ?? { from: 0, to: run.until },
   }
 }
@@ -52,30 +43,22 @@ const marksOf = ({ tracks, labels }, mark) =>
   )
 const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 
-test.each(sampledInputs(allPresets()))(
-  '$id: the first view has the faults and all that is counted, in the same lanes',
-  ({ scenario }) => {
-    const { run, open, shown, range } = firstView(scenario)
-    const faults = faultLaneOf(run, shown)
-    const counted = shown.flatMap((group, variant) => {
-      const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, chooseMainMeasure(run))
-      if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
-      return lane ? marksOf(lane, 'dot') : []
-    })
-    for (const { from, label } of [
-      ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>
-        lane ? marksOf(lane, 'span') : [],
-      ),
-      ...counted,
-    ])
-      expect(from >= range.from && from <= range.to, label).toBe(true)
-
-    // A lane can be missing from a run, such as that of a batch that never exists.
-    const exists = (id) => open.every((variant) => laneOf(run.variants[variant].group, id))
-    const [first, second = first] = open.map((variant) => shown[variant].lanes.map(({ id }) => id).filter(exists))
-    expect(second).toEqual(first)
-  },
-)
+test.each(sampledInputs(allPresets()))('$id: the first view has the faults and all that is counted', ({ scenario }) => {
+  const { run, open, shown, range } = firstView(scenario)
+  const faults = faultLaneOf(run, shown)
+  const counted = shown.flatMap((group, variant) => {
+    const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, 'result')
+    if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
+    return lane ? marksOf(lane, 'dot') : []
+  })
+  for (const { from, label } of [
+    ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>
+      lane ? marksOf(lane, 'span') : [],
+    ),
+    ...counted,
+  ])
+    expect(from >= range.from && from <= range.to, label).toBe(true)
+})
 
 test('a timeout that is detected late has its limit and its end', () => {
   const [late, onTime] = firstView(preset('exact-boundary')).groups.map(({ periods }) =>
@@ -91,7 +74,7 @@ test('the first lane shows the wait for metadata beyond the failure of send()', 
     expect(marksOf(shown[variant].lanes[0], 'span').at(-1).to).toBe(run.readings[variant].metadata.value)
 })
 
-test('the lanes by node follow the result, and have each broker', () => {
+test('the lanes of the nodes follow the result, and have each broker', () => {
   const { run, open, groups } = firstView(presetScenario('claim-127-times-m', 2))
   const ids = timelineLanesOf(run, groups, { open, eachNode: true }).groups[open[0]].lanes.map(({ id }) => id)
   expect(ids[0]).toBe('result')

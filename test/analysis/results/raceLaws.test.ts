@@ -13,7 +13,7 @@ import { sampledInputs } from '../../support/sample.ts'
 function racesOf(scenario) {
   const { traces, model } = runScenario(scenario)
   return traces.flatMap((trace, variant) => {
-    const { builder } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant), 'main')
+    const { builder } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant))
     const { periods = [] } = buildLanes(builder)
     const isLibrdkafka = scenario.variants[variant].clients?.producer === 'librdkafka'
     return periods.map((period) => ({

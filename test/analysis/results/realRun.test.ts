@@ -70,18 +70,16 @@ test.each([
 ])('%i ms against %i ms', (real, simulated, text) => expect(describeRealRun(real, simulated)).toBe(text))
 
 test.each([
-  ['the lane of its measure', { role: 'summary' }, { measures: ['unread'] }, ['a', 'b', 'real run', 'c']],
-  ['the result', { kind: 'result' }, {}, ['a', 'real run', 'b', 'c']],
-  ['the last lane', {}, {}, ['a', 'b', 'c', 'real run']],
-])('a real run is below %s, and arrows keep their destination', (_, a, b, expected) => {
+  ['the result', { kind: 'result' }, ['a', 'real run', 'b', 'c']],
+  ['the last lane', {}, ['a', 'b', 'c', 'real run']],
+])('a real run is below %s', (_, a, expected) => {
   const lanes = [
-    { id: 'a', tracks: [{ mark: 'arrow', other: 2, detail: true }], ...a },
-    { id: 'b', tracks: [], ...b },
+    { id: 'a', tracks: [], ...a },
+    { id: 'b', tracks: [] },
     { id: 'c', tracks: [] },
   ]
   const [group] = withRealRuns([{ lanes } as unknown as LaneGroup], runOf(preset))
   expect(group.lanes.map(({ id }) => id)).toEqual(expected)
-  expect(group.lanes[0].tracks[0].other).toBe(expected.indexOf('c'))
 })
 
 test('a link keeps the view key, and an image follows it', () => {

@@ -147,9 +147,4 @@ test.each([
 test('a slow link does not wait for the kernel, although that repeats the SYN', () => {
   const run = byLink('draft')
   expect(toPlainText(describeWait(waitSummaryOf(run, 1, 'metadata')))).not.toContain('kernel')
-  expect(
-    withWaitColors(run, 1, lanesOfRun(run.traces[1], runInputOf(run.scenario, 1)))
-      .lanes.flatMap(({ labels }) => labels.map(writeLabel))
-      .join(),
-  ).not.toContain('SYNs')
 })

@@ -3,10 +3,10 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
 import { Events } from '../../../src/app/events/Events.tsx'
 import { listenForShortcuts, registerShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { edit } from '../../../src/app/state/edits.ts'
-import { allLanesOf } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { setMarkedRange, zoomIntoMarked, zoomOutTo } from '../../../src/app/state/view/markedRange.ts'
@@ -17,6 +17,7 @@ import { followPlayhead } from '../../../src/app/timeline/cursor/followPlayhead.
 import { rangeShortcuts } from '../../../src/app/timeline/rangeShortcuts.ts'
 import TimelineTools from '../../../src/app/timeline/tools/TimelineTools.tsx'
 import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
+import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { setUntil } from '../../../src/base/scenario/edit/edit.ts'
 import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
@@ -351,8 +352,8 @@ test('with reduced motion, playback jumps between events', () => {
 
 /** The event times of all variants up to `at`. */
 function lossesUntil(at: number): number[] {
-  const marks = allLanesOf(shown()).flatMap(({ lanes }) => lanes.flatMap(({ tracks }) => tracks))
-  return marks.flatMap(({ from, to }) => [...from, ...to]).filter((instant) => instant <= at)
+  const times = shown().traces.flatMap((trace) => Array.from(notableRows(trace), (row) => timeOfRow(trace, row)))
+  return times.filter((instant) => instant <= at)
 }
 
 test('showing the whole run clears the zoom', () => {

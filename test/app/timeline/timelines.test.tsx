@@ -8,23 +8,19 @@ import { FaultMenu } from '../../../src/app/faults/FaultMenu.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { navigateToScenario } from '../../../src/app/state/addressBar.ts'
 import { edit } from '../../../src/app/state/edits.ts'
-import { allLanesOf } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { toggleOverlay } from '../../../src/app/state/view/compared.ts'
 import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView.ts'
 import { selectEvent, selectedEvent, setVisibleRange } from '../../../src/app/state/view/view.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
-import { liveView } from '../../../src/app/timeline/liveView.ts'
 import { Timelines } from '../../../src/app/timeline/Timelines.tsx'
 import { copyVariant, removeVariant } from '../../../src/base/scenario/edit/edit.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { markOfRow } from '../../../src/drawing/timeline/hitTest.ts'
 import { compareVariants } from '../../support/compareVariants.ts'
 import { firstRevision } from '../../support/firstPreset.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
-import { modelOf } from '../../support/run.ts'
 
 const four: Scenario = {
   ...firstRevision.scenario,
@@ -75,12 +71,10 @@ test('the head of a drawn variant has its other outcomes, and the other variants
   ])
 })
 
-test('a figure selects its event, and its causes are the chain', () => {
+test('a figure selects its event', () => {
   fireEvent.click(document.querySelector('.result-button'))
   const row = findKeyEvent(shown(), 0, 'metadata')
-  const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().view.chosen.selected).toEqual({ variant: 0, row })
-  expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
 })
 
 test('clicks on the lines of 2 other variants compare and draw these variants', () => {
@@ -115,15 +109,14 @@ test('selecting an event does not change the lanes of the timers', () => {
   expect(visibleLaneGroups(appState())).toBe(before)
 })
 
-test.each(['All lanes', 'All messages'])('%s opens the lanes by node, and the way back ends it', async (label) => {
-  const kinds = () => [...new Set(visibleLaneGroups(appState())[0].lanes.map(({ kind }) => kind))]
+test('Each node adds the lanes of the nodes, and a link stores that', () => {
+  const nodes = () => visibleLaneGroups(appState())[0].lanes.filter(({ node }) => node)
   const link = linkOf(appState())
-  fireEvent.click(screen.getByRole('button', { name: 'View' }))
-  fireEvent.click(await screen.findByRole('button', { name: 'More' }))
-  fireEvent.click(await screen.findByLabelText(label))
-  expect(kinds()).toEqual(['result', 'timer', 'state', undefined])
   fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
-  expect(kinds()).toEqual(['result', 'timer', 'state'])
+  expect(nodes()).toHaveLength(currentScenario().world.nodes.length)
+  expect(linkOf(appState())).toContain('eachNode=yes')
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
+  expect(nodes()).toEqual([])
   expect(linkOf(appState())).toBe(link)
 })
 
@@ -136,13 +129,10 @@ test('All timers adds lanes below the picture, and a link stores that', () => {
   expect(linkOf(appState())).toContain('allTimers=yes')
 })
 
-test('among the lanes by node, a selected event becomes visible in any lane of a closed variant', async () => {
-  fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
-  const rows = allLanesOf(shown())[2].lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
-  for (const row of rows.filter((each) => each >= 0)) {
-    act(() => selectEvent(2, row))
-    expect(markOfRow(visibleLaneGroups(appState()), 2, row)).toBeDefined()
-  }
+test('a selected event opens its variant, which stays open until the user hides it', async () => {
+  act(() => selectEvent(2, 0))
+  act(() => selectEvent(0, 0))
+  expect(openVariants()).toEqual([0, 1, 2])
   expect(appState().view.chosen.compared).toEqual([0, 1])
   fireEvent.click(screen.getByRole('button', { name: 'View' }))
   fireEvent.click(await screen.findByRole('button', { name: 'More' }))

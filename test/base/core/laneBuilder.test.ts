@@ -1,10 +1,10 @@
-// Every lab builds its lanes in slices, so that a new scenario does not wait for the lanes of an older one.
+// A lab that reads each event for its lanes does that in slices, so that a new scenario does not wait for the lanes of an older one.
 
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { engineFor, presetScenario, run, runInputsOf } from '../../support/run.ts'
 
-test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
+test.each(['one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
   const orders = runInputsOf(presetScenario(preset))
   for (const input of orders) {
     const { trace } = run(input)

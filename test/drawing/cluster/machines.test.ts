@@ -5,7 +5,7 @@ import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { drawMachine, machineHeight } from '../../../src/drawing/machine/drawMachine.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
-import { flawsOfPicture, variantsOf } from '../../support/pictures.ts'
+import { flawsOfPicture } from '../../support/pictures.ts'
 import { latestScenario, runOf } from '../../support/run.ts'
 import { sampledInputs } from '../../support/sample.ts'
 
@@ -71,7 +71,9 @@ describe.each(sampledInputs(allPresets()))('$id', ({ scenario }) => {
 
   test('the lane of a node selects its machine', () => {
     const run = runOf(scenario)
-    const lanes = variantsOf(run)[0].group.lanes.filter(({ id }) => /^(broker|node|consumer) /.test(id))
+    const lanes = (run.model.nodeStates?.(run.traces[0], scenario, 0) ?? []).filter(({ id }) =>
+      /^(broker|node|consumer) /.test(id),
+    )
     expect(lanes.map(({ id }) => chooseMachine(run, 0, 0, { node: id }).names)).toEqual(
       lanes.map(({ id }) => expect.arrayContaining([id])),
     )

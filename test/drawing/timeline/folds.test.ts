@@ -27,12 +27,6 @@ describe('an idle interval', () => {
     expect(foldsOf([laneGroupOf(['caller', '', ['span', [0, 500]]])], RUN).at(-1)?.to).toBe(RUN)
   })
 
-  test('can contain messages', () => {
-    const silent = laneGroupOf(['broker', '', ['span', [0, 60_000]]])
-    const spoken = laneGroupOf(['broker', '', ['span', [0, 60_000]], ['lost', [30_000, 30_001]]])
-    expect(foldsOf([spoken], RUN)).toEqual(foldsOf([silent], RUN))
-  })
-
   test('is not split by equal marks that follow each other', () => {
     const looks = Array.from({ length: 1000 }, (_, i) => [i * 50, (i + 1) * 50, 'plain', 'looks'] as const)
     expect(foldsOf([laneGroupOf(['poll loop', '', ['span', ...looks]])], RUN)).toHaveLength(2)
@@ -44,7 +38,7 @@ describe('an idle interval', () => {
       '',
       ['timer', [0, 30_000]],
       ['dot', [55_000, 55_000]],
-      ['band', [80_000, Number.POSITIVE_INFINITY]],
+      ['span', [80_000, Number.POSITIVE_INFINITY]],
     ])
     const folds = foldsOf([group], RUN)
     for (const moment of [30_000, 55_000, 80_000])

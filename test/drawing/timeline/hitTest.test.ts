@@ -8,17 +8,16 @@ import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { busyLaneGroup, laneGroupOf } from '../../support/lanes.ts'
 
 const RUN = 1000
-const group = laneGroupOf(
+const [result, broker] = laneGroupOf(
   ['caller', '', ['span', [0, 600, 'failed', 'blocked', 1]], ['dot', [600, 600, 'failed', 'timeout', 9]]],
   [
     'broker',
     '',
-    ['band', [0, 1000, 'fault', 'black hole', 0]],
     ['span', [100, 300, 'kernel', 'CONNECTING', 2], [310, 400, 'backoff', 'backoff', 6]],
     ['span', [100, 300, 'setting', 'wait', 3]],
-    ['lost', [110, 111, 'plain', 'SYN', 4], [210, 211, 'plain', 'SYN', 5]],
   ],
-)
+).lanes
+const group: LaneGroup = { lanes: [{ ...result, kind: 'result' }, broker] }
 const other = laneGroupOf(['caller', '', ['span', [0, 200, 'setting', 'blocked', 1]]])
 const groups = [group, other]
 const layout = layoutOf(groups)
@@ -37,11 +36,8 @@ describe('a point', () => {
     ['belongs to a dot that lies on a span', 597, 0, 0, 9],
     ['belongs to a dot near it', 603, 0, 1, 9],
     ['belongs to nothing far from everything', 700, 0, 0, undefined],
-    ['belongs to the nearer of two spans', 308, 1, 1, 6],
-    ['lies in a second row of spans', 200, 1, 2, 3],
-    ['belongs to a message', 112, 1, 3, 4],
-    ['between messages belongs to the fault behind them', 160, 1, 3, 0],
-    ['beside everything belongs to the fault', 800, 1, 1, 0],
+    ['belongs to the nearer of two spans', 308, 1, 0, 6],
+    ['lies in a second row of spans', 200, 1, 1, 3],
   ])('%s', (_, at, lane, track, row) => expect(rowAt(at, lane, track)).toBe(row))
 
   test('on a header or below all lanes hits nothing', () => {
@@ -57,25 +53,6 @@ describe('a point', () => {
   })
 })
 
-describe('a point in a stack', () => {
-  const stacked = laneGroupOf([
-    'partition 0',
-    '',
-    ['density', [0, 600, 'plain', 'waits', 1], [100, 300, 'healthy', 'in flight', 2], [100, 900, 'plain', 'waits', 3]],
-  ])
-  const place = layoutOf([stacked])
-  const box = place.groups[0]?.lanes[0]?.tracks[0] ?? { top: 0, height: 0 }
-  const rowUnder = (at: number, share: number) =>
-    hitTest([stacked], place, axis, at, box.top + box.height * (1 - share))?.row
-
-  test.each<readonly [name: string, at: number, share: number, row: number]>([
-    ['at its bottom hits the batch in flight', 200, 0.2, 2],
-    ['above that hits the oldest waiting batch', 200, 0.5, 1],
-    ['at its top hits the newest waiting batch', 200, 0.9, 3],
-    ['at a later time hits the remaining batch', 700, 0.1, 3],
-  ])('%s', (_, at, share, row) => expect(rowUnder(at, share)).toBe(row))
-})
-
 test('a row is found in its own lane before a lane that refers to it', () => {
   const refers = laneGroupOf(
     ['batch 0', '', ['dot', [5, 5, 'failed', 'collateral', 8]]],
@@ -88,9 +65,8 @@ test('a row is found in its own lane before a lane that refers to it', () => {
   expect(markOfRow([{ lanes: both.lanes.slice(0, 1) }], 0, 8)?.lane).toBe(0)
 })
 
-test('a row is found where it is drawn, and before the fault behind it', () => {
-  expect(markOfRow(groups, 0, 6)).toEqual({ group: 0, lane: 1, track: 1, index: 1, row: 6 })
-  expect(markOfRow(groups, 0, 0)).toEqual({ group: 0, lane: 1, track: 0, index: 0, row: 0 })
+test('a row is found where it is drawn', () => {
+  expect(markOfRow(groups, 0, 6)).toEqual({ group: 0, lane: 1, track: 0, index: 1, row: 6 })
   expect(markOfRow(groups, 1, 6)).toBeUndefined()
 })
 

@@ -93,7 +93,7 @@ describe('a label', () => {
   test('gives way to one of a lower rank, whichever came first', () => {
     expect(
       said((words) => {
-        words.request('font', [slot(0, 100, ['black hole'], { rank: LABEL_RANK.last })])
+        words.request('font', [slot(0, 100, ['black hole'], { rank: LABEL_RANK.beside })])
         words.request('font', [slot(0, 100, ['fires'])])
       }),
     ).toEqual(['fires at 0'])

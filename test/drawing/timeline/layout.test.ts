@@ -10,7 +10,7 @@ const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [
   '',
   ...marks.map((mark) => [mark, [0, 1]] as const),
 ]
-const broker = lane('broker', 'band', 'span', 'message', 'dot')
+const broker = lane('broker', 'span', 'span')
 
 describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
   const groups = [
@@ -35,38 +35,17 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
     expect(layout.height).toBe(bottom)
   })
 
-  test('keeps every row within its lane, and rows of different kinds apart', () => {
+  test('keeps every row within its lane', () => {
     const boxes = layout.groups[0]?.lanes[1]
-    const [band, span, message, dot] = boxes?.tracks ?? []
     for (const box of boxes?.tracks ?? []) {
       expect(box.top).toBeGreaterThanOrEqual(boxes?.top ?? 0)
       expect(box.top + box.height).toBeLessThanOrEqual((boxes?.top ?? 0) + (boxes?.height ?? 0))
     }
-    expect(band?.top).toBe(boxes?.top)
-    expect(message.top).toBeGreaterThanOrEqual(span.top + span.height)
-    expect(dot).toEqual(span)
   })
 
   test('gives a second track of states a row of its own', () => {
     const [first, second] = layout.groups[1]?.lanes[2]?.tracks ?? []
     expect(second?.top).toBeGreaterThan((first?.top ?? 0) + (first?.height ?? 0))
-  })
-})
-
-describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
-  const groups = [laneGroupOf(lane('partition 0', 'density', 'dot'), lane('caller', 'density', 'span', 'dot'))]
-  const [partition, caller] = layoutOf(groups, { narrow }).groups[0]?.lanes ?? []
-
-  test('is higher than a span, with dots under it', () => {
-    const [stack, dots] = partition?.tracks ?? []
-    expect(stack?.height).toBeGreaterThan(20)
-    expect(dots?.top).toBeGreaterThanOrEqual((stack?.top ?? 0) + (stack?.height ?? 0))
-  })
-
-  test('has room for spans between the two', () => {
-    const [stack, spans, dots] = caller?.tracks ?? []
-    expect(spans?.top).toBeGreaterThanOrEqual((stack?.top ?? 0) + (stack?.height ?? 0))
-    expect(dots?.top).toBeGreaterThanOrEqual((spans?.top ?? 0) + (spans?.height ?? 0))
   })
 })
 
@@ -98,17 +77,9 @@ test('the lane of the faults is above the groups', () => {
   expect(groups[0].top).toBe(faults.box.height)
 })
 
-test('arrows get the room that is left, and other lanes do not', () => {
-  const [withArrows, without] = ['arrow', 'dot'].map((mark) => [
-    laneGroupOf(lane('n1', 'span', mark), lane('n2', 'span')),
-  ])
-  expect(layoutOf(withArrows, { room: 600 }).height).toBeGreaterThan(layoutOf(withArrows).height + 30)
-  expect(layoutOf(without, { room: 600 })).toEqual(layoutOf(without))
-})
-
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
   const upper = laneGroupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
-  const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'span'))
+  const lower = laneGroupOf(lane('caller', 'span'), lane('only below', 'span'), lane('broker 1', 'span', 'span'))
   const [first, second] = layoutOf([upper, lower], { narrow, overlay: [0, 1] }).groups
 
   test('cover the same area, below both headers', () => {

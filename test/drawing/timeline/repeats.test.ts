@@ -16,12 +16,12 @@ function repeatsOf(to: number, between: Tone) {
     ['span', ...attempts.flat(), [100_000, 200_000, 'healthy', 'connected']],
   ]).lanes
   const axis = axisOf(axisLayoutOf([], 200_000), { from: 0, to }, 600)
-  return repeatsIn(lane, { ...lane.tracks[0], attempt: 'connecting' }, axis)
+  return repeatsIn(lane, lane.tracks[0], axis)
 }
 
-test('attempts that are too small to tell apart are one bar with their number', () => {
+test('spans that are too small to tell apart are one bar, named after those that take the most time', () => {
   expect(repeatsOf(200_000, 'backoff')).toEqual([
-    { first: 0, end: 200, tone: tones.indexOf('failed'), label: { name: '100 attempts', details: ['refused'] } },
+    { first: 0, end: 200, tone: tones.indexOf('backoff'), label: { name: 'backoff', details: ['100 times'] } },
   ])
 })
 

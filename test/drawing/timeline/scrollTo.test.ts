@@ -2,15 +2,10 @@ import { expect, test } from 'vitest'
 import { scrollOffsetFor } from '../../../src/drawing/timeline/overlay/scrollTo.ts'
 import { laneGroupOf } from '../../support/lanes.ts'
 
-const [SPAN, ARROW, UNMARKED] = [1, 2, 3]
-const { lanes } = laneGroupOf(
-  ['Producer', ''],
-  ['Broker', '', ['span', [0, 5, 'plain', '', SPAN]], ['arrow', [0, 5, 'plain', '', ARROW]]],
-)
-const [span, arrow] = lanes[1].tracks
-const groups = [{ lanes: [lanes[0], { ...lanes[1], tracks: [span, { ...arrow, other: 0 }] }] }]
+const [SPAN, UNMARKED] = [1, 2]
+const groups = [laneGroupOf(['Producer', ''], ['Broker', '', ['span', [0, 5, 'plain', '', SPAN]]])]
 
-// The lanes start at 120 px and 300 px. The span is from 360 px to 380 px, and the arrow goes up from 320 px to 150 px.
+// The lanes start at 120 px and 300 px. The span is from 360 px to 380 px.
 const laneBoxes = [
   { top: 120, height: 180, states: { top: 130, height: 20 }, tracks: [] },
   { top: 300, height: 100, states: { top: 320, height: 20 }, tracks: [{ top: 360, height: 20 }] },
@@ -22,8 +17,7 @@ test.each([
   ['the whole group is shown if it fits', 0, SPAN, 0, 270, 120],
   ['the lane is shown if the group does not fit', 0, SPAN, 0, 269, 300],
   ['only the mark is shown if its lane does not fit', 0, SPAN, 0, 89, 350],
-  ['an arrow that is taller than the view is visible with any part', 0, ARROW, 200, 220, undefined],
-  ['an arrow below the view is shown from its upper end', 0, ARROW, 0, 20, 140],
+  ['a mark that is taller than the view is visible with any part', 0, SPAN, 365, 375, undefined],
   ['an event without a mark shows the top of its group', 0, UNMARKED, 300, 400, 120],
   ['a group that is not drawn needs no scrolling', 1, SPAN, 0, 100, undefined],
 ])('%s', (_, group, row, from, to, expected) => {

@@ -5,9 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { type Track, tones } from '../../../src/base/core/lanes/lane.ts'
 import { type AxisView, axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
 import {
-  anyLost,
   forEachVisibleMark,
-  isDense,
   marksEndingAfter,
   topPriorityTone,
 } from '../../../src/drawing/timeline/marks/visibleMarks.ts'
@@ -95,16 +93,4 @@ test('a pile has the tone with the highest priority', () => {
   const track = trackOf([0, 1, 'healthy'], [1, 2, 'failed'], [2, 3, 'kernel'], [3, 4, 'plain'])
   const toneOf = (first: number, end: number) => tones[topPriorityTone(track, first, end)]
   expect([toneOf(0, 4), toneOf(2, 4), toneOf(3, 4), toneOf(0, 1)]).toEqual(['failed', 'kernel', 'plain', 'healthy'])
-})
-
-test('a pile of messages reports whether one was lost', () => {
-  const track = laneGroupOf(['lane', '', ['message', [0, 1], [1, 2], [2, 3]]]).lanes[0]?.tracks[0] as Track
-  track.lost[1] = 1
-  expect([anyLost(track, 0, 3), anyLost(track, 2, 3)]).toEqual([true, false])
-})
-
-test('marks are dense where there is no room for their shapes', () => {
-  const track = trackOf(...Array.from({ length: 100 }, (_, i): MarkSpec => [i * 100, i * 100 + 50]))
-  const dense = (width: number) => isDense(track, axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, width))
-  expect([dense(400), dense(600)]).toEqual([true, false])
 })

@@ -15,7 +15,7 @@ import { findProducerIdEvents } from '../../../src/labs/shared/client/results/pr
 import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
+import { causesOf, firstEventOf, headlineTextsOf, sentence } from '../../support/results.ts'
 import { presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -65,7 +65,7 @@ test('metadata and ID arrive at the same times as in Requests', () => {
   fc.assert(fc.property(anyNewProducer, expectSameAsRequests), { numRuns: sampledRuns(100) })
 })
 
-test('every event has a sentence and causes, and the ID has a lane', () => {
+test('every event has a sentence and causes', () => {
   fc.assert(
     fc.property(anyNewProducer, (scenario) => {
       const trace = traceOf(scenario)
@@ -76,7 +76,6 @@ test('every event has a sentence and causes, and the ID has a lane', () => {
         ...Array.from({ length: trace.rows }, (_, row) => sentence(trace, row)),
       ]
       expect(all.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
-      expect(lanesOfRun(trace, runInputOf(scenario, 0)).lanes[1].name).toBe('Producer ID')
     }),
     { numRuns: sampledRuns(30) },
   )

@@ -51,7 +51,9 @@ test.each(seeds(Number(process.env.CONSUMER_CASES ?? sampledRuns(60))))('scenari
       model.statements(trace, scenario, id),
       row > 0 && model.events.causes(trace, row, scenario, 0),
     ]),
-    buildLanes(engine.lanes(trace, input).builder).lanes.map(({ labels }) => labels),
+    [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)].map(
+      ({ labels }) => labels,
+    ),
   ]
   expect(JSON.stringify(texts).match(/.{0,80}(undefined|NaN|consumer 0|Infinity)/)?.[0]).toBeUndefined()
 })

@@ -106,7 +106,7 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
       const parts = partsOf(outage)
       expect([outage.from, ...parts.map(({ to }) => to)]).toEqual([...parts.map(({ from }) => from), outage.to])
     }
-    const { lanes } = buildLanes(engine.lanes(trace, input).builder)
+    const lanes = [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)]
     const drawn = lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => [...row].filter((each) => each >= 0)))
     for (const row of new Set([...drawn, ...seeds(20).map((n) => Math.floor((n * trace.rows) / 21))])) {
       const texts = [

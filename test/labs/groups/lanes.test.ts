@@ -1,18 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import type { LaneGroup, Mark } from '../../../src/base/core/lanes/lane.ts'
+import type { LaneGroup } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
+import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { foldsOf } from '../../../src/drawing/timeline/axis/folds.ts'
 import { groupLanes } from '../../../src/labs/groups/lanes/group.ts'
-import { groupPresets } from '../../../src/labs/groups/presets.ts'
-import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
+import { nodeStatesOf } from '../../../src/labs/groups/lanes/members.ts'
 import { GapFinder } from '../../../src/labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { groupMachines } from '../../../src/labs/shared/group/events/machines.ts'
 import type { GroupWorld } from '../../../src/simulation/group/input/world.ts'
-import { lanesAt, writeLabel } from '../../support/lanes.ts'
+import { REMOVED } from '../../../src/simulation/group/trace/events.ts'
+import { NEW_MEMBER_TIMEOUT } from '../../../src/simulation/group/trace/rules.ts'
+import { spanLines } from '../../support/lanes.ts'
 import { run } from '../../support/run.ts'
 
 const DAY = 86_400_000
@@ -34,25 +36,10 @@ function worldOf(faults: readonly Fault[], { consumers = 3, partitions = 3, unti
 function draw(world: GroupWorld) {
   const { trace } = run(world)
   const { builder, opens } = groupLanes(trace, world)
-  return { group: buildLanes(builder), opens, metrics: analyzeRun(trace, world) }
+  const removals = rowsOfKind(trace, REMOVED).map((row) => timeOfRow(trace, row))
+  return { group: buildLanes(builder), opens, removals, states: nodeStatesOf(trace, world) }
 }
 
-const marksOf = ({ lanes }: LaneGroup, id: string, mark: Mark) =>
-  lanes
-    .filter((lane) => lane.id === id)
-    .flatMap(({ tracks, labels }) =>
-      tracks
-        .filter((track) => track.mark === mark)
-        .flatMap((track) =>
-          Array.from(track.from, (from, i) => ({
-            from,
-            to: track.to[i],
-            label: writeLabel(labels[track.label[i]]),
-          })),
-        ),
-    )
-
-const mainNames = (group: LaneGroup) => lanesAt(group, 'main').lanes.map(({ name }) => name)
 const sessionsOf = ({ periods }: LaneGroup) =>
   periods.filter(({ timer, peer }) => timer === 'session' && peer === 'consumer 2')
 const expiriesOf = (group: LaneGroup) => sessionsOf(group).filter(({ end }) => end === 'expired')
@@ -74,81 +61,23 @@ describe('gaps', () => {
   })
 })
 
-describe('partition lanes', () => {
-  test('without a gap, the summary stands for all partitions', () => {
-    const { group, opens } = draw(worldOf([]))
-    expect(mainNames(group)).toEqual(['3 partitions', 'Consumer 1', 'Consumer 2', 'Consumer 3', 'Coordinator'])
-    expect(marksOf(group, 'group', 'span')).toMatchObject([{ from: 0, label: 'all read' }])
-    expect(opens).toBeUndefined()
-  })
+describe('the initial view', () => {
+  test('is not chosen without a gap', () => expect(draw(worldOf([])).opens).toBeUndefined())
 
-  test.each(groupPresets)('$id: spans follow each other, and show the longest gap to scale', ({ scenario }) => {
-    const { group, metrics } = draw(groupWorldOf(scenario, 0))
-    const main = lanesAt(group, 'all')
-    const lanes = main.lanes
-      .filter(({ name }) => name.startsWith('Partition'))
-      .map(({ id }) => marksOf(main, id, 'span'))
-    for (const spans of lanes)
-      expect(spans.map(({ to }) => to)).toEqual([...spans.slice(1).map(({ from }) => from), scenario.until])
-    const { from = 0, to = 0 } = metrics.longestGap ?? {}
-    const unread = marksOf(main, 'longest gap', 'span').filter(
-      (span) => span.from >= from && span.to <= to && /^nobody|not read$/.test(span.label),
-    )
-    expect(unread.reduce((sum, span) => sum + span.to - span.from, 0)).toBe(to - from)
-    expect(foldsOf([main], scenario.until)).toEqual([])
-  })
-
-  test('a partition shows its owner until that consumer is removed', () => {
-    const { group } = draw(worldOf([fault('crash', 10_000)]))
-    const [removal] = marksOf(group, 'consumer 2', 'dot')
-    expect(marksOf(group, 'longest gap', 'span').slice(1, 3)).toMatchObject([
-      { from: 10_000, to: removal.from, label: 'assigned to consumer 2 · not read' },
-      { from: removal.from, label: 'nobody reads' },
-    ])
-  })
-
-  test('a day with 20 consumers and 200 partitions opens at the crash, with 1 lane for a partition', () => {
+  test('of a day with 20 consumers and 200 partitions is at the crash, and to scale', () => {
     const { group, opens } = draw(worldOf([fault('crash', DAY / 2)], { consumers: 20, partitions: 200, until: DAY }))
-    expect(mainNames(group)).toEqual([
-      '200 partitions',
-      expect.stringMatching(/^Partition/),
-      ...Array.from({ length: 20 }, (_, n) => `Consumer ${n + 1}`),
-      'Coordinator',
-      'Rebalances',
-      'Skipped time',
-    ])
-    expect(marksOf(group, 'group', 'span')[1]).toMatchObject({ from: DAY / 2, label: '10 unread' })
+    expect(spanLines(group.state)[1]).toMatch(new RegExp(`^${DAY / 2}-.* 10 unread$`))
     expect(opens?.from).toBeGreaterThan(DAY / 2 - 30_000)
     expect(opens?.to).toBeLessThan(DAY / 2 + 90_000)
-  })
-})
-
-describe('amounts', () => {
-  test('the lag grows while nobody reads a partition, and the new owner catches up', () => {
-    const { group, metrics } = draw(worldOf([fault('crash', 10_000)], { until: 100_000 }))
-    const [{ from, value }] = group.lanes.find(({ id }) => id === 'lag').tracks
-    const gap = metrics.longestGap
-    // 1 record arrives per second.
-    expect(Math.abs(Math.max(...value) - (gap.to - gap.from) / 1000)).toBeLessThanOrEqual(3)
-    expect(Math.max(...value.filter((_, i) => from[i] < gap.from || from[i] > gap.to + 5000))).toBeLessThanOrEqual(3)
-  })
-
-  test('the records that are read twice are those from the last commit to the crash', () => {
-    const { group, metrics } = draw(worldOf([fault('crash', 14_500)]))
-    const [range] = marksOf(group, 'repeats', 'span')
-    expect(range).toMatchObject({ to: 14_500, label: `${metrics.processedTwice} records` })
-    expect(Math.abs((range.to - range.from) / 1000 - metrics.processedTwice)).toBeLessThanOrEqual(1)
-    expect(marksOf(group, 'repeats', 'dot')[0]).toMatchObject({ from: range.from, label: 'last commit' })
+    expect(foldsOf([group], DAY)).toEqual([])
   })
 })
 
 describe('consumer lanes', () => {
   test.each([undefined, 20_000])('the session runs down to the removal after a crash until %s', (until) => {
-    const { group } = draw(worldOf([fault('crash', 10_000, until)]))
-    const [removal] = marksOf(group, 'consumer 2', 'dot')
-    expect(removal.label).toBe(`${until ? 'old member ' : ''}removed · session timeout`)
-    expect(expiriesOf(group).map(({ endedAt }) => endedAt)).toEqual([removal.from])
-    expect(marksOf(group, 'consumer 2', 'span')[1]).toMatchObject({ from: 10_000, label: 'killed' })
+    const { group, removals, states } = draw(worldOf([fault('crash', 10_000, until)]))
+    expect(expiriesOf(group).map(({ endedAt }) => endedAt)).toEqual(removals)
+    expect(spanLines(states[1])).toContainEqual(expect.stringMatching(/^10000-\d+ fault down$/))
   })
 
   test.each([
@@ -164,17 +93,18 @@ describe('consumer lanes', () => {
   test('the old member of a restarted consumer expires apart from the new one', () => {
     const classic = worldOf([fault('crash', 10_000, 30_000)], { until: 80_000 })
     const world: GroupWorld = { ...classic, config: { ...classic.config, protocol: 'consumer' } }
-    const { group } = draw(world)
-    const [removal] = marksOf(group, 'consumer 2', 'dot')
+    const { group, removals } = draw(world)
+    const [removedAt] = removals
     const long = sessionsOf(group).filter(({ armedAt, endedAt }) => endedAt - armedAt > 3000)
-    expect(long).toMatchObject([{ armedAt: removal.from - 45_000, endedAt: removal.from, deadline: removal.from }])
+    expect(long).toMatchObject([{ armedAt: removedAt - 45_000, endedAt: removedAt, deadline: removedAt }])
     expect(groupMachines(run(world).trace, 'consumer', 1)[1].steps.at(-1).state).toBe('polling')
   })
 
   test('a new member that waits for 5 min is removed, and does not seem to leave', () => {
     const world = worldOf([fault('slow batch', 10_000, 410_000, 0), fault('start', 15_000)])
-    const { group } = draw({ ...world, config: { ...world.config, maxPollInterval: 1_000_000 } })
-    expect(marksOf(group, 'consumer 2', 'dot').map(({ label }) => label)).toEqual(['removed · new member timeout'])
+    const { trace } = run({ ...world, config: { ...world.config, maxPollInterval: 1_000_000 } })
+    const removals = rowsOfKind(trace, REMOVED).filter((row) => subjectAt(trace, row).name === 'consumer 2')
+    expect(removals.map((row) => hasRule(trace, row, NEW_MEMBER_TIMEOUT))).toEqual([true])
   })
 
   test.each([
@@ -184,26 +114,5 @@ describe('consumer lanes', () => {
     const { group } = draw(worldOf([fault('slow batch', 10_000, 10_000 + takes)]))
     const own = group.periods.filter(({ timer, node }) => timer === 'poll' && node === 'consumer 2')
     expect(Math.max(...own.map(({ armedAt, endedAt, deadline }) => Math.min(endedAt, deadline) - armedAt))).toBe(runs)
-  })
-})
-
-test('a large group has lanes for the consumers that matter, and one for the others', () => {
-  const world = worldOf([fault('crash', 10_000, undefined, 180)], { consumers: 200, partitions: 1000, until: 70_000 })
-  const { lanes } = draw(world).group
-  const consumers = lanes.filter(({ id }) => id.startsWith('consumer'))
-  expect(consumers).toHaveLength(20)
-  expect(consumers.filter(({ role }) => role !== 'detail')).toMatchObject([{ name: 'Consumer 181' }])
-  expect(lanes.find(({ name }) => name === '199 others')?.labels.map(writeLabel)).toEqual(
-    expect.arrayContaining(['all polling', 'some waiting']),
-  )
-  expect(lanes.find(({ id }) => id === 'longest gap')?.labels.map(writeLabel)).toContain('consumer 181')
-})
-
-test('the summary covers the time that a stopped simulation did not reach', () => {
-  const world = { ...worldOf([fault('crash', 10_000)]), rowLimit: 50 }
-  expect(marksOf(draw(world).group, 'group', 'span').at(-1)).toMatchObject({
-    from: run(world).trace.until,
-    to: world.until,
-    label: 'simulation stopped · limit of 50 events',
   })
 })

@@ -26,7 +26,7 @@ const lane = ({ lanes }: LaneGroup, id: string): Lane | undefined => lanes.find(
 // W1: p; f B; f B; f C; f C; c A; c B; d A; d B.
 test('the only lane has what becomes of the record', () => {
   const group = lanesOf('kip-101-two-crashes', 1)
-  expect(group).toMatchObject({ step: 1000, lanes: [{ id: 'producer', role: 'summary' }] })
+  expect(group).toMatchObject({ step: 1000, lanes: [{ id: 'producer' }] })
   expect(marks(lane(group, 'producer'), 'span', true)).toEqual([
     '1-5 m0 · waiting (pending)',
     '5-9 m0 · acknowledged (healthy)',

@@ -68,8 +68,8 @@ function buildLane(run: RunWithAxis, isIncluded: (faultIndex: number) => boolean
   const bars: FaultBar[] = []
   for (const { from, to, label, faults } of entries) {
     const rowIndex = chooseRow(rows, from)
-    // Each row is a track of bars (`span`). They have no direction, and `within` gives the track a row of its own.
-    rows[rowIndex] ??= new TrackColumns('span', labels, undefined, { within: true })
+    // Each row is a track of bars (`span`).
+    rows[rowIndex] ??= new TrackColumns('span', labels)
     // The bar has the color `fault`, and no event that a click would select.
     rows[rowIndex].push(from, to, 'fault', label, NO_EVENT)
     bars.push({ faults, track: rowIndex, from, to, label })

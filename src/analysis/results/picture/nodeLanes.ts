@@ -1,65 +1,39 @@
-// Builds the lanes that the option "Each node" adds below a variant's picture: the lab's lane for each node, and below
-// it that node's own periods of the picture's timers.
+// Builds the lanes that the option "Each node" adds below a variant's picture: for each node its state, and below that its
+// own periods of the picture's timers.
 //
 // For example, the picture has one lane for the broker session, with the period that expires. Here, each broker has that
 // lane, and the healthy ones show how far they stay from the limit. These lanes are pale and cannot be dragged, because
 // the picture already highlights the period that matters, and has the grip that changes the timer.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { selectLanes } from '../../../base/core/lanes/selectLanes.ts'
+import { type Lane, type LaneGroup, type NodeState, tones } from '../../../base/core/lanes/lane.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Run } from '../run.ts'
-import { withWaitColors } from '../waits/waitColors.ts'
 import { checkLaneOf, checksIn } from './checkLanes.ts'
 import { involvementOf } from './involvement.ts'
 import { resultMarksOf } from './resultMarks.ts'
 import { chooseShownPeriods, hasFailedConnection } from './shownPeriods.ts'
 import { timerLaneOf } from './timerLane.ts'
 
-type NodeChoice = {
-  /** The variant's lanes above the nodes. */
-  readonly pictureLanes: readonly Lane[]
-  /** The id of the measure that the picture is about. */
-  readonly measureId: string
-  /** Whether to keep the lanes that only repeat the result. */
-  readonly allLanes: boolean
-  /** The time up to which the timers are drawn. */
-  readonly shownUntilMs: number
-}
+/** This bounds the height of the canvas. A group can have hundreds of consumers. */
+export const MAX_NODES = 20
 
-/** Returns the picture's lanes, followed by each lane of `labGroup` with the timers of its node. */
-export function withNodeLanes(run: Run, variant: number, labGroup: LaneGroup, choice: NodeChoice): LaneGroup {
-  const { pictureLanes, measureId, allLanes } = choice
-  const labLanes = withWaitColors(run, variant, labGroup).lanes
-  const timerLanesByLaneId = buildTimerLanes(run, variant, labGroup, choice)
-
-  const orderedLanes = [...pictureLanes]
-  for (const lane of labLanes) {
-    if (!allLanes && repeatsResult(lane, measureId)) continue
-    orderedLanes.push(lane, ...(timerLanesByLaneId.get(lane.id) ?? []))
-  }
-  const orderedIds = orderedLanes.map(({ id }) => id)
-
-  const timerLanes = [...timerLanesByLaneId.values()].flat()
-  // `isUnfolded` marks the lanes that an option has added below the picture.
-  const addedLanes = [...labLanes, ...timerLanes].map((lane): Lane => ({ ...lane, isUnfolded: true }))
-  // Arrows name their destination by its index in `labGroup`, so those lanes come first. `selectLanes` then reorders
-  // them, and corrects the indexes. Its last argument names the lanes that keep their details, which here are all of
-  // them.
-  return selectLanes({ ...labGroup, lanes: [...addedLanes, ...pictureLanes] }, orderedIds, orderedIds)
-}
-
-/** Returns whether a lane draws the result again: as its waits, or as a dot for each event that it counts. */
-function repeatsResult({ id, role, measures = [], tracks }: Lane, measureId: string): boolean {
-  if (role === 'summary') return measures.includes(measureId)
-  return id === measureId && tracks.every(({ mark }) => mark === 'dot')
-}
-
-/** Returns the lanes of each node's timers, by the id of the node's lane. */
-function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice: NodeChoice): Map<string, Lane[]> {
-  const { lanes: labLanes, periods: variantPeriods = [] } = labGroup
-  const { pictureLanes, measureId, shownUntilMs } = choice
+/**
+ * Returns the lanes of a variant's nodes. `picture` has its periods and the lanes above, which are about the measure
+ * `measureId`. The timers are drawn up to `shownUntilMs`.
+ */
+export function nodeLanesOf(
+  run: Run,
+  variant: number,
+  picture: LaneGroup,
+  measureId: string,
+  shownUntilMs: number,
+): Lane[] {
+  const trace = run.traces[variant]
+  const { periods: variantPeriods = [] } = picture
   // The periods to draw depend on when the result happens, and on which periods lead to it.
   const result = {
     ...resultMarksOf(run, variant, measureId),
@@ -78,27 +52,47 @@ function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice:
     return timerLaneOf(run, variant, drawnTimer, new Set(), shownUntilMs)
   }
 
-  const nodesWithLane = new Set(labLanes.map(({ node }) => node))
-  const runEndAt = run.traces[variant].until
-  const timers = listPictureTimers(run, variant, pictureLanes).map((timer) => {
-    const periods = variantPeriods.filter((period) => period.timer === timer.id && period.armedAt <= runEndAt)
-    return { timer, periodsByNode: groupBy(periods, (period) => chooseNode(timer, period, nodesWithLane)) }
+  const states = readStatesOnce(trace, run, variant)
+  const nodeNames = new Set(states.map(({ node }) => node))
+  const timers = listPictureTimers(run, variant, picture.lanes).map((timer) => {
+    const periods = variantPeriods.filter((period) => period.timer === timer.id && period.armedAt <= trace.until)
+    return { timer, periodsByNode: groupBy(periods, (period) => chooseNode(timer, period, nodeNames)) }
   })
 
-  const timerLanesByLaneId = new Map<string, Lane[]>()
-  for (const { id: laneId, node } of labLanes) {
-    if (node === undefined) continue
-    const timerLanes: Lane[] = []
+  const lanes: Lane[] = []
+  for (const state of chooseDrawnStates(states)) {
+    const { node } = state
+    lanes.push({ ...state, kind: 'state', name: nameLane(node), isUnfolded: true })
     for (const { timer, periodsByNode } of timers) {
       const periods = periodsByNode.get(node)
       if (!periods) continue
       // The timer either runs on this node, or runs elsewhere and waits for it.
       const subtitle = periods[0].node === node ? `on ${node}` : `for ${node}`
-      timerLanes.push(placeBelow(laneId, buildPaleLane(timer, node, periods), subtitle))
+      lanes.push(placeBelow(state.id, buildPaleLane(timer, node, periods), subtitle))
     }
-    timerLanesByLaneId.set(laneId, timerLanes)
   }
-  return timerLanesByLaneId
+  if (states.length > MAX_NODES) lanes.push(describeOmittedNodes(states.length - MAX_NODES))
+  return lanes
+}
+
+const readStatesOnce = memoize(
+  (trace: Trace, { model, scenario }: Run, variant: number) => model.nodeStates?.(trace, scenario, variant) ?? [],
+)
+
+/** Returns the nodes that get lanes, in their order. If there are too many, those with a fault are chosen first. */
+function chooseDrawnStates(states: readonly NodeState[]): NodeState[] {
+  const hasFault = ({ tracks }: NodeState): boolean => tracks.some(({ tone }) => tone.includes(tones.indexOf('fault')))
+  const byImportance = new Set([...states.filter(hasFault), ...states])
+  const chosen = [...byImportance].slice(0, MAX_NODES)
+  return states.filter((state) => chosen.includes(state))
+}
+
+/** Returns `Broker 1` for `broker 1`. A name of one word, such as `n1` or that of a host, keeps its spelling. */
+const nameLane = (node: string): string => (node.includes(' ') ? capitalize(node) : node)
+
+function describeOmittedNodes(count: number): Lane {
+  const placeholder = `${formatCount(count, 'node')} without a lane`
+  return { id: 'other nodes', name: 'Other nodes', about: '', labels: [], tracks: [], isUnfolded: true, placeholder }
 }
 
 /**
@@ -114,7 +108,7 @@ function listPictureTimers(run: Run, variant: number, pictureLanes: readonly Lan
 }
 
 /** Returns the node below which a period is drawn: the one that runs it if several do, or else the one that it waits for. */
-function chooseNode(timer: Timer, { node, peer }: TimerPeriod, nodesWithLane: ReadonlySet<string | undefined>): string {
+function chooseNode(timer: Timer, { node, peer }: TimerPeriod, nodesWithLane: ReadonlySet<string>): string {
   if (timer.isPerNode && nodesWithLane.has(node)) return node
   if (peer !== undefined && nodesWithLane.has(peer)) return peer
   return node
@@ -122,7 +116,7 @@ function chooseNode(timer: Timer, { node, peer }: TimerPeriod, nodesWithLane: Re
 
 /** Returns a timer's lane with an id of its own, and without its race, which is the row for the awaited request. */
 function placeBelow(nodeLaneId: string, timerLane: Lane, subtitle: string): Lane {
-  const lane = { ...timerLane, id: `${nodeLaneId} ${timerLane.id}`, about: subtitle }
+  const lane: Lane = { ...timerLane, id: `${nodeLaneId} ${timerLane.id}`, about: subtitle, isUnfolded: true }
   if (!lane.timer) return lane
   return { ...lane, timer: { ...lane.timer, race: undefined } }
 }

@@ -3,7 +3,6 @@
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
-import { selectLanes } from '../../../base/core/lanes/selectLanes.ts'
 import type { Progress, Readings } from '../../../base/core/measure.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { presetOf } from '../../../base/scenario/findPreset.ts'
@@ -64,7 +63,7 @@ export const hasRealRun = (run: SimulatedRun): boolean =>
   run.scenario.variants.some((_, variant) => realRunOf(run, variant))
 
 /**
- * Adds a lane to each variant that has a real run: below the result, else the lane of its measure, else the last. If an
+ * Adds a lane to each variant that has a real run: below the result, or else below the last lane. If an
  * edit has removed the real run of `was`, its lane stays and says so.
  */
 export const withRealRuns = (shown: readonly LaneGroup[], run: SimulatedRun, was?: SimulatedRun): LaneGroup[] =>
@@ -74,16 +73,11 @@ export const withRealRuns = (shown: readonly LaneGroup[], run: SimulatedRun, was
     const current = realRunOf(run, variant)
     const real = current ?? (was?.readings.length === shown.length ? realRunOf(was, variant) : undefined)
     if (!real) return group
-    const above =
-      lanes.find(({ kind }) => kind === 'result') ??
-      lanes.findLast(({ measures }) => measures?.includes(real.measure)) ??
-      lanes.at(-1)
+    const above = lanes.find(({ kind }) => kind === 'result') ?? lanes.at(-1)
     const lane = current
       ? laneOf(real, describeRealRun(real.value, simulatedValue(run, variant, real)), run.until)
       : laneOf({ ...real, spans: [] }, 'recorded only with the values before your edits', run.until)
-    const ids = lanes.flatMap((each) => (each === above ? [each.id, lane.id] : each.id))
-    // Arrows name their destination by its index, which selectLanes corrects.
-    return selectLanes({ ...group, lanes: [...lanes, lane] }, ids, ids)
+    return { ...group, lanes: lanes.flatMap((each) => (each === above ? [each, lane] : each)) }
   })
 
 /** Undefined if the run ends before the value is known. */
@@ -95,8 +89,7 @@ function simulatedValue(run: SimulatedRun, variant: number, { measure, spans }: 
 
 function laneOf({ release, spans }: Drawn, note: string, until: number): Lane {
   const labels = new Labels()
-  // With `refers`, a short span gets no label in the row of the note.
-  const track = new TrackColumns('span', labels, undefined, { refers: true })
+  const track = new TrackColumns('span', labels)
   // Recordings and stored files mark the measured wait as failed, but no wait is red for its length.
   for (const [from, to, tone, label] of spans) track.push(from, to, tone === 'failed' ? 'pending' : tone, label, -1)
   return { id: 'real run', name: 'Real run', about: release, note, labels: labels.all, tracks: [track.finish(until)] }

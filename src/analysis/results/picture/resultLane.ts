@@ -47,7 +47,6 @@ export function resultLaneOf(
     kind: 'result',
     name: reading?.column ?? labOf(run.scenario).measures[measureId].column,
     about: '',
-    measures: [measureId],
     labels: labels.all,
     tracks: [mainTrack, minorTrack],
     captions,
@@ -65,14 +64,14 @@ export function resultLaneOf(
 }
 
 function buildMainTrack({ form, marks }: ResultMarks, caption: string, labels: Labels): Track {
-  const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
+  const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, { refers: true })
   for (const { from, to, tone, row: event } of marks) track.push(from, to, tone, caption, event)
   return track.finish(Infinity)
 }
 
 /** Returns a dot for each event that Kafka keeps from counting, such as a retry that the broker ignores. */
 function buildPreventedTrack({ readings, traces }: Run, variant: number, measureId: string, labels: Labels): Track {
-  const track = new TrackColumns('dot', labels, undefined, { refers: true })
+  const track = new TrackColumns('dot', labels, { refers: true })
   const { rows: events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
   for (const event of events) {
     const at = timeOfRow(traces[variant], event)
@@ -92,8 +91,7 @@ function markShorterWaits(run: Run, variant: number, measureId: string, result: 
 }
 
 function buildShorterTrack(marks: readonly ShorterWaitMark[], labels: Labels): Track {
-  // `within` puts these bars in a row of their own, below the result.
-  const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
+  const track = new TrackColumns('span', labels, { refers: true })
   for (const { from, to, tone, captions, row: event } of marks) track.push(from, to, tone, captions[0], event)
   return track.finish(Infinity)
 }

@@ -7,37 +7,37 @@
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
-import { withLanesAbove } from '../../../base/core/lanes/selectLanes.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Run } from '../run.ts'
 import { isStepBased } from '../text/instantText.ts'
 import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from './faultLane.ts'
-import { withLabLanes } from './labLanes.ts'
-import { withNodeLanes } from './nodeLanes.ts'
+import { nodeLanesOf } from './nodeLanes.ts'
 import { pictureOf } from './picture.ts'
 import { questionOf } from './pictureQuestion.ts'
-import { type LaneChoice, listOpenVariants, shownLanes } from './shownLanes.ts'
 import { keepEventIfKnownAt, shownUntilOf } from './shownUntil.ts'
 
-export type TimelineChoice = Pick<LaneChoice, 'open'> &
-  Partial<LaneChoice> & {
-    /** Adds the lab's other timers, with each inner timer below its outer one. */
-    readonly allTimers?: boolean
-    /** Draws only the faults and the timers with these ids, as an indented outline with their settings. */
-    readonly nested?: readonly string[] | undefined
-    /** The result is drawn above that outline. */
-    readonly hasResult?: boolean
-    /** Adds a lane for each node. */
-    readonly eachNode?: boolean
-    /** The ids of the timers that decide the result, and are drawn in addition to the chosen ones. */
-    readonly extraTimers?: readonly string[] | undefined
-    /** The baseline run, which is the one before the user's edits. */
-    readonly was?: Run | undefined
-    /** For each variant, the time in ms up to which its lanes are filled: -1 for nothing, Infinity for all. */
-    readonly shownUntil?: readonly number[] | undefined
-    /** Draws all faults and steps despite `shownUntil`, because a learner needs them to predict the result. */
-    readonly showsAllFaults?: boolean
-  }
+export type TimelineChoice = {
+  /** The indexes of the variants to draw. */
+  readonly open: readonly (number | undefined)[]
+  /** In a table of steps: adds the epoch and the ISR. */
+  readonly allLanes?: boolean
+  /** Adds the lab's other timers, with each inner timer below its outer one. */
+  readonly allTimers?: boolean
+  /** Draws only the faults and the timers with these ids, as an indented outline with their settings. */
+  readonly nested?: readonly string[] | undefined
+  /** The result is drawn above that outline. */
+  readonly hasResult?: boolean
+  /** Adds the state and the timers of each node. */
+  readonly eachNode?: boolean
+  /** The ids of the timers that decide the result, and are drawn in addition to the chosen ones. */
+  readonly extraTimers?: readonly string[] | undefined
+  /** The baseline run, which is the one before the user's edits. */
+  readonly was?: Run | undefined
+  /** For each variant, the time in ms up to which its lanes are filled: -1 for nothing, Infinity for all. */
+  readonly shownUntil?: readonly number[] | undefined
+  /** Draws all faults and steps despite `shownUntil`, because a learner needs them to predict the result. */
+  readonly showsAllFaults?: boolean
+}
 
 export type TimelineLanes = {
   /** A group for each variant. One that is not drawn has no lanes. */
@@ -59,15 +59,14 @@ export function timelineLanesOf(run: Run, labGroups: readonly LaneGroup[], choic
 
 /** Returns the lanes of each variant, without those of the faults. */
 function chooseLanes(run: Run, labGroups: readonly LaneGroup[], choice: TimelineChoice): LaneGroup[] {
-  const { allTimers, nested, hasResult, eachNode, extraTimers, was, shownUntil } = choice
+  const { open, allTimers, nested, hasResult, eachNode, extraTimers, was, shownUntil } = choice
+  if (isStepBased(run.scenario))
+    return labGroups.map((group, variant) => (open.includes(variant) ? group : { ...group, lanes: [] }))
+
   // The question names the measure and the timers that the picture is about.
   const question = questionOf(run, labGroups)
-  // By default, no detail lane is visible, none is revealed for a selected event, and no lane is expanded.
-  const laneChoice = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
-  if (isStepBased(run.scenario)) return shownLanes(labGroups, laneChoice)
-
   const pictures = pictureOf(run, labGroups, {
-    variants: listOpenVariants(laneChoice),
+    variants: open,
     question,
     allTimers,
     nested,
@@ -78,18 +77,11 @@ function chooseLanes(run: Run, labGroups: readonly LaneGroup[], choice: Timeline
   })
   if (!eachNode) return pictures
 
-  // The lanes of the nodes are built on demand, and only for the drawn variants.
-  const groupsWithNodes = labGroups.map((group, variant) =>
-    isDrawn(pictures[variant]) ? withLabLanes(run, variant, group) : group,
-  )
-  return shownLanes(groupsWithNodes, laneChoice).map((group, variant) =>
-    withNodeLanes(run, variant, group, {
-      pictureLanes: pictures[variant].lanes,
-      measureId: question.measure,
-      allLanes: laneChoice.allLanes,
-      shownUntilMs: shownUntilOf(run, shownUntil, variant),
-    }),
-  )
+  return pictures.map((picture, variant) => {
+    if (!isDrawn(picture)) return picture
+    const nodeLanes = nodeLanesOf(run, variant, picture, question.measure, shownUntilOf(run, shownUntil, variant))
+    return { ...picture, lanes: [...picture.lanes, ...nodeLanes] }
+  })
 }
 
 const isDrawn = (group: LaneGroup): boolean => group.lanes.length > 0
@@ -104,11 +96,11 @@ function addFaultLanes(run: Run, groups: readonly LaneGroup[], baselineRun: Run 
     return hasSameVariants && buildLane(baselineRun) ? emptyFaultLane : undefined
   }
 
-  const groupsWithFaults = groups.map((group, variant) => {
+  const groupsWithFaults = groups.map((group, variant): LaneGroup => {
     const faultLane = buildOrKeepLane((source) => ownFaultLaneOf(source, groups, variant))
-    if (!faultLane) return group
+    if (!faultLane || !isDrawn(group)) return group
     // Its bars say what the lane is, so a narrow timeline needs no name for it.
-    return withLanesAbove(group, [{ ...faultLane, isBrief: true }])
+    return { ...group, lanes: [{ ...faultLane, isBrief: true }, ...group.lanes] }
   })
   return { groups: groupsWithFaults, faults: buildOrKeepLane((source) => faultLaneOf(source, groups)) }
 }
@@ -130,10 +122,7 @@ function cutAtShownTimes(run: Run, { groups, faults }: TimelineLanes, choice: Ti
     // come.
     const { step } = groups[variant]
     const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
-    // In the lane of a node, which is a lane without a `kind`, a label such as `request, no response` would reveal how
-    // its span ends. `tellsOutcomes` warns `cutLaneAt` of that.
-    const tellsOutcomes = !lane.kind && !step
-    return cutLaneAt(lane, { at, step, knownRow, tellsOutcomes })
+    return cutLaneAt(lane, { at, step, knownRow })
   }
 
   const latestVariant = cutTimes.indexOf(Math.max(...cutTimes))

@@ -42,7 +42,7 @@ export function writeStoredView(state: AppState): View | undefined {
 
   const runEndAt = scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : scenario.until
   const choices: WritableView = { ...writeCursor(state, runEndAt), ...writeOptions(chosen, scenario) }
-  // `eachNode` shows the lanes of each node. It is on by default if another key needs those lanes, so it is written
+  // `eachNode` shows the lanes of each node. It is on by default if another key implies those lanes, so it is written
   // last.
   if (chosen.eachNode !== showsEachNode(choices)) choices.eachNode = chosen.eachNode
 
@@ -76,9 +76,8 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   const keys: WritableView = {}
   if (chosen.axis === 'elastic') keys.axis = chosen.axis
   if (chosen.overlay?.every((variant) => variant < variantCount)) keys.overlay = chosen.overlay
-  // `only` limits the list of events to the differences between variants, and `opened` is the lane that is expanded.
+  // `only` limits the list of events to the differences between variants.
   if (chosen.only) keys.only = chosen.only
-  if (chosen.opened) keys.opened = [chosen.opened.lane, chosen.opened.first]
 
   // An overlay already names the compared variants.
   if (chosen.compared && !chosen.overlay && hasFurtherVariants) {

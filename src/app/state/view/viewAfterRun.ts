@@ -138,7 +138,7 @@ function renumberCompared(state: StateWithRun, lastRun: StoredRun, reason: RunRe
   const [first, second] = newIndexes.filter((_, oldIndex) => compared?.includes(oldIndex))
   const hasBoth = first !== undefined && second !== undefined
   const pair = hasBoth ? ([first, second] as const) : undefined
-  // `overlay` is the pair again if it is drawn in the same lanes. `revealed` has the lanes that earlier selections have
+  // `overlay` is the pair again if it is drawn in the same lanes. `revealed` has the variants that earlier selections have
   // opened.
   const renumbered: ViewAction = { compared: pair, overlay: overlay ? pair : undefined, revealed: [] }
 

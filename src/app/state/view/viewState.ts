@@ -1,6 +1,5 @@
 // The view of a scenario. Opening a scenario replaces it as a whole, and undoing that brings the earlier one back.
 
-import type { ExpandedLane, Revealed } from '../../../analysis/results/picture/shownLanes.ts'
 import type { Compared, EventRef } from '../../../analysis/results/result.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { ReviewDraft, View } from '../../../base/scenario/declared/view.ts'
@@ -35,8 +34,9 @@ export type ChosenView = {
   /** Whether the timeline has the lab's other timers, and the rows of each node, below the picture. */
   readonly allTimers: boolean
   readonly eachNode: boolean
-  /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
+  /** Whether a table of steps has the epoch and the ISR. */
   readonly allLanes: boolean
+  /** Whether Messages draws the messages that the story leaves out. */
   readonly allMessages: boolean
   /** Whether the variants that are not compared are drawn too. */
   readonly allVariants: boolean
@@ -44,8 +44,6 @@ export type ChosenView = {
   readonly realRun: boolean
   /** The compared variants, if they are drawn in one lane group. */
   readonly overlay: Overlay | undefined
-  /** The expanded lane. It applies to every variant that has it. */
-  readonly opened: ExpandedLane | undefined
   /** Limits the event list to differences between the compared variants. */
   readonly only: 'differences' | undefined
   /** What is shown instead of the timeline. */
@@ -83,8 +81,8 @@ export type FittedView = {
   readonly hasOwnLength: boolean
   /** The compared variant that the user chose last. */
   readonly chosenLast: number | undefined
-  /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
-  readonly revealed: readonly Revealed[]
+  /** The variants that earlier selections have opened. They stay open, so that the lanes do not move at each step. */
+  readonly revealed: readonly number[]
   /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
   readonly minimap: boolean | undefined
   /** The selection that the user made last. Why explains that event, even if it also stands for its variant's result. */
@@ -118,7 +116,6 @@ export const initialView: ViewState = {
     allVariants: false,
     realRun: false,
     overlay: undefined,
-    opened: undefined,
     only: undefined,
     tab: undefined,
     reviewed: 0,

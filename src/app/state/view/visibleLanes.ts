@@ -1,39 +1,23 @@
 // The lanes that the page draws, cached per run.
 
-import { statedMeasures } from '../../../analysis/results/headline/topics.ts'
-import {
-  drawnVariants,
-  type LaneChoice,
-  type Revealed,
-  withRevealed,
-} from '../../../analysis/results/picture/shownLanes.ts'
+import { drawnVariants } from '../../../analysis/results/picture/drawnVariants.ts'
 import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/picture/timelineLanes.ts'
-import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
-import { allLanesOf, comparedIn } from '../results.ts'
-import type { AppState, EventRef, StoredRun } from '../state.ts'
+import { comparedIn } from '../results.ts'
+import type { AppState, StoredRun } from '../state.ts'
 import { shownUntilIn } from './hiddenFuture.ts'
 
 export const drawnVariantsIn = (run: StoredRun, { view: { chosen } }: AppState): number[] =>
   drawnVariants(run.variants.length, comparedIn(run, chosen.compared), chosen.selected?.variant, chosen.allVariants)
 
-/** Whether the timeline has the lanes by node. A lab without time has no others. */
-export const hasNodeLanes = ({ run, view }: AppState): boolean =>
-  view.chosen.eachNode || (run !== undefined && isStepBased(run.scenario))
-
-function choiceOf(run: StoredRun, state: AppState): LaneChoice {
-  const { allLanes, opened, compared } = state.view.chosen
-  const measures = hasNodeLanes(state) ? statedMeasures(run, comparedIn(run, compared)) : []
-  return { open: drawnVariantsIn(run, state), measures, allLanes, opened, revealed: state.view.fitted.revealed }
-}
-
-/** What must be open to show an event: its variant, and among the lanes by node its lane. The same list if nothing is hidden. */
-export function revealedFor(state: AppState, event: EventRef): readonly Revealed[] {
+/** Returns the variants that stay open once an event of this variant is selected. It is the same list if none is added. */
+export function revealedFor(state: AppState, variant: number): readonly number[] {
   const { run } = state
-  if (!run?.variants[event.variant]) return state.view.fitted.revealed
-  const nodeLanes = hasNodeLanes(state) ? allLanesOf(run) : run.variants.map(() => ({ lanes: [] }))
-  return withRevealed(nodeLanes, choiceOf(run, state), event)
+  const { revealed } = state.view.fitted
+  if (!run?.variants[variant]) return revealed
+  const isOpen = drawnVariantsIn(run, state).includes(variant) || revealed.includes(variant)
+  return isOpen ? revealed : [...revealed, variant]
 }
 
 /** The lane of a real run would tell the result. */
@@ -58,11 +42,8 @@ export function visibleLanes(state: AppState): TimelineLanes {
   const { run, baselineRun, draft } = state
   if (run === undefined) return nothing
   const { chosen, fitted } = state.view
-  const eachNode = hasNodeLanes(state)
-  // A selection can also come from a link. One that only follows the cursor or an edit opens nothing.
-  const selected = eachNode && chosen.playhead === undefined && !fitted.kept ? chosen.selected : undefined
   const evidence = chosen.realRun ? draft.page.evidence : undefined
-  const { compared, allTimers, allLanes, opened } = chosen
+  const { compared, allTimers, eachNode } = chosen
   const { revealed, extraTimers, shownUntil, showsAllFaults } = fitted
   const drawn = drawnVariantsIn(run, state).join()
   const inputs = [
@@ -70,10 +51,7 @@ export function visibleLanes(state: AppState): TimelineLanes {
     compared,
     allTimers,
     eachNode,
-    allLanes,
-    opened,
     revealed,
-    selected,
     extraTimers,
     baselineRun,
     evidence,
@@ -83,13 +61,12 @@ export function visibleLanes(state: AppState): TimelineLanes {
   const found = cache.get(run)
   if (found?.inputs.every((input, i) => input === inputs[i])) return found.lanes
   const choice = {
-    ...choiceOf(run, state),
+    open: [...new Set([...drawnVariantsIn(run, state), ...revealed])],
     allTimers,
     eachNode,
     extraTimers,
     shownUntil,
     showsAllFaults,
-    revealed: selected ? revealedFor(state, selected) : revealed,
   }
   const key = JSON.stringify([choice, !evidence])
   const build = (): TimelineLanes => {

@@ -10,7 +10,7 @@ import {
 } from '../../../drawing/timeline/minimap/minimap.ts'
 import { zoomView } from '../../../drawing/timeline/minimap/viewBox.ts'
 import { findParts } from '../../../drawing/timeline/overlay/overlay.ts'
-import { allLanesOf, headlineTimes } from '../../state/results.ts'
+import { headlineTimes } from '../../state/results.ts'
 import type { StoredRun } from '../../state/state.ts'
 import { changeView } from '../../state/view/changeView.ts'
 import { setMarkedRange } from '../../state/view/markedRange.ts'
@@ -68,7 +68,7 @@ const keepOpen = (): void => changeView({ minimap: true })
 function contentOf(run: StoredRun): MinimapContent {
   const { until } = run
   return {
-    groups: allLanesOf(run),
+    groups: run.variants.map(({ group }) => group),
     headlines: headlineTimes(run),
     until,
     spoken: ({ from, to }) =>

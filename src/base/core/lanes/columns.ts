@@ -1,6 +1,6 @@
 // Growable columns for building tracks, one set per track. Adding an entry allocates no object.
 
-import { type Label, type LabelSource, toLabel, withDetails } from './label.ts'
+import { type Label, type LabelSource, toLabel } from './label.ts'
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
 const INITIAL_CAPACITY = 8
@@ -13,11 +13,6 @@ const toneNumbers = new Map<Tone, number>(tones.map((tone, number) => [tone, num
 const toneNumber = (tone: Tone): number => toneNumbers.get(tone) as number
 
 type Column = Float64Array | Uint8Array | Uint16Array | Int32Array
-
-function copyInto<T extends Column>(fresh: T, old: T): T {
-  fresh.set(old)
-  return fresh
-}
 
 /** The distinct labels of a lane. */
 export class Labels {
@@ -43,58 +38,16 @@ export class Labels {
     return this.indexIn(byDetails, details.length === 1 ? details[0] : details.join('\n'), label)
   }
 
-  /** Adds a label that the caller knows is new, and returns its index. */
-  add(write: () => LabelSource): number {
-    return this.all.length === MAX_LABELS ? MAX_LABELS - 1 : this.all.push(toLabel(write())) - 1
-  }
-
   private indexIn(indexes: Map<string, number>, key: string, label: LabelSource): number {
     const known = indexes.get(key)
     if (known !== undefined) return known
-    const index = this.add(() => label)
+    const index = this.all.length === MAX_LABELS ? MAX_LABELS - 1 : this.all.push(toLabel(label)) - 1
     indexes.set(key, index)
     return index
   }
 }
 
-/**
- * Caches the labels of one lane that contain a number, so each is formatted once. In runs with many epochs, looking
- * labels up by text would be the largest cost.
- */
-export class NumberedLabel {
-  private readonly known = new Map<number, number>()
-
-  constructor(
-    private readonly labels: Labels,
-    private readonly write: (n: number) => LabelSource,
-  ) {}
-
-  of(n: number): number {
-    const known = this.known.get(n)
-    if (known !== undefined) return known
-    const number = this.labels.add(() => this.write(n))
-    this.known.set(n, number)
-    return number
-  }
-}
-
-/** A label that contains a number. It is formatted again only when the number changes. */
-export class MemoizedLabel<Written extends LabelSource> {
-  private last = Number.NaN
-  private label: Written | undefined
-
-  constructor(private readonly write: (n: number) => Written) {}
-
-  of(n: number): Written {
-    if (n !== this.last || this.label === undefined) {
-      this.last = n
-      this.label = this.write(n)
-    }
-    return this.label
-  }
-}
-
-type Columns = Pick<Track, 'from' | 'to' | 'row' | 'label' | 'tone' | 'lost'>
+type Columns = Pick<Track, 'from' | 'to' | 'row' | 'label' | 'tone'>
 
 /** Most tracks are short, and V8 allocates a typed array of up to 64 bytes much faster than a buffer. */
 const shortColumns = (n: number): Columns => ({
@@ -103,7 +56,6 @@ const shortColumns = (n: number): Columns => ({
   row: new Int32Array(n),
   label: new Uint16Array(n),
   tone: new Uint8Array(n),
-  lost: new Uint8Array(n),
 })
 
 const NO_COLUMNS = shortColumns(0)
@@ -113,62 +65,45 @@ const NO_COLUMNS = shortColumns(0)
  * time of a transfer. Wide columns come first, for alignment.
  */
 function copyColumns(old: Columns, length: number, n: number): Columns {
-  const buffer = new ArrayBuffer(24 * n)
+  const buffer = new ArrayBuffer(23 * n)
   const from = new Float64Array(buffer, 0, n)
   const to = new Float64Array(buffer, 8 * n, n)
   const row = new Int32Array(buffer, 16 * n, n)
   const label = new Uint16Array(buffer, 20 * n, n)
   const tone = new Uint8Array(buffer, 22 * n, n)
-  const lost = new Uint8Array(buffer, 23 * n, n)
   for (let i = 0; i < length; i++) {
     from[i] = old.from[i]
     to[i] = old.to[i]
     row[i] = old.row[i]
     label[i] = old.label[i]
     tone[i] = old.tone[i]
-    lost[i] = old.lost[i]
   }
-  return { from, to, row, label, tone, lost }
+  return { from, to, row, label, tone }
 }
 
 export class TrackColumns {
   length = 0
   private columns = NO_COLUMNS
-  /** Used only for arrows. */
-  private arrival = NO_COLUMNS.row
   private sorted = true
-  private isDetail = false
 
   constructor(
     readonly mark: Mark,
     readonly labels: Labels,
-    readonly way?: 'out' | 'back',
-    readonly traits: Pick<
-      Track,
-      'refers' | 'toneLabels' | 'within' | 'other' | 'isRare' | 'full' | 'detail' | 'idle' | 'attempt'
-    > = {},
+    readonly traits: Pick<Track, 'refers'> = {},
   ) {}
 
-  /** Makes this a detail track, once the run has shown that it does not matter. */
-  markAsDetail(): void {
-    this.isDetail = true
-  }
-
   /**
-   * Adds an entry and returns its index. The index can be used to change the entry until the next `dropLast`. `label`
-   * is a label or its index in `labels`.
+   * Adds an entry and returns its index. The index can be used to change the entry until the next `dropLast`.
    */
-  push(from: number, to: number, tone: Tone, label: LabelSource | number, row: number): number {
+  push(from: number, to: number, tone: Tone, label: LabelSource, row: number): number {
     const i = this.length
     if (i === this.columns.from.length) this.grow()
     if (i > 0 && from < this.columns.from[i - 1]) this.sorted = false
     this.columns.from[i] = from
     this.columns.to[i] = to
     this.columns.tone[i] = toneNumber(tone)
-    this.columns.label[i] = this.labelIndexOf(label)
+    this.columns.label[i] = this.labels.of(label)
     this.columns.row[i] = row
-    this.columns.lost[i] = 0
-    if (this.mark === 'arrow') this.arrival[i] = -1
     return this.length++
   }
 
@@ -178,11 +113,6 @@ export class TrackColumns {
 
   endOf(i: number): number {
     return this.columns.to[i]
-  }
-
-  /** The trace row that an entry links to. */
-  rowOf(i: number): number {
-    return this.columns.row[i]
   }
 
   labelOf(i: number): Label {
@@ -198,39 +128,6 @@ export class TrackColumns {
     if (to < this.columns.to[i]) this.columns.to[i] = to
   }
 
-  setToneAndLabel(i: number, tone: Tone, label: LabelSource | number): void {
-    this.columns.tone[i] = toneNumber(tone)
-    this.columns.label[i] = this.labelIndexOf(label)
-  }
-
-  private labelIndexOf(label: LabelSource | number): number {
-    return typeof label === 'number' ? label : this.labels.of(label)
-  }
-
-  /** Sets the trace row that an entry links to. */
-  setRow(i: number, row: number): void {
-    this.columns.row[i] = row
-  }
-
-  /** Adds a detail to the label of every entry. */
-  addDetail(detail: string): void {
-    for (let i = 0; i < this.length; i++) this.columns.label[i] = this.labels.of(withDetails(this.labelOf(i), detail))
-  }
-
-  /** Marks an entry as lost, either in transit or at its destination. */
-  markLost(i: number, where: 'on the way' | 'there' = 'on the way'): void {
-    this.columns.lost[i] = where === 'there' ? 2 : 1
-  }
-
-  isLost(i: number): boolean {
-    return this.columns.lost[i] !== 0
-  }
-
-  /** Sets the trace row that the head of an arrow links to. */
-  setArrivalRow(i: number, row: number): void {
-    this.arrival[i] = row
-  }
-
   /** Removes the most recently added entry. */
   dropLast(): void {
     this.length--
@@ -244,23 +141,9 @@ export class TrackColumns {
     if (!this.sorted) this.sort()
     let n = this.length
     while (n > 0 && this.columns.from[n - 1] > until) n--
-    const canBeLost = this.mark === 'message' || this.mark === 'arrow'
-    const { from, to, row, label, tone, lost } = copyColumns(this.columns, n, n)
-    // An arrow that is still in flight is not clipped, so that it keeps its slope.
-    if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if (to[i] > until) to[i] = until
-    return {
-      mark: this.mark,
-      from,
-      to,
-      row,
-      label,
-      tone,
-      lost: canBeLost ? lost : lost.subarray(0, 0),
-      ...(this.way && { way: this.way }),
-      ...this.traits,
-      ...(this.isDetail && { detail: true }),
-      ...(this.mark === 'arrow' && { arrival: this.arrival.slice(0, n) }),
-    }
+    const columns = copyColumns(this.columns, n, n)
+    for (let i = 0; i < n; i++) if (columns.to[i] > until) columns.to[i] = until
+    return { mark: this.mark, ...columns, ...this.traits }
   }
 
   private sort(): void {
@@ -273,7 +156,6 @@ export class TrackColumns {
       return column
     }
     for (const column of Object.values(columns)) arranged(column)
-    if (this.mark === 'arrow') arranged(this.arrival)
     this.sorted = true
   }
 
@@ -281,7 +163,6 @@ export class TrackColumns {
     const { length } = this
     const n = length === 0 ? INITIAL_CAPACITY : Math.max(2 * length, GROWN_CAPACITY)
     this.columns = length === 0 ? shortColumns(n) : copyColumns(this.columns, length, n)
-    if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
   }
 }
 

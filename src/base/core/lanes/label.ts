@@ -21,12 +21,6 @@ export const NO_LABEL: Label = toLabel('')
 /** Returns a label with these details. */
 export const detailed = (name: string, ...details: string[]): Label => ({ name, details })
 
-/** Returns a label with the name and the details of `source`, and with more details after those. */
-export function withDetails(source: LabelSource, ...more: string[]): Label {
-  if (typeof source === 'string') return { name: source, details: more }
-  return { name: source.name, details: source.details.concat(more) }
-}
-
 /** Returns the whole text of a label: `connecting, refused`. */
 export function labelText(source: LabelSource): string {
   if (typeof source === 'string') return source

@@ -3,7 +3,7 @@
 
 import type { Range } from '../range.ts'
 import type { Timer, TimerPeriod } from '../timers.ts'
-import type { Label, LabelSource } from './label.ts'
+import type { Label } from './label.ts'
 
 /** How a track is drawn. */
 export type Mark =
@@ -11,18 +11,8 @@ export type Mark =
   | 'span'
   /** A period in the lane of its timer. It includes the time left, if that is drawn. */
   | 'timer'
-  /** A slanted arrow from the send time to the arrival time. A lost message is a cross. */
-  | 'message'
-  /** A message between lanes, from this lane to the track's `other` lane. */
-  | 'arrow'
-  /** A fault: a tint behind the lane. The lane of the faults names it. */
-  | 'band'
-  /** A quantity over time. Each mark lasts from one sample to the next. */
-  | 'curve'
   /** A single instant, such as a timer firing. `from` equals `to`. */
   | 'dot'
-  /** The number of active marks at each instant, stacked by tone. Used when there are too many to draw individually. */
-  | 'density'
 
 /**
  * The color categories of marks. A color has one meaning in all labs (results/picture/legend.ts). The label always gives the
@@ -46,28 +36,10 @@ export type Tone = (typeof tones)[number]
 /** Marks of one kind, as columns of equal length sorted by `from`. */
 export type Track = {
   readonly mark: Mark
-  /** message: the direction, from the client or back to it. */
-  readonly way?: 'out' | 'back'
-  /** span: a wait within a state, drawn in a separate row below the state. */
-  readonly within?: true
   /** span: the name of its row in a lane of state, such as `n2`. */
   readonly name?: string
-  /** span: the name of a state in which nothing happens. Its spans are left blank. */
-  readonly idle?: string
-  /** span: how the label of an attempt begins. Attempts that are too small to tell apart are counted. */
-  readonly attempt?: string
-  /** arrow: the index of the destination lane in the group. */
-  readonly other?: number
-  /** arrow: its messages are rare, so they are drawn even outside of the chain of causes. */
-  readonly isRare?: boolean
-  /** curve: the value that corresponds to the full height. */
-  readonly full?: number
   /** The marks link to events that belong to another lane. */
   readonly refers?: true
-  /** The track is drawn only together with the detail lanes. */
-  readonly detail?: true
-  /** density: the label for each tone. */
-  readonly toneLabels?: { readonly [tone in Tone]?: LabelSource }
   readonly from: Float64Array
   readonly to: Float64Array
   /** Index in `tones`. */
@@ -76,12 +48,6 @@ export type Track = {
   readonly label: Uint16Array
   /** The event that a click selects, or -1 if the mark has none. */
   readonly row: Int32Array
-  /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
-  readonly lost: Uint8Array
-  /** curve: the value at the start of each mark. */
-  readonly value?: Float64Array
-  /** arrow: the event of the arrival or the loss, which a click on the arrowhead selects, or -1. */
-  readonly arrival?: Int32Array
 }
 
 /** What a node does when a timer expires that checks something (timerChecks.ts). */
@@ -121,7 +87,7 @@ export type Race = Range & {
 }
 
 export type Lane = {
-  /** Absent in the lanes by node. Each kind has its own drawing, and a height that does not depend on the run. */
+  /** Absent in a plain lane of spans, such as that of the faults. Each kind has its own drawing, and a height that does not depend on the run. */
   readonly kind?: 'result' | 'timer' | 'events' | 'state'
   /** The forms of the lane's label or placeholder, from long to short. The first also serves a screen reader. */
   readonly captions?: readonly string[]
@@ -145,7 +111,7 @@ export type Lane = {
     /** The result before the user's edits, if it was another one. */
     readonly was: { readonly bars: readonly Range[]; readonly label: string } | undefined
   }
-  /** Stable across edits: `caller`, `poll loop`, `broker 1`, `node 1`. */
+  /** Stable across edits: `state`, `timer request`, `broker 1`. */
   readonly id: string
   readonly name: string
   /** A short subtitle, such as `observer`. Usually empty. */
@@ -160,28 +126,20 @@ export type Lane = {
     /** The timer that bounds this one: its name within a sentence, and its bars in ms. */
     readonly within: { readonly term: string; readonly spans: readonly Range[] } | undefined
   }
-  /** The name of the node that a lane by node is about, as the periods of timers have it. Those periods follow the lane. */
+  /** In the lane of one node’s state: the name of that node. The lanes of its timers follow. */
   readonly node?: string
   /** "All timers" or "Each node" has added it below the picture. */
   readonly isUnfolded?: true
   /** Explains why the lane has no spans, such as `not tried`. */
   readonly placeholder?: string
-  /** It has a row for the labels of spans that are too short for them. */
-  readonly hasLabelRow?: true
   /** A line of text below the marks. */
   readonly note?: string
-  /** A lab has 1 `summary` lane. A `detail` lane is drawn only with All lanes, or for a selected event. */
-  readonly role?: 'summary' | 'detail'
-  /** The ids of the measures that it draws. For those, it comes first and takes the place of the summary lane. */
-  readonly measures?: readonly string[]
-  /** It stands for a closed variant, and has no row for labels. */
+  /** It is a low lane that stands for a whole variant. */
   readonly isBrief?: true
   readonly labels: readonly Label[]
   readonly tracks: readonly Track[]
   /** The bars of a lane of faults. */
   readonly bars?: readonly FaultBar[]
-  /** The lanes that this lane summarizes and can be expanded into. See innerLanes.ts. */
-  readonly inside?: InnerLaneColumns
 }
 
 /** The bar of a fault, or of equal faults of several hosts. `faults` are indexes in the scenario, and `track` is its row. */
@@ -193,24 +151,21 @@ export type FaultBar = {
   readonly label: string
 }
 
-/** Many small lanes stored in shared columns, one lane per name. `owner` holds the lane index of each mark. */
-export type InnerLaneColumns = {
-  /** Also used as the lane ids. */
-  readonly names: readonly string[]
-  readonly abouts: readonly string[]
-  readonly tracks: readonly (Track & { readonly owner: Int32Array })[]
-}
+/**
+ * The lane of state for one node alone. `node` is its name, as the periods of timers have it. By its `id`, such as `node 2`,
+ * a click selects the node's state machine, and a double click adds a fault of that node.
+ */
+export type NodeState = Pick<Lane, 'id' | 'about' | 'labels' | 'tracks'> & { readonly node: string }
 
 /**
  * The lanes of one variant, from top to bottom. If `step` is set, the axis counts steps instead of time, and `step` is
- * the distance between two of them. `toScale` keeps the axis from folding idle time. A partial group has only its
- * periods and its lane of state (results/picture/labLanes.ts).
+ * the distance between two of them. `toScale` keeps the axis from folding idle time. A timed lab builds only
+ * `periods` and `state`, from which results/picture makes the `lanes`.
  */
 export type LaneGroup = {
   readonly lanes: readonly Lane[]
   readonly step?: number
   readonly toScale?: true
-  readonly isPartial?: boolean
   /** In a timed lab: the periods of its timers, in the order in which they are armed. */
   readonly periods?: readonly TimerPeriod[]
   /** In a timed lab: the lane of state. It has 1 track of spans, or a thin one for each voter or member. */
@@ -220,8 +175,8 @@ export type LaneGroup = {
 /** All buffers of a lane group, for a postMessage transfer list. */
 export function laneBuffers(group: LaneGroup): ArrayBuffer[] {
   const buffers = new Set<ArrayBuffer>()
-  for (const { tracks, inside } of [...group.lanes, ...(group.state ? [group.state] : [])]) {
-    for (const track of [...tracks, ...(inside?.tracks ?? [])]) {
+  for (const { tracks } of [...group.lanes, ...(group.state ? [group.state] : [])]) {
+    for (const track of tracks) {
       for (const column of Object.values(track))
         if (ArrayBuffer.isView(column)) buffers.add(column.buffer as ArrayBuffer)
     }

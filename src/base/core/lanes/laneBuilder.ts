@@ -40,16 +40,6 @@ export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder
 /** A builder for lanes that need no pass over the trace. */
 export const builderAtOnce = (finish: () => LaneGroup): LaneBuilder => ({ advance: () => true, finish })
 
-/** `main` is what the picture needs: the periods of the timers and the lane of state. */
-export type LaneLevel = 'main' | 'all'
-
-/** The page builds missing lanes in one step. Those of a longer trace would block it for more than about 0.1 s. */
-const MAX_PARTIAL_ROWS = 50_000
-
-/** Whether a builder leaves out the lanes by node. */
-export const isPartialAt = (level: LaneLevel | undefined, { rows }: Trace): boolean =>
-  level === 'main' && rows <= MAX_PARTIAL_ROWS
-
 /** Runs a builder to completion and returns the lanes. */
 export function buildLanes(builder: LaneBuilder): LaneGroup {
   while (!builder.advance(Number.POSITIVE_INFINITY));

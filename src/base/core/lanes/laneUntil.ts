@@ -1,6 +1,6 @@
 // Cuts a lane at an instant, so that a picture can show only what has happened so far. Times are in ms.
 //
-// A lane consists of tracks. A track has marks of one kind, such as spans or messages, and stores them as columns: mark
+// A lane consists of tracks. A track has marks of one kind, such as spans or dots, and stores them as columns: mark
 // `i` lasts from `from[i]` to `to[i]`, has the color `tones[tone[i]]` and the text `lane.labels[label[i]]`, and links to
 // the event `row[i]`. For example, a cut at 10 s shortens a span from 4 s to 34 s so that it ends at 10 s, and removes
 // one that starts at 34 s. A track stays even if it becomes empty, so that the lane keeps its height.
@@ -20,7 +20,7 @@ export type Cut = {
    */
   readonly step?: number | undefined
   /**
-   * The label and the color of a span can say how it ends, as in `request, no response`. A wait that is still open at the
+   * The label and the color of a span can say how it ends. A wait that is still open at the
    * cut then loses both.
    */
   readonly tellsOutcomes?: boolean
@@ -30,7 +30,7 @@ export type Cut = {
 const STATE_TONES: readonly Tone[] = ['healthy', 'leads', 'fault']
 
 export function cutLaneAt(wholeLane: Lane, cut: Cut): Lane {
-  // A placeholder says why a lane is empty, such as `not tried`, and a note is a line of text below its marks. Both are
+  // A placeholder says why a lane is empty, such as `none`, and a note is a line of text below its marks. Both are
   // about the whole run, so they could give away what comes.
   const { placeholder: _, ...lane } = wholeLane
   // The list of labels is built anew, so that it has no texts of later marks. `of` adds a text, and returns its index.
@@ -54,22 +54,21 @@ function cutTrack(wholeTrack: Track, cut: Cut, oldLabels: Lane['labels'], newLab
   }
 }
 
-/** Returns whether mark `i` is a wait, which has an outcome. Only spans can be waits, drawn singly or as a density. */
+/** Returns whether mark `i` is a wait, which has an outcome. Only spans can be waits. */
 function isWait(track: Track, i: number): boolean {
-  if (track.mark !== 'span' && track.mark !== 'density') return false
+  if (track.mark !== 'span') return false
   return !STATE_TONES.includes(tones[track.tone[i]])
 }
 
-/** Returns the track with only the marks that have begun. A message counts once it has arrived or is lost. */
+/** Returns the track with only the marks that have begun. */
 function keepMarksBegunBy(track: Track, at: number): Track {
-  const isMessage = track.mark === 'message' || track.mark === 'arrow'
-  const begunCount = upperBound(track.from, at)
-  const keptColumns: { [name: string]: unknown } = {}
-  for (const [name, field] of Object.entries(track)) {
-    // The columns are the fields that are typed arrays. All kinds of those have the two methods that are used here.
-    if (!ArrayBuffer.isView(field)) continue
-    const column = field as Float64Array
-    keptColumns[name] = isMessage ? column.filter((_, i) => track.to[i] <= at) : column.subarray(0, begunCount)
+  const count = upperBound(track.from, at)
+  return {
+    ...track,
+    from: track.from.subarray(0, count),
+    to: track.to.subarray(0, count),
+    tone: track.tone.subarray(0, count),
+    label: track.label.subarray(0, count),
+    row: track.row.subarray(0, count),
   }
-  return { ...track, ...keptColumns }
 }

@@ -36,7 +36,7 @@ const twoVariants = (help: string): Field<readonly [number, number]> =>
       both[0] !== both[1] ? both : refuse(place, 'The same variant is listed twice.', 'Use two different variants.'),
   })
 
-/** The lanes depend on the run, so any name is accepted. An unknown lane is not shown. */
+/** Links can name a lane in `opened`. Any name is accepted. */
 const lane = text(limits.nameLength, {
   check: (name, place) => name || refuse(place, 'The lane has no name.', 'Use a name such as "partition 0".'),
 })
@@ -91,11 +91,13 @@ const viewFields = {
   only: choice(['differences'], { help: 'Limits the event list to the differences between the compared variants.' }),
   opened: pair(lane, index({ name: 'The first batch', max: limits.records - 1 }), {
     of: 'values (a lane and its first batch)',
-    help: 'The expanded lane.',
+    help: 'If it is present, the timeline shows the lanes of each node. Its values are ignored.',
   }),
   compared: twoVariants('The variants that the headline compares. An overlay takes priority.'),
-  allLanes: flag({ help: 'Whether the timeline shows the detail lanes.' }),
-  allMessages: flag({ help: 'Whether the timeline and Messages show all messages.' }),
+  allLanes: flag({
+    help: 'Whether a table of steps shows the epoch and the ISR. A timeline shows the lanes of each node.',
+  }),
+  allMessages: flag({ help: 'Whether Messages shows all messages.' }),
   realRun: flag({ help: 'Whether the timeline shows the recording of a real cluster.' }),
   tab: choice(viewTabs, { help: 'What is shown instead of the timeline.' }),
   node: text(limits.nameLength, { help: 'The name of the selected node, whose state machine is shown.' }),

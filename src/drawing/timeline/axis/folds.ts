@@ -60,10 +60,7 @@ function idleIntervalsOf(moments: Float64Array): Fold[] {
   return intervals
 }
 
-/**
- * The sorted instants in [0, until] at which a mark begins or ends, including both bounds. Messages are ignored
- * because they are still drawn inside a fold.
- */
+/** The sorted instants in [0, until] at which a mark begins or ends, including both bounds. */
 function markBoundariesOf(groups: readonly LaneGroup[], until: number): Float64Array {
   const moments = [0, until]
   for (const group of groups) {
@@ -73,7 +70,6 @@ function markBoundariesOf(groups: readonly LaneGroup[], until: number): Float64A
 }
 
 function pushMarkBoundaries(track: Track, until: number, moments: number[]): void {
-  if (track.mark === 'message' || track.mark === 'arrow') return
   for (let i = 0; i < track.from.length; i++) {
     const [from, to] = [track.from[i], track.to[i]]
     if (from >= 0 && !continuesPrevious(track, i)) moments.push(Math.min(from, until))

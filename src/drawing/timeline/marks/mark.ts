@@ -2,7 +2,6 @@
 
 import { type Label, NO_LABEL } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
-import type { Range } from '../../../base/core/range.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { CanvasApi, Path } from '../canvasApi.ts'
 import type { LabelPlacer } from '../labels.ts'
@@ -28,11 +27,7 @@ export type LabelRows = { readonly span: number; readonly words: number | undefi
 export type LaneLabels = {
   readonly words: LabelPlacer
   readonly rows: LabelRows
-  /** The times in which many spans are drawn as one bar. The spans add them, and the dots leave them free. */
-  readonly merged: Range[]
 }
-
-export type DrawMark = (paint: DrawContext, lane: Lane, track: Track, box: Box, labels: LaneLabels) => void
 
 /** Rounds to the nearest device pixel. */
 export const snapToPixel = (paint: DrawContext, x: number): number => Math.round(x * paint.density) / paint.density
@@ -51,10 +46,8 @@ export function fillAnchoredAt({ canvas, axis }: DrawContext, at: number, path: 
   canvas.translate(-shift, 0)
 }
 
-/** Half the size of the cross that marks a lost message. */
-export const CROSS = 3
-
-export function addCross(path: Path, x: number, y: number, half = CROSS): void {
+/** Adds the cross of a lost message. `half` is half of its size. */
+export function addCross(path: Path, x: number, y: number, half: number): void {
   path.moveTo(x - half, y - half)
   path.lineTo(x + half, y + half)
   path.moveTo(x + half, y - half)
@@ -62,9 +55,6 @@ export function addCross(path: Path, x: number, y: number, half = CROSS): void {
 }
 
 export const labelOf = (lane: Lane, track: Track, i: number): Label => lane.labels[track.label[i]] ?? NO_LABEL
-
-/** Whether nothing happens in a state, so that its span is left blank. */
-export const isIdle = ({ idle }: Track, { name, details }: Label): boolean => name === idle && details.length === 0
 
 /** The vertical center of a row, where its labels go. */
 export const centerY = (box: Box): number => box.top + box.height / 2

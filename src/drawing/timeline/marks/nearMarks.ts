@@ -12,8 +12,6 @@ export type MarkRef = {
   readonly track: number
   readonly index: number
   readonly row: number
-  /** arrow: refers to the arrowhead, which links to its own trace row. */
-  readonly head?: true
 }
 
 /** The maximum distance from the pointer to a mark, in pixels. */

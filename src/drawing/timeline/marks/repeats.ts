@@ -1,7 +1,7 @@
-// Finds retries that are too small to tell apart, so that they are drawn as one bar.
+// Finds spans that are too small to tell apart, so that they are drawn as one bar.
 //
-// A client that is refused for 2 minutes has 124 attempts, each with a backoff. At 8 pixels for a pair, they are only
-// stripes. They become one bar, "124 attempts, refused", until the user zooms in. Spans are not merged if the system works
+// A voter that cannot win an election changes its role 60 times in 2 minutes. At 8 pixels for a pair of spans, they are only
+// stripes. They become one bar, "candidate, 30 times", until the user zooms in. Spans are not merged if the system works
 // for a part of their time, because one color would hide that.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -67,23 +67,12 @@ function summaryOf(lane: Lane, track: Track, first: number, end: number): Repeat
   }
   if (shares.size < 2 || working > MAX_WORKING_FRACTION * (track.to[end - 1] - track.from[first])) return undefined
   const nameOf = ({ last }: Share): string => labelOf(lane, track, last).name
-  const attempts = [...shares.values()].filter((share) => track.attempt && nameOf(share).startsWith(track.attempt))
-  const kinds = attempts.length > 0 ? [attempts] : [...groupBy([...shares.values()], nameOf).values()]
+  const kinds = [...groupBy([...shares.values()], nameOf).values()]
   const total = (some: readonly Share[], of: 'count' | 'time'): number =>
     some.reduce((sum, share) => sum + share[of], 0)
   const main = kinds.reduce((a, b) => (total(b, 'time') > total(a, 'time') ? b : a))
   const usual = main.reduce((a, b) => (b.count > a.count ? b : a))
-  const { name, details } = labelOf(lane, track, usual.last)
-  if (name === track.idle) return undefined
-  // The details say how the attempts end, so the count leaves out those that end in another way.
-  const count = total(
-    attempts.length > 0 && details.length > 0
-      ? main.filter(({ last }) => track.tone[last] === track.tone[usual.last])
-      : main,
-    'count',
-  )
   // A lane that refers to others divides one attempt into several parts, so its count would mislead.
-  const times = track.refers ? [] : [formatCount(count, 'time')]
-  const label = attempts.length > 0 ? { name: formatCount(count, 'attempt'), details } : { name, details: times }
-  return { first, end, tone: track.tone[usual.last], label }
+  const times = track.refers ? [] : [formatCount(total(main, 'count'), 'time')]
+  return { first, end, tone: track.tone[usual.last], label: { name: nameOf(usual), details: times } }
 }

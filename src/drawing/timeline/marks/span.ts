@@ -1,25 +1,15 @@
 // Draws a state or a wait as a pale bar with a label.
 
 import type { Label } from '../../../base/core/lanes/label.ts'
-import { type Tone, type Track, tones } from '../../../base/core/lanes/lane.ts'
+import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
-import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Axis } from '../axis/axis.ts'
 import { clampView } from '../axis/view.ts'
 import type { CanvasApi } from '../canvasApi.ts'
-import { LABEL_RANK, type LabelPlacer, type LabelSlot, labelFormsOf } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { fillPale } from '../theme.ts'
-import {
-  centerY,
-  type DrawContext,
-  type DrawMark,
-  edgesOf,
-  fillAnchoredAt,
-  isIdle,
-  labelOf,
-  snapToPixel,
-} from './mark.ts'
+import { centerY, type DrawContext, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
 import type { Piles } from './pixelColumns.ts'
 import { repeatsIn } from './repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
@@ -28,8 +18,6 @@ import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 const MIN_WIDTH = 2
 /** A span up to this width is drawn as plain pixel columns. */
 const TINY_WIDTH = 6
-/** Short spans of these tones are routine, and get no label below them. */
-const ROUTINE_TONES: readonly Tone[] = ['plain', 'healthy', 'pending']
 /** A span of a few pixels needs more of its color than a wide one to be seen. */
 const PILE_OPACITY = 0.45
 const RADIUS = 4
@@ -38,10 +26,8 @@ const INSET = 8
 const END_INSET = 4
 /** A span gets no label if it has less space than this, both inside and after it. */
 const MIN_LABEL_WIDTH = 24
-/** A narrower span that has no room for its label is named below it, once in a track. */
-const MAX_WIDTH_NAMED_BELOW = 120
 
-export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merged }) => {
+export function drawSpans(paint: DrawContext, lane: Lane, track: Track, box: Box, words: LabelPlacer): void {
   const { canvas, axis, theme, piles } = paint
   const isInFaultLane = lane.id === 'faults'
   const [font, ink] = isInFaultLane ? [theme.smallFont, theme.fail] : [theme.quietFont, theme.ink2]
@@ -54,15 +40,13 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merg
     fillSpan(paint, range, tone, { left, right, ...box })
     words.addSpan(centerY(box), left, right)
     requestLabel(paint, words, box, { left, right, label, font, room: right, ink, isInFaultLane: false })
-    merged.push(range)
   }
-  const namedBelow = new Set<string>()
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
       const label = labelOf(lane, track, i)
-      if (isIdle(track, label) || isMerged(i)) return
+      if (isMerged(i)) return
       // If the previous span was widened to stay visible, start after it.
       const left = snapToPixel(
         paint,
@@ -73,18 +57,15 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merg
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, theme.looks[track.tone[i]].pile)
       else fillSpan(paint, { from: track.from[i], to: track.to[i] }, track.tone[i], { left, right, ...box })
       words.addSpan(centerY(box), left, right)
-      const isRoutine = !lane.hasLabelRow && ROUTINE_TONES.includes(tones[track.tone[i]])
-      const below = track.refers || track.within || isRoutine ? undefined : rows.words
-      const span = { left, right, label, font, room: nextSpanX(paint, track, i), ink, isInFaultLane }
-      const zoom = zoomRangeOf(track, i, axis)
-      if (zoom && below !== undefined)
-        requestZoomLabel(paint, words, { ...span, y: below, zoom, length: track.to[i] - track.from[i] })
-      else {
-        const { name } = label
-        const mayGoBelow = below !== undefined && right - left < MAX_WIDTH_NAMED_BELOW && !namedBelow.has(name)
-        if (mayGoBelow) namedBelow.add(name)
-        requestLabel(paint, words, box, span, mayGoBelow ? slotsBelow(paint, name, (left + right) / 2, below) : [])
-      }
+      requestLabel(paint, words, box, {
+        left,
+        right,
+        label,
+        font,
+        room: nextSpanX(paint, track, i),
+        ink,
+        isInFaultLane,
+      })
     },
     pile: (first, end, x) => {
       if (isMerged(first)) return
@@ -102,40 +83,6 @@ export function zoomRangeOf({ mark, from, to }: Track, i: number, { x, axisLayou
   const length = to[i] - from[i]
   if (mark !== 'span' || length === 0 || x(to[i]) - x(from[i]) > TINY_WIDTH) return undefined
   return clampView({ from: from[i] - 2 * length, to: to[i] + 2 * length }, axisLayout.until)
-}
-
-function requestZoomLabel(
-  { axis, theme }: DrawContext,
-  words: LabelPlacer,
-  { left, label, y, zoom, length }: SpanLabel & { y: number; zoom: Range; length: number },
-): void {
-  const { name } = label
-  const style = { y, zoom, ink: theme.ink2, rank: LABEL_RANK.beside, key: name }
-  words.request(theme.quietFont, [
-    {
-      ...style,
-      from: Math.max(left - END_INSET, 0),
-      to: axis.width,
-      align: 'start',
-      texts: [`↑ ${name} ${formatDuration(length)}`],
-    },
-    {
-      ...style,
-      from: 0,
-      to: Math.min(left + END_INSET, axis.width),
-      align: 'end',
-      texts: [`${name} ${formatDuration(length)} ↑`],
-    },
-  ])
-}
-
-/** The places for a name with an arrow that points at `x`. */
-function slotsBelow({ axis, theme }: DrawContext, name: string, x: number, y: number): LabelSlot[] {
-  const style = { y, ink: theme.ink2, font: theme.quietFont, rank: LABEL_RANK.last }
-  return [
-    { ...style, from: Math.max(x - END_INSET, 0), to: axis.width, align: 'start', texts: [`↑ ${name}`] },
-    { ...style, from: 0, to: Math.min(x + END_INSET, axis.width), align: 'end', texts: [`${name} ↑`] },
-  ]
 }
 
 function fillColumns(piles: Piles, left: number, right: number, color: string): void {
@@ -188,16 +135,14 @@ type SpanLabel = {
   isInFaultLane: boolean
 }
 
-/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free, or else `below`. */
+/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
 function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
   box: Box,
   { left, right, label, room, font, ink, isInFaultLane }: SpanLabel,
-  below: readonly LabelSlot[] = [],
 ): void {
-  if (!label.name || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane && below.length === 0))
-    return
+  if (!label.name || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane)) return
   // Equal faults each have their label.
   const key = isInFaultLane ? `${box.top} ${left}` : undefined
   const common = { y: centerY(box), align: 'start', texts: labelFormsOf(label), key } as const
@@ -221,5 +166,5 @@ function requestLabel(
   } as const
   // The label of the last fault or step must not be lost at the right edge.
   const sides = isInFaultLane && room === axis.width ? [{ ...beside, texts: before.texts }, before, beside] : [beside]
-  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont })), ...below])
+  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont }))])
 }

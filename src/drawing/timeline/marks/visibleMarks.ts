@@ -146,27 +146,3 @@ export function topPriorityTone(track: Track, first: number, end: number): numbe
   }
   return track.tone[first]
 }
-
-/** With fewer pixels per mark on average, individual marks would hide each other. */
-const MIN_PIXELS_PER_MARK = 5
-
-/**
- * Whether the visible marks are too close together to draw individually. Their pixel columns are then filled instead.
- */
-export function isDense(track: Track, { view, width }: Axis): boolean {
-  const first = lowerBound(track.from, view.from)
-  return (upperBound(track.from, view.to, first) - first) * MIN_PIXELS_PER_MARK > width
-}
-
-/** Prefix sums: the number of lost messages before each index. */
-const lostCountsOf = memoize(({ lost }: Track) => {
-  const tally = new Uint32Array(lost.length + 1)
-  for (let i = 0; i < lost.length; i++) tally[i + 1] = tally[i] + lost[i]
-  return tally
-})
-
-/** Whether one of the messages [first, end) was lost. */
-export function anyLost(track: Track, first: number, end: number): boolean {
-  const tally = lostCountsOf(track)
-  return tally[end] > tally[first]
-}

@@ -1,13 +1,12 @@
-// Draws the minimap of the whole run. Each variant has a band with a flag at the time of its headline result. Each lane
-// that has spans is one line in the band, with its faults.
+// Draws the minimap of the whole run. Each variant has a band with a flag at the time of its headline result. Each track
+// of its state is one line in the band.
 
-import type { Lane, LaneGroup, Track } from '../../../base/core/lanes/lane.ts'
+import type { LaneGroup, Track } from '../../../base/core/lanes/lane.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../axis/axis.ts'
 import { wholeRunView } from '../axis/view.ts'
 import type { Box } from '../layout.ts'
 import type { DrawContext } from '../marks/mark.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
-import type { Theme } from '../theme.ts'
 
 export type MinimapScene = {
   readonly groups: readonly LaneGroup[]
@@ -39,53 +38,31 @@ export function bandsOf(groups: number, height: number): Box[] {
 export function drawMinimap(paint: MinimapDrawContext, small: MinimapScene): void {
   const axis = axisOf(axisLayoutOf([], wholeRunView(small.until).to), wholeRunView(small.until), small.width)
   for (const [i, band] of bandsOf(small.groups.length, small.height).entries()) {
-    const lanes = (small.groups[i]?.lanes ?? []).filter(hasSpans)
-    const each = band.height / lanes.length
-    for (const [l, { tracks }] of lanes.entries()) {
+    const { state, lanes } = small.groups[i]
+    // A lab that counts steps has no lane of state, but one lane of its own.
+    const tracks = state?.tracks ?? lanes.flatMap((lane) => lane.tracks)
+    const each = band.height / tracks.length
+    for (const [t, track] of tracks.entries()) {
       const height = each >= MIN_HEIGHT_FOR_GAP ? each - 1 : each
-      drawLine(paint, axis, tracks, { top: band.top + l * each, height })
+      drawLine(paint, axis, track, { top: band.top + t * each, height })
     }
     drawFlag(paint, axis, band, small.headlines[i])
   }
 }
 
-/** A lane without spans, such as a broker that was never contacted, takes no space. */
-const hasSpans = ({ tracks }: Lane): boolean => tracks.some((track) => isShownInMinimap(track) && track.from.length > 0)
-
-/** Waits within a state are left out because they would hide the state. */
-const isShownInMinimap = ({ mark, within }: Track): boolean => (mark === 'span' && !within) || mark === 'density'
-
 type MinimapDrawContext = Omit<DrawContext, 'axis'>
 
-function drawLine(
-  { canvas, theme }: MinimapDrawContext,
-  axis: Axis,
-  tracks: readonly Track[],
-  { top, height }: Box,
-): void {
-  const fill = (ink: string, left: number, right: number) => {
-    canvas.fillStyle = ink
+function drawLine({ canvas, theme }: MinimapDrawContext, axis: Axis, track: Track, { top, height }: Box): void {
+  const fill = (tone: number, left: number, right: number): void => {
+    canvas.fillStyle = theme.looks[tone].pile
     canvas.fillRect(left, top, Math.max(right - left, MIN_WIDTH), height)
   }
-  for (const track of tracks) if (track.mark === 'band') fillTrack(track, axis, () => theme.failSoft, fill)
   canvas.globalAlpha = STATE_OPACITY
-  for (const track of tracks) if (isShownInMinimap(track)) fillTrack(track, axis, (tone) => colorOf(theme, tone), fill)
-  canvas.globalAlpha = 1
-}
-
-const colorOf = (theme: Theme, tone: number): string => theme.looks[tone].pile
-
-function fillTrack(
-  track: Track,
-  axis: Axis,
-  ink: (tone: number) => string,
-  fill: (ink: string, left: number, right: number) => void,
-): void {
-  const { from, to, tone } = track
   forEachVisibleMark(track, axis, {
-    one: (i) => fill(ink(tone[i]), axis.x(from[i]), axis.x(to[i])),
-    pile: (first, end, x) => fill(ink(topPriorityTone(track, first, end)), x, x + 1),
+    one: (i) => fill(track.tone[i], axis.x(track.from[i]), axis.x(track.to[i])),
+    pile: (first, end, x) => fill(topPriorityTone(track, first, end), x, x + 1),
   })
+  canvas.globalAlpha = 1
 }
 
 /** Draws a flag on a pole, so that its shape differs from a span. Near the end of the run the flag points left. */

@@ -6,8 +6,7 @@ import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
-import { findArrowPath, lostFractionOf } from '../marks/arrowPath.ts'
-import { CROSS, centerY } from '../marks/mark.ts'
+import { centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
 
@@ -36,8 +35,6 @@ type CachedSelection = {
 
 /** Half the size of the outline around a dot. */
 const DOT_OUTLINE_RADIUS = 8
-/** The minimum width of the outline around a slanted message. */
-const MIN_MESSAGE_WIDTH = 9
 
 export class MarkHighlighter {
   private readonly parts: Parts
@@ -118,7 +115,7 @@ export class MarkHighlighter {
     const { found } = this
     const isSame = found?.selected.group === selected.group && found.selected.row === selected.row
     if (!found || !isSame || found.groups !== groups) {
-      // Selecting a mark changes which messages are shown. The clicked mark stays selected if it is still there.
+      // The clicked mark stays selected if it is still there.
       const clicked = isSame && found?.spot && isStillAt(groups, found.spot) ? found.spot : undefined
       const spot = clicked ?? markOfRow(groups, selected.group, selected.row)
       this.found = { selected, groups, spot }
@@ -154,7 +151,7 @@ function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: Plo
 
 type Box = Required<Placement>
 
-/** The outline around a dot, a cross or an arrowhead. */
+/** The outline around a dot. */
 const pointBox = (x: number, y: number): Box => ({
   x: x - DOT_OUTLINE_RADIUS,
   y: y - DOT_OUTLINE_RADIUS,
@@ -165,7 +162,7 @@ const pointBox = (x: number, y: number): Box => ({
 /** The outline of a mark, in pixels relative to the timeline body. Undefined if the mark is out of view. */
 export function outlineOf(
   { groups, layout }: Pick<SelectableContent, 'groups' | 'layout'>,
-  { group, lane, track, index, head }: MarkRef,
+  { group, lane, track, index }: MarkRef,
   axis: Axis,
 ): Box | undefined {
   const columns = groups[group]?.lanes[lane]?.tracks[track]
@@ -179,18 +176,6 @@ export function outlineOf(
   if (groups[group].lanes[lane].result?.form === 'count')
     return { x: x - 5, y: box.top - 2, width: 10, height: box.height + 4 }
   if (columns.mark === 'dot') return pointBox(x, centerY(box))
-  const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
-  const course = columns.mark === 'arrow' && findArrowPath(layout.groups[group], lane, columns.other ?? lane)
-  if (columns.mark === 'message' && columns.lost[index]) return pointBox(x + CROSS, centerY(box))
-  if (course && columns.lost[index] === 1) {
-    const part = lostFractionOf(layout.groups[group], course)
-    const [start, end] = [axis.x(columns.from[index]), axis.x(columns.to[index])]
-    return pointBox(layout.left + start + (end - start) * part, course.startY + (course.endY - course.startY) * part)
-  }
-  if (course && head) return pointBox(layout.left + axis.x(columns.to[index]), course.endY)
-  // An outline around a whole arrow would cross the labels next to it.
-  if (course) return pointBox(x, course.startY)
-  // A fault's band has the height of its lane, and labels near its edges.
-  if (columns.mark === 'band') return { x, y: Math.round(box.top), width, height: box.height }
+  const width = Math.round(Math.max(right - left, 2))
   return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
 }

@@ -4,12 +4,11 @@
 // variant. If the window is tall enough, the variant's first lane goes to its top. Otherwise the third lane does, or, if
 // even that does not fit, the mark itself. All positions are in pixels from the top of the timeline.
 //
-// A "group" is the lanes of one variant. A "mark" is what a lane draws for an event, such as a bar or an arrow.
+// A "group" is the lanes of one variant. A "mark" is what a lane draws for an event, such as a bar or a dot.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
 import type { Box, Layout } from '../layout.ts'
-import { findArrowPath } from '../marks/arrowPath.ts'
 import type { SelectedRow } from './highlight.ts'
 
 /** The margin between a mark and the edge of the visible area. */
@@ -59,13 +58,5 @@ function findScrollTarget(
   const laneBox = markRef && groupBox.lanes[markRef.lane]
   if (!laneBox) return { mark: { top: firstLaneTop, height: 0 }, contextTops: [firstLaneTop] }
 
-  const contextTops = [firstLaneTop, laneBox.top]
-  const track = groups[group].lanes[markRef.lane].tracks[markRef.track]
-  // `other` is the index of the lane at which the track's arrows end.
-  const arrowPath = track.mark === 'arrow' && findArrowPath(groupBox, markRef.lane, track.other ?? markRef.lane)
-  if (!arrowPath) return { mark: laneBox.tracks[markRef.track] ?? laneBox, contextTops }
-
-  // An arrow reaches into another lane, which can be above or below its own.
-  const { startY, endY } = arrowPath
-  return { mark: { top: Math.min(startY, endY), height: Math.abs(endY - startY) }, contextTops }
+  return { mark: laneBox.tracks[markRef.track] ?? laneBox, contextTops: [firstLaneTop, laneBox.top] }
 }

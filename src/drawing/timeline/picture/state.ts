@@ -4,7 +4,7 @@ import { type Label, labelText, NO_LABEL } from '../../../base/core/lanes/label.
 import { type Lane, type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import { centerY, type DrawContext, isIdle, labelOf } from '../marks/mark.ts'
+import { centerY, type DrawContext, labelOf } from '../marks/mark.ts'
 import { repeatsIn } from '../marks/repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
 import { paleOpacityOf } from '../theme.ts'
@@ -52,7 +52,7 @@ function statesIn(paint: DrawContext, lane: Lane, track: Track): State[] {
   forEachVisibleMark(track, paint.axis, {
     one: (i) => {
       const label = labelOf(lane, track, i)
-      if (!isIdle(track, label) && !isMerged(i)) states.push({ ...edgesOf(i, i), tone: track.tone[i], label })
+      if (!isMerged(i)) states.push({ ...edgesOf(i, i), tone: track.tone[i], label })
     },
     pile: (first, end, x) => {
       if (!isMerged(first))

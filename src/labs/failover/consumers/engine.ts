@@ -1,12 +1,11 @@
 // The engine for a cluster with consumers.
 
-import { builderAtOnce, isPartialAt } from '../../../base/core/lanes/laneBuilder.ts'
+import { builderAtOnce } from '../../../base/core/lanes/laneBuilder.ts'
 import type { LabEngine } from '../../../base/runs/labEngine.ts'
 import { simulateWithGroup } from '../../../simulation/cluster/consumers/group.ts'
 import type { GroupedInput } from '../../../simulation/cluster/input/world.ts'
-import { initialViewOf, partialFailoverLanes } from '../lanes.ts'
+import { failoverLanes, initialViewOf } from '../lanes.ts'
 import { readingsOf } from '../results/readings.ts'
-import { lanesWithGroup } from './lanes.ts'
 import { ageReading } from './results/age.ts'
 import { groupProgressOf, groupReadingsOf } from './results/readings.ts'
 import { readRun } from './results/readRun.ts'
@@ -18,10 +17,9 @@ export const engineWithGroup: LabEngine = {
     return { ...readingsOf(run), ...groupReadingsOf(run), age: ageReading(run) }
   },
   progress: (trace, input: GroupedInput, faultsEndAt) => groupProgressOf(readRun(trace, input), faultsEndAt),
-  lanes(trace, input: GroupedInput, level) {
+  lanes(trace, input: GroupedInput) {
     const run = readRun(trace, input)
     const opens = initialViewOf(run, run.gaps)
-    const build = isPartialAt(level, trace) ? partialFailoverLanes : lanesWithGroup
-    return { builder: builderAtOnce(() => build(run)), ...(opens && { opens }) }
+    return { builder: builderAtOnce(() => failoverLanes(run)), ...(opens && { opens }) }
   },
 }

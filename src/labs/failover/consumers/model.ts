@@ -2,15 +2,17 @@
 
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { waitsOf } from '../results/waits.ts'
+import { nodeStatesOf, toNodeState } from '../stateLane.ts'
 import { failoverTimers } from '../timers.ts'
 import { groupEvents, type TraceEvents } from './events/events.ts'
 import { groupRemedies } from './remedies.ts'
-import { readWaitsOf } from './results/parts.ts'
+import { consumerName, readWaitsOf } from './results/parts.ts'
 import { groupStatements } from './results/statements.ts'
+import { consumerStatesOf } from './results/states.ts'
 import { readRunOf } from './results/variantRun.ts'
 
 /** What a model says about a trace. */
-export type TraceModel = Required<Pick<LabModel, 'statements' | 'waits' | 'remedies'>> & {
+export type TraceModel = Required<Pick<LabModel, 'statements' | 'waits' | 'remedies' | 'nodeStates'>> & {
   readonly events: TraceEvents
 }
 
@@ -19,6 +21,13 @@ export const modelWithGroup: TraceModel = {
   waits(trace, scenario, variant) {
     const run = readRunOf(trace, scenario, variant)
     return [...readWaitsOf(run), ...waitsOf(run, failoverTimers(scenario)[variant])]
+  },
+  nodeStates(trace, scenario, variant) {
+    const run = readRunOf(trace, scenario, variant)
+    const consumers = [...run.input.scale.consumers.keys()].map((consumer) =>
+      toNodeState(trace, consumerName(trace, consumer), consumerStatesOf(run, consumer)),
+    )
+    return [...nodeStatesOf(run), ...consumers]
   },
   remedies: groupRemedies,
   events: groupEvents,

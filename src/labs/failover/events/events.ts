@@ -13,6 +13,7 @@ import { milestoneOf } from './milestones.ts'
 import { NOTABLE_NAMES, nameNotableEvent, nameSnapTarget } from './notableEvents.ts'
 import { ruleTexts } from './ruleTexts.ts'
 import { sentence } from './sentences.ts'
+import { sequence } from './sequence.ts'
 import { ALL_TOPICS, findTopic } from './topics.ts'
 
 // Each event cites the rule of Kafka that it follows. This registers the texts of the producer's and the cluster's rules.
@@ -34,4 +35,5 @@ export const events: LabEvents = {
   notable: NOTABLE_NAMES,
   notableOf: nameNotableEvent,
   snapText: nameSnapTarget,
+  sequence,
 }

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels } from '../../../base/core/lanes/columns.ts'
-import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import type { Lane, NodeState, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 
 import {
@@ -46,18 +46,32 @@ export function membersLane(trace: Trace, world: GroupWorld): Lane {
     const { gaps } = analyzeRun(trace, world)
     const [first] = rowsOfKind(trace, READING)
     const from = Math.min(gaps[0]?.from ?? trace.until, first === undefined ? trace.until : timeOfRow(trace, first))
-    return { ...lane, ...summaryOf(trace, gaps, from, trace.until) }
+    return { ...lane, ...summaryOf(trace, gaps, from) }
   }
   const labels = new Labels()
-  const rows = groupBy(
-    rowsOfKind(trace, ACTIVITY, READING, LONG_BATCH),
-    (row) => subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT,
-  )
+  const events = groupEventsByConsumer(trace)
   const tracks = world.consumers.map((_, index) => ({
-    ...trackOf(trace, rows.get(index) ?? [], labels),
+    ...trackOf(trace, events.get(index) ?? [], labels),
     name: trace.subjects[FIRST_CONSUMER_SUBJECT + index].name,
   }))
   return { ...lane, labels: labels.all, tracks }
+}
+
+/** Returns what each consumer does. */
+export function nodeStatesOf(trace: Trace, world: GroupWorld): NodeState[] {
+  const events = groupEventsByConsumer(trace)
+  return world.consumers.map((_, index) => {
+    const labels = new Labels()
+    const tracks = [trackOf(trace, events.get(index) ?? [], labels)]
+    const { name } = trace.subjects[FIRST_CONSUMER_SUBJECT + index]
+    return { id: `consumer ${index + 1}`, node: name, about: '', labels: labels.all, tracks }
+  })
+}
+
+/** Returns the events that change the state of a consumer, by its index. */
+function groupEventsByConsumer(trace: Trace): Map<number, number[]> {
+  const events = rowsOfKind(trace, ACTIVITY, READING, LONG_BATCH)
+  return groupBy(events, (event) => subjectOf(trace, event) - FIRST_CONSUMER_SUBJECT)
 }
 
 function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {

@@ -1,11 +1,8 @@
 // A lane for many partitions that shows only whether any of them is unread.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
-import { formatNumber } from '../../../base/core/text/number.ts'
-import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
 
 type Edge = { readonly at: number; readonly change: number; readonly row: number }
@@ -13,16 +10,10 @@ type Edge = { readonly at: number; readonly change: number; readonly row: number
 /**
  * One span for each number of unread partitions.
  * @param from when the first consumer starts, in ms
- * @param until the planned end of the run, in ms
  */
-export function summaryOf(
-  trace: Trace,
-  gaps: readonly Gap[],
-  from: number,
-  until: number,
-): Pick<Lane, 'labels' | 'tracks'> {
+export function summaryOf(trace: Trace, gaps: readonly Gap[], from: number): Pick<Lane, 'labels' | 'tracks'> {
   const labels = new Labels()
-  const spans = new TrackColumns('span', labels, undefined, { refers: true })
+  const spans = new TrackColumns('span', labels, { refers: true })
   const edges = [{ at: from, change: 0, row: 0 }, ...gaps.flatMap(edgesOf)].sort((a, b) => a.at - b.at || a.row - b.row)
   let unread = 0
   for (const [i, { at, change, row }] of edges.entries()) {
@@ -32,13 +23,7 @@ export function summaryOf(
     if (unread === 0) spans.push(at, to, 'healthy', 'all read', row)
     else spans.push(at, to, 'changing', `${unread} unread`, row)
   }
-  const last = trace.rows - 1
-  if (kindOf(trace, last) === LIMIT) {
-    const unit = trace.ended === 'steps' ? 'steps' : 'events'
-    const label = detailed('simulation stopped', `limit of ${formatNumber(fieldOf(trace, last, 'limit'))} ${unit}`)
-    spans.push(trace.until, until, 'plain', label, last)
-  }
-  return { labels: labels.all, tracks: [spans.finish(until)] }
+  return { labels: labels.all, tracks: [spans.finish(trace.until)] }
 }
 
 const edgesOf = ({ partitions, from, to, startRow, endRow }: Gap): Edge[] => [

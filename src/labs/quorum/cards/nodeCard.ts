@@ -18,7 +18,7 @@ import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../.
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { roleTones } from '../lanes/node.ts'
+import { roleTones } from '../lanes/state.ts'
 import { asksForVotes, type Belief, type PresentQuorum, ROLE_TIMERS } from './present.ts'
 
 const textRow = (text: Words): TextRow => ({ kind: 'text', text })

@@ -15,7 +15,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.ts'
 import { HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { roleTones } from '../lanes/node.ts'
+import { roleTones } from '../lanes/state.ts'
 
 const BEGIN = 'BeginQuorumEpoch'
 const ELECTION = 'election timeout'

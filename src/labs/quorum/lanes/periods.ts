@@ -9,7 +9,10 @@ import {
   fieldOf,
   hasKind,
   hasRule,
+  kindOf,
+  ruleNumberOf,
   subjectAt,
+  subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
@@ -54,7 +57,15 @@ type NodeTimers = {
 }
 
 /** Packs a node id and a Fetch sequence number into one key. */
-export const fetchKey = (from: number, nth: number): number => nth * 0x10000 + from
+const fetchKey = (from: number, nth: number): number => nth * 0x10000 + from
+
+/** Returns all periods of a run. Unlike those of a lane group, none is folded into a routine. */
+export function listPeriods(trace: Trace, world: QuorumWorld): TimerPeriod[] {
+  const pass = new PeriodPass(trace, world)
+  for (let row = 0; row < trace.rows; row++)
+    pass.row(row, timeOfRow(trace, row), subjectOf(trace, row), kindOf(trace, row), ruleNumberOf(trace, row))
+  return pass.finish()
+}
 
 export class PeriodPass {
   private readonly periods: Period[] = []

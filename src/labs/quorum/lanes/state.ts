@@ -15,7 +15,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import type { Lane, NodeState, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import {
   type EventIndex,
@@ -34,7 +34,6 @@ import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
-import { roleTones } from './node.ts'
 
 /**
  * Observers are drawn only if there are at most this many nodes in all. With more voters than this, the lane has a
@@ -42,6 +41,13 @@ import { roleTones } from './node.ts'
  */
 const MAX_NODES = 5
 const VOTERS_WITH_OWN_TRACK = 2
+
+export const roleTones = new Map<string, Tone>([
+  ['Leader', 'leads'],
+  ['Follower', 'healthy'],
+  ['Prospective', 'changing'],
+  ['Candidate', 'changing'],
+])
 
 /** How a node or a group of nodes is drawn at an instant. `tone` selects the color, and `state` is its Raft state. */
 type Look = { readonly tone: Tone; readonly label: string; readonly state: StateInterval | undefined }
@@ -66,8 +72,24 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
   }
   const fetches = readFetchResults(trace)
-  const tracks = groupNodes(run, fetches).map((nodes) => buildGroupTrack(run, fetches, labels, nodes))
+  const tracks = groupNodes(run, fetches).map((nodes) => ({
+    ...buildGroupTrack(run, fetches, labels, nodes),
+    name: nodeNames(trace, nodes),
+  }))
   return { id: 'state', name: 'Roles', about: '', labels: labels.all, tracks }
+}
+
+/** Returns the roles of each voter and observer. */
+export function nodeStatesOf(trace: Trace, world: QuorumWorld): NodeState[] {
+  const run = readRunFacts(trace, world)
+  const fetches = readFetchResults(trace)
+  return [...world.voters, ...world.observers].map((node) => {
+    const labels = new Labels()
+    const track = buildGroupTrack(run, fetches, labels, [node])
+    const about = world.observers.includes(node) ? 'observer' : 'voter'
+    const host = trace.subjects.find((subject) => subject.node === node)?.host ?? 0
+    return { id: `node ${host + 1}`, node: raftNodeName(trace, node), about, labels: labels.all, tracks: [track] }
+  })
 }
 
 function readRunFacts(trace: Trace, fullWorld: QuorumWorld): RunFacts {
@@ -117,11 +139,10 @@ function buildGroupTrack(run: RunFacts, fetches: FetchResults, labels: Labels, n
   const gaps = gapsOfNodes.flatMap(({ gapsByLeader }) => [...gapsByLeader.values()].flat())
   const changeTimes = [...run.changeTimes, ...stateTimes, ...gaps.flatMap(({ from, to }) => [from, to])]
 
-  const track = buildTrack(trace, labels, changeTimes, (at) => {
+  return buildTrack(trace, labels, changeTimes, (at) => {
     const looks = gapsOfNodes.map((gapsOfNode) => findLookOfNode(run, gapsOfNode, at))
     return combineLooks(trace, nodes, looks)
   })
-  return { ...track, name: nodeNames(trace, nodes) }
 }
 
 /** Returns a track with one span for as long as the label stays the same. The look can change only at `changeTimes`. */

@@ -19,8 +19,8 @@ import { APPENDED, BATCH } from '../../../../src/simulation/client/trace/produce
 import { runningTimers } from '../../../support/client/lanes.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { causesOf, firstEventOf, headlineLine, lanesOfRun, sentence } from '../../../support/results.ts'
-import { presetScenario, rowTexts, runInputOf, runOf, traceOf, tracesOf } from '../../../support/run.ts'
+import { causesOf, firstEventOf, headlineLine, sentence } from '../../../support/results.ts'
+import { presetScenario, rowTexts, runOf, traceOf, tracesOf } from '../../../support/run.ts'
 import { sampledRuns } from '../../../support/sample.ts'
 
 const timeSpent = (trace: Trace): string[] =>
@@ -190,7 +190,6 @@ test('no batch of any new producer is sent or expires before the ID, and the who
         expect(recordIntervalsOf(trace, record).reduce((sum, each) => sum + each.to - each.from, 0)).toBe(to - from)
         if (end >= 0) expect(causesOf(trace, end).filter(({ row }) => row > end)).toEqual([])
       })
-      expect(lanesOfRun(trace, runInputOf(scenario, 0)).lanes.map(({ name }) => name)).toContain('Producer ID')
     }),
     { numRuns: sampledRuns(60) },
   )

@@ -1,53 +1,14 @@
-// What the coordinator and each consumer are doing over time, for their lanes.
+// What each consumer is doing over time, for its lane.
 
 import { detailed, labelText } from '../../../../base/core/lanes/label.ts'
 import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
-import {
-  fieldOf,
-  hasKind,
-  kindOf,
-  restFieldsOf,
-  rowsOfKind,
-  subjectOf,
-  timeOfRow,
-  wordAt,
-} from '../../../../base/core/trace/trace.ts'
-import {
-  COORDINATOR_FOUND,
-  COORDINATOR_LOST,
-  COORDINATOR_MOVED,
-} from '../../../../simulation/cluster/trace/consumerEvents.ts'
-import { ACTIVITY, ADDED, READING, REMOVED, STATE } from '../../../../simulation/group/trace/events.ts'
+import { kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { COORDINATOR_FOUND, COORDINATOR_LOST } from '../../../../simulation/cluster/trace/consumerEvents.ts'
+import { ACTIVITY, ADDED, READING, REMOVED } from '../../../../simulation/group/trace/events.ts'
 import { removesOldMember } from '../../../shared/group/trace/oldMembers.ts'
-import { type BrokerState, brokerStatesOf } from '../../results/brokerStates.ts'
-import { brokerName } from '../../trace/rows.ts'
+import type { BrokerState } from '../../results/brokerStates.ts'
 import { consumerName } from './parts.ts'
 import type { ReadRun } from './readRun.ts'
-
-/** Each state lasts until the next. */
-export function coordinatorStatesOf(run: ReadRun): BrokerState[] {
-  const { trace, input } = run
-  if (input.group.world.lacksOffsetsTopic) return [{ at: 0, row: 0, label: 'none', tone: 'failed' }]
-  const ofBrokers = input.brokers.map((broker) =>
-    input.group.offsetsReplicas.includes(broker) ? brokerStatesOf(run, broker) : [],
-  )
-  const rows = [...ofBrokers.flat().map(({ row }) => row), ...rowsOfKind(trace, STATE, COORDINATOR_MOVED)].sort(
-    (a, b) => a - b,
-  )
-  let [broker] = input.group.offsetsReplicas
-  let state = 'Stable'
-  return withoutRepeats(
-    rows.map((row): BrokerState => {
-      if (hasKind(trace, row, COORDINATOR_MOVED)) broker = fieldOf(trace, row, 'broker')
-      if (hasKind(trace, row, STATE)) state = wordAt(trace, row, 'state')
-      const [at, name] = [timeOfRow(trace, row), brokerName(trace, broker)]
-      if (ofBrokers[broker].findLast((each) => each.row <= row)?.isOut)
-        return { at, row, label: 'none', tone: 'failed' }
-      if (state === 'Stable' || state === 'Empty') return { at, row, label: name, tone: 'leads' }
-      return { at, row, label: detailed(state === 'Loading' ? 'loading' : 'rebalance', name), tone: 'changing' }
-    }),
-  )
-}
 
 const withoutRepeats = (states: readonly BrokerState[]): BrokerState[] =>
   states.filter(({ label }, n) => n === 0 || labelText(label) !== labelText(states[n - 1].label))
