@@ -1,9 +1,10 @@
 // Chooses how many cases a test runs. scripts/test.mjs sets TEST_SAMPLE to `test` or `test:all`.
 //
-//                                                    npm test    test:all    test:laws, vitest, playwright
-//   sampled        recordings, stories, past faults   a tenth     all         all
-//   sampledInputs  the listed inputs of a law         a tenth     a fifth     all
-//   sampledRuns    the generated inputs of a law      a tenth     a tenth     all
+//                                                          npm test      test:all      test:laws, vitest, playwright
+//   sampled            recordings, stories, past faults    a tenth       all           all
+//   sampledInputs      the listed inputs of a law          a tenth       a fifth       all
+//   sampledSlowInputs  those, if a fifth takes a minute    a twentieth   a twentieth   all
+//   sampledRuns        the generated inputs of a law       a tenth       a tenth       all
 //
 // So `vitest -u` always writes all snapshots.
 
@@ -32,5 +33,8 @@ export const sampled = <Item>(items: readonly Item[]): readonly Item[] =>
 
 export const sampledInputs = <Item>(items: readonly Item[]): readonly Item[] =>
   level === 'test:all' ? everyNth(items, 5, rotation) : sampled(items)
+
+export const sampledSlowInputs = <Item>(items: readonly Item[]): readonly Item[] =>
+  isSampled ? everyNth(items, 20) : items
 
 export const sampledRuns = (all: number): number => (isSampled ? Math.ceil(all / 10) : all)

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest'
 import { clientsOfChoice, timeoutChoices } from '../../../src/analysis/choose/choices.ts'
 import { scenarioOfChoice } from '../../../src/analysis/choose/listedSystem.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
-import { readSweepQuestion, readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
+import { readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../src/analysis/sweep/report.ts'
 import { scenarioOfRun } from '../../../src/analysis/sweep/runs.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
-import { readSides, withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
+import { readSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { bestCompromiseOf, sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import { Cases } from '../../../src/analysis/trials/cases.ts'
 import { CaseCheck, passes, runJobs } from '../../../src/analysis/trials/check.ts'
@@ -24,8 +24,9 @@ import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
-import { isSampled, sampledInputs } from '../../support/sample.ts'
+import { isSampled, sampledSlowInputs } from '../../support/sample.ts'
 import '../../support/labParts.ts'
+import { sweptSides } from './scenarios.ts'
 
 const SESSION = 'session.timeout.ms'
 const UNUSED_SEEDS = 5000
@@ -33,7 +34,6 @@ const UNUSED_SEEDS = 5000
 const [CHANCE_SHARE, CHANCE_RUNS] = [0.02, 200]
 
 const modelOf = ({ lab }) => partOf(lab, 'model')
-const swept = (system, key) => perform(sweepOf(readSweepQuestion(modelOf(system), withBothSides(system, key))))
 
 /** Each is its name, the timeout, a limit in ms that the numbers are generated around, and the system for a latency. */
 const listedSystems = timeoutChoices().flatMap((choice) =>
@@ -84,12 +84,12 @@ const systems = [...listedSystems, ...usersSystems]
 const generated = fc.sample(fc.noBias(numbers), systems.length)
 const questions = systems.map((each, index) => [...each, generated[index]])
 
-test.each(sampledInputs(questions))(
+test.each(sampledSlowInputs(questions))(
   'in %s, a range of %s is safe to quote',
   (_, timeout, usualLimit, systemWith, given) => {
     const system = { ...systemWith(given.latency), seed: given.seed }
     const delay = (readSides(system, { timeout }).tradeOff.delay.length * given.delayPercent) / 100
-    const sweptWith = (limit) => swept(system, { timeout, delay, limit, faultsAre: 'unused' })
+    const sweptWith = (limit) => sweptSides(system, { timeout, delay, limit, faultsAre: 'unused' })
     const asked = sweptWith((usualLimit * given.limitPercent) / 100)
     // If a generated system cannot meet the limit, it must meet the nearest one that the answer names.
     const nearest = bestCompromiseOf(asked)

@@ -1,6 +1,8 @@
 import { perform } from '../../../src/analysis/results/runScenario.ts'
-import { readQuestion } from '../../../src/analysis/sweep/question.ts'
+import { readQuestion, readSweepQuestion } from '../../../src/analysis/sweep/question.ts'
+import { withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
+import type { CaseBudget } from '../../../src/analysis/trials/budget.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { modelOf } from '../../support/run.ts'
@@ -19,8 +21,14 @@ export const quorum = (world = {}, rest = {}) =>
     ...rest,
   }) as Scenario
 
-export function swept(scenario: Scenario, vary: string[], requirements: string[]) {
+export function swept(scenario: Scenario, vary: string[], requirements: string[], budget?: CaseBudget) {
   const question = readQuestion(modelOf(scenario), { ...scenario, vary, requirements })
   if ('problems' in question) throw new Error(JSON.stringify(question.problems))
-  return perform(sweepOf(question))
+  return perform(sweepOf({ ...question, budget }))
+}
+
+/** The sweep of both sides of a timeout. By default, it has the full budget of cases. */
+export function sweptSides(scenario: Scenario, key, budget?: CaseBudget) {
+  const question = readSweepQuestion(modelOf(scenario), withBothSides(scenario, key))
+  return perform(sweepOf({ ...question, budget }))
 }

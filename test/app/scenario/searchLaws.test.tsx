@@ -17,7 +17,7 @@ import { enter, loadForms } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab, pages } from '../../support/page.ts'
-import { sampledInputs } from '../../support/sample.ts'
+import { sampledInputs, sampledSlowInputs } from '../../support/sample.ts'
 
 beforeAll(loadForms)
 
@@ -29,7 +29,7 @@ const variantsWith = (input: Input, scenario: Scenario): number[] =>
 /** Most scenarios of a lab have the same inputs. */
 const asked = new Set<string>()
 
-test.each(sampledInputs(cases))('%s: each input is found by its id, its keys and its name', (_, scenario) => {
+test.each(sampledSlowInputs(cases))('%s: each input is found by its id, its keys and its name', (_, scenario) => {
   const inputs = drawerInputsOf(scenario)
   for (const input of inputsOf(scenario))
     for (const variant of variantsWith(input, scenario))

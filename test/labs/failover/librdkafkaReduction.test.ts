@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { clientRoles } from '../../../src/base/kafka/clients.ts'
 import { setClient } from '../../../src/base/scenario/edit/clients.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 import { compareWithExact } from './referee.ts'
 import { refereeCases } from './refereeCases.ts'
 
@@ -32,4 +32,4 @@ const cases = [
   ...Object.entries(refereeCases).map(([name, file]) => [name, translated(file, ownSettings[name])]),
 ]
 
-test.each(sampled(cases))('%s', (_, file) => expect(compareWithExact(file, 3).differences).toEqual([]))
+test.each(sampledInputs(cases))('%s', (_, file) => expect(compareWithExact(file, 3).differences).toEqual([]))
