@@ -4,6 +4,7 @@ import { expect } from 'vitest'
 import { analysisOf } from '../../src/analysis/causes/analyze.ts'
 import { testTable } from '../../src/analysis/causes/testTable.ts'
 import { reasonOf } from '../../src/analysis/export/reason.ts'
+import { reportOf } from '../../src/analysis/export/report.ts'
 import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
 import { chooseCompared, comparedOf, measuresBySeverity, shortResultsOf } from '../../src/analysis/results/measures.ts'
 import { type Compared, textOfLink } from '../../src/analysis/results/result.ts'
@@ -14,6 +15,7 @@ import { initialEvent } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import type { Trace } from '../../src/base/core/trace/trace.ts'
+import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { engineFor, modelOf, runOf } from './run.ts'
@@ -35,6 +37,12 @@ export const testedReason = (run: Run, compared = chooseCompared(run)) => reason
 /** The run with its analysis, but without the advice. */
 export function withTable(run: Run, compared: Compared = chooseCompared(run)): Run {
   return { ...run, analysis: perform(testTable(run, compared)).table }
+}
+
+/** The report of the library's `analyze` without the advice, whose search takes most of the runs. */
+export function testedReportOf(scenario: Scenario) {
+  const run = runScenario(scenario, { rowLimit: limits.rowsHeadless })
+  return reportOf(withTable(run, comparedOf(run)))
 }
 
 /** The headline of a scenario with its second result, and its reason, as plain text. */

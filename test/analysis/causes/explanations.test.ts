@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyze, fromLink, parse, run } from '../../../src/entry/library/index.ts'
+import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
+import { testedReportOf } from '../../support/results.ts'
 
 const scenarioOf = (name: string) =>
   parse(readFileSync(new URL(`cases/${name}.json`, import.meta.url)), { onWarning() {} })
@@ -14,7 +15,7 @@ test.each([
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],
 ])('the length of a fault decides: %s', (name, facts) => {
-  const { reason, variants, chanceDecides } = analyze(scenarioOf(name))
+  const { reason, variants, chanceDecides } = testedReportOf(scenarioOf(name))
   expect(variants[0].cause).toMatchObject({ kind: 'fault', inputs: expect.arrayContaining(['fault.1.length']) })
   expect(reason).toMatch(facts)
   expect(reason).not.toMatch(/\.ms/)
@@ -54,7 +55,7 @@ test.each([
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
-  const { reason, variants } = analyze(scenarioOf(name))
+  const { reason, variants } = testedReportOf(scenarioOf(name))
   expect(variants[variant].cause.kind).toBe('setting')
   expect(variants[variant].cause.inputs[0]).toBe(key)
   expect(reason).toMatch(facts)
@@ -65,7 +66,7 @@ test.each([
   ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
   ['pre-vote-blamed-for-chance', /The difference between the variants is due to chance\.$/],
 ])('chance decides: %s', (name, facts) => {
-  const { reason, chanceDecides } = analyze(scenarioOf(name))
+  const { reason, chanceDecides } = testedReportOf(scenarioOf(name))
   expect(chanceDecides).toBe(true)
   expect(reason).toMatch(facts)
   expect(reason.match(/is due to chance/gi)).toHaveLength(1)
@@ -73,7 +74,7 @@ test.each([
 })
 
 test('an error of the broker comes before the limit at which the record fails', () => {
-  const { reason, variants } = analyze(scenarioOf('not-enough-replicas'))
+  const { reason, variants } = testedReportOf(scenarioOf('not-enough-replicas'))
   expect(variants[0].cause).toEqual({ kind: 'fault', inputs: ['fault.1.length', 'delivery.timeout.ms'] })
   expect(reason).toMatch(
     /The broker rejects the record with NOT_ENOUGH_REPLICAS. The producer keeps trying until delivery.timeout.ms/,
@@ -82,7 +83,7 @@ test('an error of the broker comes before the limit at which the record fails', 
 
 test('the spread is that of plain runs with the seeds 1 to 100, all but the first with jitter', () => {
   const scenario = scenarioOf('lucky-first-broker')
-  const { variants, chance, caveats } = analyze(scenario)
+  const { variants, chance, caveats } = testedReportOf(scenario)
   const values = Array.from(
     { length: 100 },
     (_, n) =>
@@ -96,7 +97,7 @@ test('the spread is that of plain runs with the seeds 1 to 100, all but the firs
 
 test('with the same first broker, the release decides', () => {
   const scenario = scenarioOf('one-dead-server')
-  const { headline, reason } = analyze({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
+  const { headline, reason } = testedReportOf({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
   expect(headline).toMatch(/fails after 60 s with Kafka 2.3, .*after 10 s with Kafka 2.7/)
   expect(reason).not.toMatch(/chance/i)
 })
@@ -106,25 +107,22 @@ test.each([
   ['changed-default-not-named', /Kafka 4.0: .*This release has the new default linger.ms=5/],
   ['rebalance-waits', /Dynamic: .*group.instance.id=none/],
 ])('the difference that explains the gap is named: %s', (name, facts) => {
-  const { reason, chanceDecides } = analyze(scenarioOf(name))
+  const { reason, chanceDecides } = testedReportOf(scenarioOf(name))
   expect(reason).toMatch(facts)
   expect(chanceDecides).toBe(false)
 })
 
 test('two timeouts that only help together are both named', () => {
   const config = { [FETCH]: 500, [REQUEST]: 500 }
-  const { reason, variants } = analyze({
-    lab: 'quorum',
-    until: 10_000,
-    world: { latency: 10 },
-    variants: [{ kafka: '3.9.1', config }],
-  })
+  const { reason, variants } = testedReportOf(
+    parse({ lab: 'quorum', until: 10_000, world: { latency: 10 }, variants: [{ kafka: '3.9.1', config }] }),
+  )
   expect(variants[0].cause.inputs.slice(0, 2).sort()).toEqual([FETCH, REQUEST])
   expect(reason).toMatch(/fetch.timeout.ms=500 and .*request.timeout.ms=500/)
 })
 
 test('the range of a failure is stated', () => {
-  const { variants } = analyze(
+  const { variants } = testedReportOf(
     fromLink(
       '#c1.e.dead.1&title=My+records&until=90000&partitions=3&topicKnown=no&c1.count=3&faults=2&f1=black-hole,1,0-25000&f2=black-hole,1,0&variants=2&v1.kafka=4.4&v1.delivery.timeout.ms=55000&v1.faults=2-off&v2.kafka=4.4&v2.delivery.timeout.ms=55000&v2.faults=1-off&selected=1,214.301d56f9',
     ),
@@ -133,12 +131,14 @@ test('the range of a failure is stated', () => {
 })
 
 test('a large scenario says how much was tested', () => {
-  const { chance, variants } = analyze({
-    lab: 'quorum',
-    until: 1_200_000,
-    world: { latency: 10 },
-    variants: [{ kafka: '3.9.1', config: { [REQUEST]: 400 } }],
-  })
+  const { chance, variants } = testedReportOf(
+    parse({
+      lab: 'quorum',
+      until: 1_200_000,
+      world: { latency: 10 },
+      variants: [{ kafka: '3.9.1', config: { [REQUEST]: 400 } }],
+    }),
+  )
   expect(chance).toMatch(/only \d+ of \d+ planned runs/)
   expect(variants[0].spread.runs).toBeLessThan(50)
 })
@@ -153,7 +153,7 @@ test('a plain run names no cause', () => {
 })
 
 test('a setting that only moves a record into a fault is not its cause', () => {
-  const { reason, variants } = analyze(
+  const { reason, variants } = testedReportOf(
     fromLink(
       'c1.e.dead.1&title=My+records&until=auto&partitions=3&topicKnown=no&c1.count=3&firstBroker=1&f1=lose-message,2,17&f1.message=answer&variants=2&v1.kafka=4.4&v2.kafka=2.8&from=0&to=283&playhead=103&selected=1,144&tab=cluster.305b4013',
     ),
@@ -164,6 +164,7 @@ test('a setting that only moves a record into a fault is not its cause', () => {
 
 test('a fault after the end of the run is not part of the cause', () => {
   const early = [0, 1].map((node) => ({ kind: 'stop', node, at: 1000, until: 31_000 }))
-  const causeWith = (faults) => analyze({ lab: 'quorum', until: 50_000, world: { faults } }).variants[0].cause
+  const causeWith = (faults) =>
+    testedReportOf(parse({ lab: 'quorum', until: 50_000, world: { faults } })).variants[0].cause
   expect(causeWith([...early, { kind: 'pause', node: 2, at: 90_000, until: 95_000 }])).toEqual(causeWith(early))
 })

@@ -1,10 +1,8 @@
 // Scenarios that are not presets, and what their result must not leave out.
 
 import { assert, expect, test } from 'vitest'
-import { reportOf } from '../../../src/analysis/export/report.ts'
-import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
-import { analyzed } from '../../support/results.ts'
+import { testedReportOf } from '../../support/results.ts'
 
 const crash = (at: string) => [{ kind: 'crash', node: 0, at }]
 
@@ -22,6 +20,6 @@ test.each<[string, object, RegExp]>([
 ])('%s', (_, input, expected) => {
   const read = fromFile(JSON.stringify({ until: 'auto', ...input }))
   assert('scenario' in read, JSON.stringify(read))
-  const { headline, reason, note } = reportOf(analyzed(runScenario(read.scenario)))
+  const { headline, reason, note } = testedReportOf(read.scenario)
   expect(`${headline}. ${reason} ${note}`).toMatch(expected)
 })

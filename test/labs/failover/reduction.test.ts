@@ -3,10 +3,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { analyze, fromLink, parse, run, toLink, verify } from '../../../src/entry/library/index.ts'
+import { fromLink, parse, run, toLink, verify } from '../../../src/entry/library/index.ts'
 import { failoverFaults } from '../../../src/labs/failover/faults.ts'
 import { fromBits, toBits } from '../../../src/simulation/cluster/trace/events.ts'
 import { command } from '../../support/command.ts'
+import { testedReportOf } from '../../support/results.ts'
+import { sampledInputs } from '../../support/sample.ts'
 import { compareWithExact } from './referee.ts'
 import { refereeCases } from './refereeCases.ts'
 
@@ -30,7 +32,7 @@ describe('the exact run as the referee', () => {
     expect(Object.keys(failoverFaults).filter((kind) => !kinds.includes(kind))).toEqual([])
   })
 
-  test.each(Object.entries(refereeCases))('%s', (name, file) => {
+  test.each(sampledInputs(Object.entries(refereeCases)))('%s', (name, file) => {
     const { differences, weight } = compareWithExact(file, MORE_CASES[name] ?? 3)
     expect(differences).toEqual([])
     expect(weight).toBeGreaterThan(10)
@@ -131,7 +133,7 @@ test.each([
   ['5000-records-per-second', 'slowest', 33, 'linger.ms'],
   ['fast-consumers', 'unread', 45_000, 'session.timeout.ms'],
 ])('%s gets a value and a cause', (name, id, value, cause) => {
-  const { measures, cause: main } = analyze(sized(name)).variants[0]
+  const { measures, cause: main } = testedReportOf(parse(sized(name))).variants[0]
   expect(Math.abs(measures[id].value - value)).toBeLessThan(0.1 * value)
   expect((measures[id].cause ?? main).inputs[0]).toBe(cause)
 })

@@ -2,7 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
+import { testedReportOf } from '../../support/results.ts'
 
 const fileAt = (path: string): object => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
 
@@ -12,7 +14,7 @@ async function outputOf(line: string, file: object): Promise<string> {
   return stdout
 }
 
-const reportOf = async (file: object) => JSON.parse(await outputOf('run - --format json', file))
+const reportOf = (file: object) => testedReportOf(parse(file))
 
 const largest = {
   lab: 'groups',
@@ -21,24 +23,24 @@ const largest = {
   variants: [{ kafka: '4.4' }],
 }
 
-test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeout', async () => {
-  const { headline, reason, variants } = await reportOf(fileAt('field/fifty-consumers.json'))
+test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeout', () => {
+  const { headline, reason, variants } = reportOf(fileAt('field/fifty-consumers.json'))
   expect(headline).toMatch(/^Reading stops for .* on 2 partitions/)
   expect(reason).toMatch(/Consumer 31 is killed.*session.timeout.ms=45000/)
   expect(variants[0].measures.unread.value).toBeGreaterThanOrEqual(42_000)
   expect(variants[0].measures.unread.value).toBeLessThanOrEqual(48_000)
 })
 
-test('the reason for a long stop names the batch that the rebalance waits for', async () => {
+test('the reason for a long stop names the batch that the rebalance waits for', () => {
   const file = { ...fileAt('../../analysis/causes/cases/rebalance-waits.json'), measure: 'stopped' }
-  const { headline, reason } = await reportOf(file)
+  const { headline, reason } = reportOf(file)
   expect(headline).toMatch(/^Other consumers stop for 200 s in “Dynamic”/)
   expect(reason).toMatch(/Dynamic: .*the slow batch of consumer 1/)
 })
 
-test('a restart without leaving costs a session timeout, but repeats no records', async () => {
+test('a restart without leaving costs a session timeout, but repeats no records', () => {
   const faults = [{ kind: 'close without leaving', node: 1, at: '10 s', until: '20 s' }]
-  const { reason, variants } = await reportOf({ lab: 'groups', world: { faults }, variants: [{ kafka: '3.9' }] })
+  const { reason, variants } = reportOf({ lab: 'groups', world: { faults }, variants: [{ kafka: '3.9' }] })
   expect(reason).toMatch(/closes without telling the group.*session.timeout.ms=45000/)
   expect(variants[0].measures).toMatchObject({ duplicates: { value: 0 }, removals: { value: 1 } })
 })
