@@ -81,10 +81,10 @@ test.each([
 
 describe('run', () => {
   test('prints events only on request', async () => {
-    const result = await output('run two-dead')
+    const result = await output('run two-dead --quick')
     expect(result).toContain('metadata=262,208 ms')
     expect(result).not.toContain('The run starts.')
-    expect(await output('run two-dead --events')).toContain('The run starts.')
+    expect(await output('run two-dead --quick --events')).toContain('The run starts.')
   })
 
   test('points out a fault that has no effect', async () => {
@@ -118,7 +118,7 @@ describe('run', () => {
   })
 
   test.each(['two-dead-of-three', 'enough'])('%s ends quietly on a closed pipe', async (id) => {
-    const child = spawn(process.execPath, ['scripts/cli.mjs', 'run', id, '--events'])
+    const child = spawn(process.execPath, ['scripts/cli.mjs', 'run', id, '--quick', '--events'])
     const [closed, stderr] = [once(child, 'close'), child.stderr.toArray()]
     await once(child.stdout, 'data')
     child.stdout.destroy()

@@ -7,8 +7,8 @@ import { command } from '../../support/command.ts'
 const runFile = (name: string, ...options: string[]) =>
   command(['run', fileURLToPath(new URL(`field/${name}.json`, import.meta.url)), ...options])
 
-async function reportOf(name: string) {
-  const { code, stdout, stderr } = await runFile(name, '--format', 'json')
+async function reportOf(name: string, ...options: string[]) {
+  const { code, stdout, stderr } = await runFile(name, '--format', 'json', ...options)
   expect(code, stderr).toBe(0)
   return { ...JSON.parse(stdout), stderr }
 }
@@ -35,14 +35,14 @@ test('a group that is too slow falls behind', async () => {
 })
 
 test('send() waits out an outage if max.block.ms is the largest long', async () => {
-  const [{ measures }] = (await reportOf('block-forever')).variants
+  const [{ measures }] = (await reportOf('block-forever', '--quick')).variants
   expect(measures.failed.value).toBe(0)
   expect(measures.slowest.value).toBeGreaterThan(180_000)
   expect(measures.slowest.value).toBeLessThan(182_000)
 })
 
 test('a consumer ignores a setting of the broker, with a warning', async () => {
-  const { variants, stderr } = await reportOf('broker-setting-in-consumer')
+  const { variants, stderr } = await reportOf('broker-setting-in-consumer', '--quick')
   expect(Math.round(variants[0].measures.unread.value / 1000)).toBe(3)
   expect(stderr).toMatch(/group.initial.rebalance.delay.ms.*broker/s)
 })
@@ -56,7 +56,7 @@ test('a slow broker serves 1 request at a time, so the last records expire', asy
 })
 
 test('without a coordinator, a consumer before 2.5 stops reading, and commitSync() throws after 60 s', async () => {
-  const [old, current, sync] = (await reportOf('no-coordinator')).variants
+  const [old, current, sync] = (await reportOf('no-coordinator', '--quick')).variants
   expect(old.measures.unread.value).toBeGreaterThanOrEqual(150_000)
   expect(old.measures.unread.value).toBeLessThanOrEqual(153_000)
   expect(current.measures.unread.value).toBe(0)
@@ -89,7 +89,7 @@ test('with a wrong advertised address, metadata arrives and the record expires',
 })
 
 test('without a leader, position() and endOffsets() throw after default.api.timeout.ms', async () => {
-  const { stdout } = await runFile('position-without-leader', '--events')
+  const { stdout } = await runFile('position-without-leader', '--quick', '--events')
   expect(stdout).toContain('A consumer calls position() and endOffsets()')
   expect(stdout).toContain('position() throws a TimeoutException after 20 s')
   expect(stdout).toContain('endOffsets() throws a TimeoutException after 20 s')
@@ -106,7 +106,7 @@ test('if variants try different servers first, the reason says that chance decid
 })
 
 test('a leader that stops is not replaced, and the result refers to the lab that replaces it', async () => {
-  const { stdout, stderr } = await runFile('leader-stops')
+  const { stdout, stderr } = await runFile('leader-stops', '--quick')
   expect(stdout).toMatch(/In this lab, no other broker takes over as the leader.*Broker failover lab/s)
   expect(stderr).toMatch(/broker.session.timeout.ms.*The Broker failover lab simulates it/)
 })
