@@ -30,14 +30,16 @@ import { sweepToSvg } from '../../../src/drawing/chart/cardImage.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { parse, sweep as sweepOfLibrary, verify } from '../../../src/entry/library/index.ts'
 import { sampledInputs } from '../../support/sample.ts'
+import { SMALL_BUDGET } from '../../support/smallBudget.ts'
+import * as smallBudget from '../../support/smallBudgetEntries.ts'
 import '../../support/labParts.ts'
+import { sweptSides } from './scenarios.ts'
 
 const SESSION = 'session.timeout.ms'
 const REQUEST = 'request.timeout.ms'
 const LAG = 'replica.lag.time.max.ms'
 const edited = (link, ...set) => withOptions(decode(`c1.${link}`).scenario, { set }).scenario
 const modelOf = ({ lab }) => partOf(lab, 'model')
-const swept = (scenario, key) => perform(sweepOf(readSweepQuestion(modelOf(scenario), withBothSides(scenario, key))))
 
 test('a range is worded in values that lie inside it', () => {
   const axis = { from: 0, to: Infinity, input: { bounds: { unit: 'ms' } } }
@@ -58,7 +60,7 @@ test('a pause is tested just before a heartbeat, which leaves 42 s of a session 
 test('in the chart of KIP-1236, elections end after the wait of a Fetch and a round trip, and repeats end later', () => {
   const { example, tradeOff } = documents.find(({ number }) => number === 'KIP-1236')
   const [near, far] = [100, 200].map((ms) =>
-    swept(withOptions(presetOf(example).scenario, { set: [`latency=${ms}`] }).scenario, tradeOff.sides),
+    sweptSides(withOptions(presetOf(example).scenario, { set: [`latency=${ms}`] }).scenario, tradeOff.sides),
   )
   expect([near, far].map((sweep) => safeRangesOf(sweep)[0].from)).toEqual([710, 910])
   const repeatsEnd = (sweep) => rangesOfRequirement(sweep, DELAY + 1).at(-1).from
@@ -72,9 +74,11 @@ test('in the chart of KIP-1236, elections end after the wait of a Fetch and a ro
 
 test('if no value meets both sides, the nearest limit does', () => {
   const system = edited('my-crash.2')
-  const conflict = swept(system, { timeout: SESSION, limit: 12_000 })
+  const conflict = sweptSides(system, { timeout: SESSION, limit: 12_000 }, SMALL_BUDGET)
   const limit = ceilToStep(bestCompromiseOf(conflict).wait)
-  expect(safeRangesOf(swept(system, { timeout: SESSION, limit }))).toEqual([{ from: 13_000, to: 13_000 }])
+  expect(safeRangesOf(sweptSides(system, { timeout: SESSION, limit }, SMALL_BUDGET))).toEqual([
+    { from: 13_000, to: 13_000 },
+  ])
 })
 
 test.each([
@@ -89,7 +93,7 @@ test.each([
 
 test.each(sampledInputs([1, 6, 7]))('lesson %i ends with a range that the learner has to reach', (number) => {
   const { scene, sides } = lessons[number - 1].steps.at(-1)
-  const sweep = swept(scenarioOfScene(scene), sides)
+  const sweep = sweptSides(scenarioOfScene(scene), sides)
   const [{ ownPosition: at }] = sweep.variants
   expect(safeRangesOf(sweep).map(({ from, to }) => from <= at && at <= to)).toEqual([false])
   // The value that solves the task before it is in that range.
@@ -100,7 +104,7 @@ test.each(sampledInputs([1, 6, 7]))('lesson %i ends with a range that the learne
 
 test('a file asks for both sides with its key, which names the timeouts that have them', () => {
   const file = { lab: 'groups', bothSides: { timeout: SESSION, limit: '30 s', delay: '10 s' } }
-  expect(sweepOfLibrary(file)).toMatchObject({ safe: [{ from: 13_000, to: 27_000 }], suggested: 20_000 })
+  expect(smallBudget.sweep(file)).toMatchObject({ safe: [{ from: 13_000, to: 27_000 }], suggested: 20_000 })
   expect(() => sweepOfLibrary({ ...file, bothSides: { timeout: 'linger.ms' } })).toThrow(
     /bothSides.timeout.*Use session.timeout.ms or max/s,
   )
@@ -121,7 +125,7 @@ describe('the worst moment of a stall', () => {
   })
 
   test('is in the curve, which rises with 1.5 times the lag time', () => {
-    const { variants } = swept(parse(stalled(30_000)), { timeout: LAG, limit: 20_000, delay: 6000 })
+    const { variants } = sweptSides(parse(stalled(30_000)), { timeout: LAG, limit: 20_000, delay: 6000 })
     // The follower last caught up shortly before its stall of 6 s, so 6.1 s is too short in a few runs.
     expect(variants[0].safe).toEqual([{ from: 6200, to: 13_000 }])
     // Writes stop with the next record, and the follower last fetched the one before. Each is 200 ms away at most.
@@ -140,7 +144,7 @@ describe('the race in which the producer keeps reconnecting to a frozen leader',
   const sides = { timeout: REQUEST, limit: 25_000, delay: 6000, faultsAre: 'unused' }
 
   test('does not decide the range, but fails a plain requirement', () => {
-    const sweep = swept(system, sides)
+    const sweep = sweptSides(system, sides)
     const [{ safe, sidesFindings }] = sweep.variants
     expect(safe.some(({ from, to }) => from <= 7000 && 15_000 <= to)).toBe(true)
     const { at, run } = sidesFindings.rareRace
@@ -214,7 +218,7 @@ test.each([
     5000,
   ],
 ])('with %s, the failure never ends, and the delay alone decides', (_, file, timeout, delay) => {
-  const { question, variants } = swept(parse(file), { timeout, delay, limit: 20_000 })
+  const { question, variants } = sweptSides(parse(file), { timeout, delay, limit: 20_000 }, SMALL_BUDGET)
   const [{ safe, sidesFindings, ownPosition }] = variants
   expect(sidesFindings.isFailureEndless).toBe(true)
   expect(safe).toMatchObject([{ to: question.axes[0].to }])
@@ -234,7 +238,7 @@ test.each(
 )(
   'with %s and a limit of %i ms, a related failure is reported if it misses that limit',
   (timeout, limit, delay, timer) => {
-    const sweep = swept(scenarioOfChoice(choiceWithKey(timeout)), { timeout, limit, delay })
+    const sweep = sweptSides(scenarioOfChoice(choiceWithKey(timeout)), { timeout, limit, delay }, SMALL_BUDGET)
     const { relatedFailure } = sweep.variants[0].sidesFindings
     expect(relatedFailure?.timer.id).toBe(timer)
     if (timer) expect(relatedFailure.run.reading.value).toBeGreaterThan(limit)
@@ -244,7 +248,9 @@ test.each(
 test('each protocol has its own range and lines, and the ranges are reported before the findings', () => {
   const scenario = withBothSides(presetOf('consumer-crash').scenario, { timeout: SESSION, limit: 30_000, delay: 8000 })
   const reports = []
-  const sweep = perform(sweepOf(readSweepQuestion(modelOf(scenario), scenario), (each) => reports.push(each)))
+  const sweep = perform(
+    sweepOf({ ...readSweepQuestion(modelOf(scenario), scenario), budget: SMALL_BUDGET }, (each) => reports.push(each)),
+  )
   expect(sidesAnswersOf(sweep).map(({ variant, suggestion }) => [variant.safe, suggestion.applied.lines])).toEqual([
     [[{ from: 11_000, to: 27_000 }], ['session.timeout.ms=20000']],
     [
@@ -277,13 +283,13 @@ describe('the key bothSides', () => {
     [45_000, ['fails', 'holds', 'holds']],
   ])('is verified with a session of %i ms, next to the requirements', (session, statuses) => {
     const file = { lab: 'groups', bothSides, variants: [{ config: { [SESSION]: session } }] }
-    const [{ requirements }] = verify(file, { requirements: ['rebalances <= 5'] }).variants
+    const [{ requirements }] = smallBudget.verify(file, { requirements: ['rebalances <= 5'] }).variants
     expect(requirements.map(({ status }) => status)).toEqual(statuses)
   })
 
   test('is named by a sweep that leaves it out', () => {
     const question = { vary: ['heartbeat.interval.ms=3000..3001'], requirements: ['rebalances <= 5'] }
-    const [{ remarks }] = sweepOfLibrary({ lab: 'groups', bothSides }, question).variants
+    const [{ remarks }] = smallBudget.sweep({ lab: 'groups', bothSides }, question).variants
     expect(remarks.at(-1)).toContain('does not test bothSides')
   })
 

@@ -15,6 +15,8 @@ import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { fromLink, parse, run, sweep, verify } from '../../../src/entry/library/index.ts'
 import { runOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
+import { SMALL_BUDGET } from '../../support/smallBudget.ts'
+import * as smallBudget from '../../support/smallBudgetEntries.ts'
 import { crash, FETCH, pause, quorum, swept } from './scenarios.ts'
 
 const report = (...question: Parameters<typeof swept>) => sweepReportOf(swept(...question))
@@ -30,7 +32,7 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
   })
 
   test('marks a value that fails and the suggested one in its chart', () => {
-    const result = swept(quorum({ faults: [pause(1500)] }), [`${FETCH}=1000..4000`], ['elections=0'])
+    const result = swept(quorum({ faults: [pause(1500)] }), [`${FETCH}=1000..4000`], ['elections=0'], SMALL_BUDGET)
     expect(summaryOfSweep(result)).toContain('Your value, 2000 ms, is not safe.')
     expect(sweepToSvg(result, { date: '2026-01-01', urlOf: () => undefined }).text).toMatch(
       />suggested: [\d.]+\ss<.*>now 2\ss</s,
@@ -39,7 +41,7 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
 
   test('does not flatten a line that rises far above its limit', () => {
     const stopped = quorum({ faults: [{ kind: 'stop', node: 0, at: 2000 }] })
-    const result = swept(stopped, [`${FETCH}=1000..30000`], ['leaderless<=3s'])
+    const result = swept(stopped, [`${FETCH}=1000..30000`], ['leaderless<=3s'], SMALL_BUDGET)
     const [{ shapes }] = chartsOf(result, { width: 600, palette: palettes.light })
     const line = String(shapes.find(({ key }) => key === 'line 0').attributes.d)
     const heights = [...line.matchAll(/ ([\d.]+)/g)].map(([, y]) => Number(y))
@@ -138,7 +140,7 @@ test('variants that differ only in the varied input count once, and the others h
 })
 
 test('a value that Kafka rejects is not safe, and has its reason', () => {
-  const { safe, variants } = sweep('sweep-delivery-timeout', {
+  const { safe, variants } = smallBudget.sweep('sweep-delivery-timeout', {
     vary: ['delivery.timeout.ms=5s..20s'],
     requirements: ['failed = 0 with no faults'],
   })
@@ -180,7 +182,7 @@ test.each([
   ['a pause', quorum(), 'elections = 0'],
   ['a crash', quorum({ faults: [{ ...crash, on: true }] }), 'leaderless <= '],
 ])('without a question, %s gets a fitting one', (_, scenario, requirement) => {
-  const { vary, requirements, safe } = sweep(scenario)
+  const { vary, requirements, safe } = smallBudget.sweep(scenario)
   expect(vary).toEqual([`${FETCH}=500..6000`])
   expect(requirements[0]).toContain(requirement)
   expect(safe).not.toEqual([])
@@ -229,7 +231,7 @@ test.each([
   ['sweep-max-poll-records', 'max.poll.records=400..403', 'duplicates = 0'],
   ['sweep-kafka-1555', 'acks', 'lost = 0'],
 ])('each point of %s equals the run that it opens', (id, vary, requirement) => {
-  const { points } = sweep(id, { vary: [vary], requirements: [requirement] }).variants[0]
+  const { points } = smallBudget.sweep(id, { vary: [vary], requirements: [requirement] }).variants[0]
   const ran = points.filter(({ verdict }) => verdict !== 'rejected').map(({ requirements }) => requirements[0])
   expect(ran.length).toBeGreaterThan(2)
   for (const { worst, max } of ran)
@@ -265,7 +267,7 @@ test.each([
     'group.min.session.timeout.ms=6000 rejects',
   ],
 ])('%j with %s says: %s', (scenario, requirement, caveat) =>
-  expect(JSON.stringify(verify(scenario, { requirements: [requirement] }).variants[0])).toContain(caveat),
+  expect(JSON.stringify(smallBudget.verify(scenario, { requirements: [requirement] }).variants[0])).toContain(caveat),
 )
 
 test('an input that matters only with other seeds is not said to have no effect', () => {
@@ -278,7 +280,7 @@ test('an input that matters only with other seeds is not said to have no effect'
 
 test('the assumptions name the defaults in which the releases differ', () => {
   const scenario = parse({ lab: 'requests', variants: [{ kafka: '2.8' }, { kafka: '4.4', config: { retries: 5 } }] })
-  const [old, recent] = assumptionsOf(swept(scenario, ['linger.ms=1..2'], ['failed = 0'])).slice(-2)
+  const [old, recent] = assumptionsOf(swept(scenario, ['linger.ms=1..2'], ['failed = 0'], SMALL_BUDGET)).slice(-2)
   expect(old).toMatch(/: defaults \(.*acks=1/)
   expect(recent).toMatch(/: retries=5, otherwise defaults \(.*acks=all/)
   expect(recent).not.toMatch(/\(.*(linger\.ms|retries)=/)

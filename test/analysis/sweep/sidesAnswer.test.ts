@@ -7,13 +7,13 @@ import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { sweepToText } from '../../../src/analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../src/analysis/sweep/markdown.ts'
-import { readSweepQuestion, readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
+import { readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../src/analysis/sweep/report.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
 import { stateNeeds } from '../../../src/analysis/sweep/sides/answer/prompt.ts'
 import { describeOtherSide, findTimeoutEdits } from '../../../src/analysis/sweep/sides/otherSide.ts'
-import { readSides, withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
+import { readSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { mainRangeOf } from '../../../src/analysis/sweep/sides/suggestion.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
@@ -22,14 +22,17 @@ import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { sampledRuns } from '../../support/sample.ts'
+import { SMALL_BUDGET } from '../../support/smallBudget.ts'
 import '../../support/labParts.ts'
+import { sweptSides } from './scenarios.ts'
 
 const SESSION = 'session.timeout.ms'
 const SETUP = 'socket.connection.setup.timeout.ms'
 const OPTIONS = { date: '2026-01-01', urlOf: () => undefined }
 const edited = (link, ...set) => withOptions(decode(`c1.${link}`).scenario, { set }).scenario
 const modelOf = ({ lab }) => partOf(lab, 'model')
-const swept = (scenario, key) => perform(sweepOf(readSweepQuestion(modelOf(scenario), withBothSides(scenario, key))))
+/** The words of an answer depend on no rare timing. */
+const swept = (scenario, key) => sweptSides(scenario, key, SMALL_BUDGET)
 
 const questions = fc.record({
   example: fc.constantFrom(['my-crash.2', SESSION], ['offline.1', SETUP], ['twice.3', 'request.timeout.ms']),
