@@ -54,6 +54,8 @@ export const TALL_SPACINGS: readonly Spacing[] = [
 const ROW_GAP = 2
 /** With the gap, the bar of a fault is a target of 24 px. */
 const FAULT_HEIGHT = 22
+/** The space above and below the state of a node. It sets the node apart, and has room for the second line of its name. */
+const MIN_NODE_MARGIN = 7
 const RACE_HEIGHT = 16
 const LOW_RACE_HEIGHT = 13
 /** A tighter spacing has no height to spare for an extra row with the request. */
@@ -109,7 +111,7 @@ export function layOutPictureRows(lane: Lane, top: number, { scale, spacing }: R
 /** The height of each row, and the space above the first and below the last. In pixels, at the default font size. */
 type PictureSizes = { readonly above: number; readonly height: number; readonly below: number }
 
-function choosePictureSizes({ kind, timer }: Lane, rowCount: number, spacing: Spacing): PictureSizes {
+function choosePictureSizes({ kind, timer, node }: Lane, rowCount: number, spacing: Spacing): PictureSizes {
   const { span, smallSpan, words, padding } = spacing
   const halfPadding = padding / 2
   switch (kind) {
@@ -127,8 +129,10 @@ function choosePictureSizes({ kind, timer }: Lane, rowCount: number, spacing: Sp
     case 'events':
       // The space above has the labels of the gaps between the events.
       return { above: padding + 14, height: 10, below: halfPadding + 4 }
-    default:
-      return { above: halfPadding + 1, height: rowCount > 1 ? words + 1 : span - 2, below: halfPadding + 1 }
+    default: {
+      const margin = Math.max(halfPadding + 1, node ? MIN_NODE_MARGIN : 0)
+      return { above: margin, height: rowCount > 1 ? words + 1 : span - 2, below: margin }
+    }
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Mark } from '../../../src/base/core/lanes/lane.ts'
+import { SPACINGS } from '../../../src/drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { type LaneSpec, laneGroupOf } from '../../support/lanes.ts'
 
@@ -124,4 +125,10 @@ test.each<readonly [name: string, overlay: readonly [number, number], order: num
   const { groups } = layoutOf(Array(4).fill(laneGroupOf(broker)), { overlay })
   const tops = [...new Set(groups.map(({ top }) => top))].sort((a, b) => a - b)
   expect(groups.map(({ top }) => tops.indexOf(top))).toEqual(order)
+})
+
+test.each(SPACINGS)('the state of a node has room for a name of two lines (span of $span px)', (spacing) => {
+  const [state] = laneGroupOf(lane('Broker 1', 'span')).lanes
+  const { groups } = layoutOf([{ lanes: [{ ...state, kind: 'state', node: 'broker 1' }] }], { spacing })
+  expect(groups[0].lanes[0].height).toBeGreaterThanOrEqual(30)
 })

@@ -57,10 +57,11 @@ const hasWidePart = ({ from, to, tone }: Track, wanted: Tone): boolean =>
 /** More states of a fault share a general entry. */
 const MAX_FAULT_STATES = 2
 
-const faultStatesOf = ({ tracks, labels }: Lane): string[] =>
-  tracks.flatMap(({ tone, label }) =>
-    [...label].flatMap((each, i) => (tones[tone[i]] === 'fault' ? labelText(labels[each]) : [])),
-  )
+function faultStatesOf({ tracks, labels, node }: Lane): string[] {
+  const faults = tracks.flatMap(({ tone, label }) => [...label].filter((_, i) => tones[tone[i]] === 'fault'))
+  // The states of a node can differ only in a detail, as `down` and `down, fenced` do.
+  return faults.map((index) => (node ? labels[index].name : labelText(labels[index])))
+}
 
 /** What stands before a meaning in the legend: a color, or a mark of a timer. */
 export type LegendSample = Tone | 'hollow' | 'tick' | 'cross' | 'resets'

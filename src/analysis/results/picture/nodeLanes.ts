@@ -62,7 +62,7 @@ export function nodeLanesOf(
   const lanes: Lane[] = []
   for (const state of chooseDrawnStates(states)) {
     const { node } = state
-    lanes.push({ ...state, kind: 'state', name: nameLane(node), isUnfolded: true })
+    lanes.push({ ...state, kind: 'state', name: nameLane(state), isUnfolded: true })
     for (const { timer, periodsByNode } of timers) {
       const periods = periodsByNode.get(node)
       if (!periods) continue
@@ -87,8 +87,8 @@ function chooseDrawnStates(states: readonly NodeState[]): NodeState[] {
   return states.filter((state) => chosen.includes(state))
 }
 
-/** Returns `Broker 1` for `broker 1`. A name of one word, such as `n1` or that of a host, keeps its spelling. */
-const nameLane = (node: string): string => (node.includes(' ') ? capitalize(node) : node)
+/** Returns `Broker 1` for `broker 1`. A name that is not the node's id, such as `n1` or that of a host, keeps its spelling. */
+const nameLane = ({ id, node }: NodeState): string => (node === id ? capitalize(node) : node)
 
 function describeOmittedNodes(count: number): Lane {
   const placeholder = `${formatCount(count, 'node')} without a lane`

@@ -86,7 +86,7 @@ export function nodeStatesOf(trace: Trace, world: QuorumWorld): NodeState[] {
   return [...world.voters, ...world.observers].map((node) => {
     const labels = new Labels()
     const track = buildGroupTrack(run, fetches, labels, [node])
-    const about = world.observers.includes(node) ? 'observer' : 'voter'
+    const about = world.observers.includes(node) ? 'observer' : ''
     const host = trace.subjects.find((subject) => subject.node === node)?.host ?? 0
     return { id: `node ${host + 1}`, node: raftNodeName(trace, node), about, labels: labels.all, tracks: [track] }
   })
