@@ -9,7 +9,6 @@ import type { Range } from '../../src/base/core/range.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { sheetOf } from '../../src/drawing/image/sheet.ts'
 import { SvgCanvas } from '../../src/drawing/image/svgCanvas.ts'
-import { SvgPath } from '../../src/drawing/image/svgPath.ts'
 import { SvgPixelColumns } from '../../src/drawing/image/svgPixelColumns.ts'
 import { fontOf, textWidth } from '../../src/drawing/svg/text.ts'
 import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
@@ -54,7 +53,7 @@ export function drawPicture(groups: readonly LaneGroup[], view: Range, width: nu
   }))
   const canvas = new TickCanvas()
   const labels = drawScene(
-    { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 },
+    { canvas, piles: new SvgPixelColumns(), axis, theme, density: 1 },
     { groups, layout, obstacles, marking: { ticks: [], cuts: [] }, top: 0, bottom: layout.height },
     (text, font) => textWidth(text, fontOf(font)),
   )

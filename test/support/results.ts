@@ -98,7 +98,7 @@ export function expectCompleteTexts(given: Run): void {
   }
 }
 
-/** Builds all lanes of a run synchronously. */
+/** Builds the periods and the lane of state of a run synchronously. */
 export const lanesOfRun = (trace: Trace, input: object) => buildLanes(engineFor(input).lanes(trace, input).builder)
 
 export const sentence = (trace: Trace, row: number) => modelOf(trace).events.sentence(trace, row)

@@ -69,12 +69,12 @@ export class SvgCanvas extends SvgPath implements CanvasApi {
     this.clips++
   }
 
-  fill(path: SvgPath = this): void {
-    this.paint(path, { fill: this.fillStyle })
+  fill(): void {
+    this.paint(this, { fill: this.fillStyle })
   }
 
-  stroke(path: SvgPath = this): void {
-    this.paint(path, {
+  stroke(): void {
+    this.paint(this, {
       fill: 'none',
       stroke: this.strokeStyle,
       'stroke-width': this.lineWidth,

@@ -22,7 +22,6 @@ import { headBlock, onBand, tallest } from './heads.ts'
 import { laneName } from './laneNames.ts'
 import type { Sheet } from './sheet.ts'
 import { SvgCanvas } from './svgCanvas.ts'
-import { SvgPath } from './svgPath.ts'
 import { SvgPixelColumns } from './svgPixelColumns.ts'
 
 export const AXIS_HEIGHT = 32
@@ -90,7 +89,7 @@ export function drawLanes(scene: TimelineScene, axis: Axis, cursorX: number, { t
   const canvas = new SvgCanvas()
   canvas.rect(-RIGHT_MARGIN / 2, 0, axis.width + 1.5 * RIGHT_MARGIN, scene.bottom)
   canvas.clip()
-  const paint = { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 }
+  const paint = { canvas, piles: new SvgPixelColumns(), axis, theme, density: 1 }
   const labels = drawScene(paint, scene, (text, font) => widthInImage(text, fontOf(font)))
   const gaps = labels
     .filter(({ x, width }) => x - 2 < cursorX && cursorX < x + width + 2)

@@ -91,7 +91,7 @@ export class CanvasSurface {
     context.rect(clip, top, this.width - clip, bottom - top)
     context.clip()
     context.translate(left, 0)
-    draw({ canvas: context, newPath: () => new Path2D(), theme, piles: this.piles, density })
+    draw({ canvas: context, theme, piles: this.piles, density })
     context.restore()
   }
 

@@ -12,6 +12,6 @@ export interface CanvasApi extends Path, Pick<CanvasRenderingContext2D, Styles |
   roundRect(x: number, y: number, width: number, height: number, radii: number | number[]): void
   setLineDash(lengths: number[]): void
   clip(): void
-  fill(path?: Path): void
-  stroke(path?: Path): void
+  fill(): void
+  stroke(): void
 }

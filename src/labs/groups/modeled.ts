@@ -52,5 +52,5 @@ export const groupLimitations: readonly string[] = [
   'With the consumer protocol, a static member that restarts after a crash waits until its old session expires. A real one fails with UNRELEASED_INSTANCE_ID until then.',
   'A close without leaving has the same effect in every release and protocol. A real classic consumer can do it from 0.10.2.2. With the consumer protocol, 4.0 always leaves. From 4.1 it accepts REMAIN_IN_GROUP, but the source code of 4.1 to 4.3 suggests that it may still leave. We have not checked this fault against real consumers.',
   'Share groups, regular-expression subscriptions, group.max.size, rack-aware assignment, Kafka Streams and Kafka Connect are not modeled.',
-  'A group’s run of more than 30 minutes skips the time in which nothing changes. The Skipped time lane shows where. Later heartbeats and commits can shift, as with another random seed.',
+  'A group’s run of more than 30 minutes skips the time in which nothing changes. The list of events shows where. Later heartbeats and commits can shift, as with another random seed.',
 ]

@@ -1,28 +1,19 @@
-// What ends the parts of a wait, and the words and colors that follow from it.
+// What ends the parts of a wait, and the words that follow from it.
 
 import { expect, test } from 'vitest'
 import { describeMeasureAt } from '../../../src/analysis/results/counters.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
-import { partsWithin } from '../../../src/analysis/results/waits/wait.ts'
-import { withWaitColors } from '../../../src/analysis/results/waits/waitColors.ts'
 import { waitContextOf } from '../../../src/analysis/results/waits/waitContext.ts'
 import { findPartEnds } from '../../../src/analysis/results/waits/waitEnds.ts'
 import { describeWait, waitSummaryOf } from '../../../src/analysis/results/waits/waitSummary.ts'
-import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
-import { tones } from '../../../src/base/core/lanes/lane.ts'
-import { totalLengthOf } from '../../../src/base/core/range.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { isTimeoutKey } from '../../../src/base/core/timers.ts'
-import { firstRowFrom, ruleOf } from '../../../src/base/core/trace/trace.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
-import { writeLabel } from '../../support/lanes.ts'
-import { lanesOfRun } from '../../support/results.ts'
-import { editedPreset, latestScenario, runInputOf, runOf } from '../../support/run.ts'
+import { editedPreset, latestScenario, runOf } from '../../support/run.ts'
 import { sampledInputs } from '../../support/sample.ts'
 
 const presets = sampledInputs(
@@ -69,50 +60,6 @@ test.each(presets)('%s: with a longer timer, its part does not end as before', (
       }
     }
 })
-
-/** The bars that are blue or amber, in the lane of the application. */
-function coloredBarsOf(run, variant) {
-  const { lanes } = withWaitColors(run, variant, lanesOfRun(run.traces[variant], runInputOf(run.scenario, variant)))
-  return lanes
-    .filter(({ role }) => role === 'summary')
-    .flatMap(({ tracks, labels }) =>
-      tracks
-        .filter(({ mark }) => mark === 'span')
-        .flatMap(({ from, to, tone, label }) =>
-          Array.from(from, (_, i) => ({
-            from: from[i],
-            to: to[i],
-            tone: tones[tone[i]],
-            label: writeLabel(labels[label[i]]),
-          })),
-        ),
-    )
-    .filter(({ tone }) => tone === 'setting' || tone === 'kernel')
-}
-
-test.each(presets)('%s: a blue bar is ended by a setting, and an amber one by the kernel', (id) => {
-  const run = runOf(latestScenario(id))
-  for (const [variant, trace] of run.traces.entries()) {
-    const parts = waitsIn(run, variant).flatMap((wait) => wait.parts)
-    const ownersAt = (at) =>
-      arrayOf(firstRowFrom(trace, at + 1) - firstRowFrom(trace, at), (n) => ruleOf(trace, firstRowFrom(trace, at) + n))
-    const isRight = (bar) =>
-      ownersAt(bar.to).some(
-        ({ owner, setting }) => owner === bar.tone && isTimeoutKey(waitContextOf(run, variant).timers, setting),
-      ) || 2 * totalLengthOf(partsWithin(parts, bar).filter(({ rule }) => rule.owner === bar.tone)) > bar.to - bar.from
-    expect(coloredBarsOf(run, variant).filter((bar) => !isRight(bar))).toEqual([])
-  }
-})
-
-test.each([
-  ['tcp', 0, 'close() blocks', 'kernel'],
-  ['tcp', 2, 'close() blocks', 'setting'],
-  ['limits', 1, 'send() blocks', 'kernel'],
-  ['two-dead', 0, 'send() blocks', 'setting'],
-  ['two-dead', 0, 'no metadata yet', 'kernel'],
-])('%s, variant %i: "%s" has the color of the %s', (link, variant, label, tone) =>
-  expect(coloredBarsOf(byLink(link), variant).find((bar) => bar.label.startsWith(label)).tone).toBe(tone),
-)
 
 test('a state machine has only the timeouts of its release', () => {
   const { model, traces, scenario } = byLink('mute')

@@ -12,7 +12,6 @@ import type { Piles } from './pixelColumns.ts'
 export type DrawContext = {
   /** The origin is at the left edge of the plot and the top of the first group. */
   readonly canvas: CanvasApi
-  readonly newPath: () => Path
   readonly axis: Axis
   readonly theme: Theme
   readonly piles: Piles

@@ -166,7 +166,7 @@ export function saturatesLink(input: FailoverInput): boolean {
   )
 }
 
-/** With fewer partitions, the lanes show which of them wait. */
+/** For a topic with fewer partitions, their number says little. */
 const MANY_PARTITIONS = 6
 /** A partition counts as affected if it waits at least this share of the longest wait. */
 const AFFECTED_SHARE = 0.75

@@ -77,8 +77,8 @@ export type NodeEvent = { readonly at: Instant; readonly node: number; readonly 
 )
 
 /**
- * Only writes the start and end of a fault to the trace. Cuts, losses and events apply its effect. The lane of `node`
- * shows it.
+ * Only writes the start and end of a fault to the trace. Cuts, losses and events apply its effect. Its events belong
+ * to `node`.
  */
 export type QuorumFaultRow = {
   readonly at: Instant

@@ -123,7 +123,7 @@ function weightOf(input: GroupedInput, trace: Trace, row: number): number {
 }
 
 /** The real records of a REPEATED row. A consumer that stands only for itself had the records of several. */
-export function repeatedIn(trace: Trace, input: GroupedInput, row: number): number {
+function repeatedIn(trace: Trace, input: GroupedInput, row: number): number {
   const records = fieldOf(trace, row, 'records')
   const { partitions, consumers, realConsumers } = input.scale
   if (consumers.length === realConsumers || input.group.named.length === 0) return records
