@@ -9,6 +9,8 @@ export type MessageType = {
   readonly error?: string | undefined
   /** `retry 2`, `epoch 3`. */
   readonly detail?: string | undefined
+  /** The kernel sends it again, because TCP has not acknowledged it. */
+  readonly isRetransmission?: boolean
 }
 
 export const isReply = ({ kind }: MessageType): boolean => kind !== 'request' && kind !== 'tcp'

@@ -67,7 +67,7 @@ function foldIntoOneArrow(lostRepeats: readonly ClusterMessage[]): Arrow {
 function describeLosses(lostRepeats: readonly ClusterMessage[]): string {
   const [first] = lostRepeats
   const count = formatNumber(lostRepeats.length)
-  if (lostRepeats.every(({ detail }) => detail === 'retransmitted')) return `${count} retransmissions are lost`
+  if (lostRepeats.every(({ isRetransmission }) => isRetransmission)) return `${count} retransmissions are lost`
   if (first.kind === 'request' && first.api !== '') return `${count} more ${first.api} requests are lost`
   return `${count} more ${nameOfMessage(first)}s are lost`
 }

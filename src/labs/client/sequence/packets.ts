@@ -22,7 +22,7 @@ import * as kind from '../../../simulation/client/trace/events.ts'
 import { ICMP_UNREACHABLE } from '../../../simulation/client/trace/rules.ts'
 import { messageOf } from '../../shared/client/events/messageType.ts'
 
-type Packet = SequenceMessage & { endsAt: number; isLost: boolean }
+type Packet = SequenceMessage & { endsAt: number; isLost: boolean; isRetransmission?: boolean }
 type Exchange = { request?: Packet; response?: Packet }
 
 const MAX_NAMED_BATCHES = 3
@@ -114,6 +114,7 @@ class PacketReader {
   private readRetransmission(event: EventIndex, at: number): void {
     const way = wordAt(this.trace, event, 'half') === 'request' ? 'out' : 'back'
     const copy = this.add(event, way, at, at + this.findTripMs(event), 'retransmitted')
+    copy.isRetransmission = true
     copy.isLost = wordAt(this.trace, event, 'fate') === 'lost'
   }
 
