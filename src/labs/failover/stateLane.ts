@@ -3,7 +3,7 @@
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { detailed, labelText } from '../../base/core/lanes/label.ts'
-import type { Lane, NodeState, Tone, Track } from '../../base/core/lanes/lane.ts'
+import type { Lane, NodeLane, Tone, Track } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
@@ -35,18 +35,18 @@ export function stateLane(run: FailoverRun): Lane {
 }
 
 /** Returns what each broker does, and where the controller is if it can fail. */
-export function nodeStatesOf(run: FailoverRun): NodeState[] {
+export function nodeStatesOf(run: FailoverRun): NodeLane[] {
   const { trace, input } = run
   const { zones } = input.workload
   const brokers = input.brokers.map((broker) => {
     const about = zones > 1 ? `zone ${zoneOf(broker, zones)}` : ''
-    const state = toNodeState(trace, brokerName(trace, broker), brokerStatesOf(run, broker))
+    const state = toNodeLane(trace, brokerName(trace, broker), brokerStatesOf(run, broker))
     return { ...state, id: `broker ${broker + 1}`, about }
   })
-  return input.controllers ? [...brokers, toNodeState(trace, 'controller', controllerStatesOf(run))] : brokers
+  return input.controllers ? [...brokers, toNodeLane(trace, 'controller', controllerStatesOf(run))] : brokers
 }
 
-export function toNodeState(trace: Trace, node: string, states: readonly BrokerState[]): NodeState {
+export function toNodeLane(trace: Trace, node: string, states: readonly BrokerState[]): NodeLane {
   const labels = new Labels()
   return { id: node, node, about: '', labels: labels.all, tracks: [trackOfStates(trace, states, labels)] }
 }

@@ -6,7 +6,7 @@
 // the picture already highlights the period that matters, and has the grip that changes the timer.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { type Lane, type LaneGroup, type NodeState, tones } from '../../../base/core/lanes/lane.ts'
+import { type Lane, type LaneGroup, type NodeLane, tones } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
@@ -80,15 +80,15 @@ const readStatesOnce = memoize(
 )
 
 /** Returns the nodes that get lanes, in their order. If there are too many, those with a fault are chosen first. */
-function chooseDrawnStates(states: readonly NodeState[]): NodeState[] {
-  const hasFault = ({ tracks }: NodeState): boolean => tracks.some(({ tone }) => tone.includes(tones.indexOf('fault')))
+function chooseDrawnStates(states: readonly NodeLane[]): NodeLane[] {
+  const hasFault = ({ tracks }: NodeLane): boolean => tracks.some(({ tone }) => tone.includes(tones.indexOf('fault')))
   const byImportance = new Set([...states.filter(hasFault), ...states])
   const chosen = [...byImportance].slice(0, MAX_NODES)
   return states.filter((state) => chosen.includes(state))
 }
 
 /** Returns `Broker 1` for `broker 1`. A name that is not the node's id, such as `n1` or that of a host, keeps its spelling. */
-const nameLane = ({ id, node }: NodeState): string => (node === id ? capitalize(node) : node)
+const nameLane = ({ id, node }: NodeLane): string => (node === id ? capitalize(node) : node)
 
 function describeOmittedNodes(count: number): Lane {
   const placeholder = `${formatCount(count, 'node')} without a lane`

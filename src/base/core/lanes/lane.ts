@@ -155,7 +155,7 @@ export type FaultBar = {
  * The lane of state for one node alone. `node` is its name, as the periods of timers have it. By its `id`, such as `node 2`,
  * a click selects the node's state machine, and a double click adds a fault of that node.
  */
-export type NodeState = Pick<Lane, 'id' | 'about' | 'labels' | 'tracks'> & { readonly node: string }
+export type NodeLane = Pick<Lane, 'id' | 'about' | 'labels' | 'tracks'> & { readonly node: string }
 
 /**
  * The lanes of one variant, from top to bottom. If `step` is set, the axis counts steps instead of time, and `step` is

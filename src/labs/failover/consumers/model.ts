@@ -2,7 +2,7 @@
 
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { waitsOf } from '../results/waits.ts'
-import { nodeStatesOf, toNodeState } from '../stateLane.ts'
+import { nodeStatesOf, toNodeLane } from '../stateLane.ts'
 import { failoverTimers } from '../timers.ts'
 import { groupEvents, type TraceEvents } from './events/events.ts'
 import { groupRemedies } from './remedies.ts'
@@ -25,7 +25,7 @@ export const modelWithGroup: TraceModel = {
   nodeStates(trace, scenario, variant) {
     const run = readRunOf(trace, scenario, variant)
     const consumers = [...run.input.scale.consumers.keys()].map((consumer) =>
-      toNodeState(trace, consumerName(trace, consumer), consumerStatesOf(run, consumer)),
+      toNodeLane(trace, consumerName(trace, consumer), consumerStatesOf(run, consumer)),
     )
     return [...nodeStatesOf(run), ...consumers]
   },

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels } from '../../../base/core/lanes/columns.ts'
-import type { Lane, NodeState, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import type { Lane, NodeLane, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 
 import {
@@ -58,7 +58,7 @@ export function membersLane(trace: Trace, world: GroupWorld): Lane {
 }
 
 /** Returns what each consumer does. */
-export function nodeStatesOf(trace: Trace, world: GroupWorld): NodeState[] {
+export function nodeStatesOf(trace: Trace, world: GroupWorld): NodeLane[] {
   const events = groupEventsByConsumer(trace)
   return world.consumers.map((_, index) => {
     const labels = new Labels()

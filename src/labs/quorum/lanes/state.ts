@@ -15,7 +15,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, NodeState, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import type { Lane, NodeLane, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import {
   type EventIndex,
@@ -80,7 +80,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
 }
 
 /** Returns the roles of each voter and observer. */
-export function nodeStatesOf(trace: Trace, world: QuorumWorld): NodeState[] {
+export function nodeStatesOf(trace: Trace, world: QuorumWorld): NodeLane[] {
   const run = readRunFacts(trace, world)
   const fetches = readFetchResults(trace)
   return [...world.voters, ...world.observers].map((node) => {
