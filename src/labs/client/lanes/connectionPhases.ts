@@ -10,9 +10,7 @@
 //
 // So the phases of one connection can overlap.
 //
-// The source is the history of each connection. Its `subject` is the node that the client talks to. Its `states` are
-// those of the client, such as CONNECTING, each with the event that starts it (`row`) and its time (`at`). The `stage`
-// of a state sums it up as `opening`, `ready` or `closed`. ABSENT means that the client has no state for the node.
+// The source is the history of each connection. There, ABSENT means that the client has no state for the node.
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import {

@@ -3,9 +3,9 @@
 // It shows what works, which a node may not know yet. A leader that is cut off is drawn as "no majority", and its
 // followers wait until they have a response again.
 //
-// A track is one line of the lane. The 2 voters that matter most have their own tracks. The other voters share one, and so
-// do the observers. While its nodes differ, a shared track names those that are furthest from following: "n4: candidate".
-// The number of tracks does not depend on the run, so the lanes below stay in place while a user drags a timer.
+// The 2 voters that matter most have their own tracks. The other voters share one, and so do the observers. While its
+// nodes differ, a shared track names those that are furthest from following: "n4: candidate". The number of tracks does
+// not depend on the run, so the lanes below stay in place while a user drags a timer.
 //
 // Three different times of trouble occur below. A leader is unavailable while it cannot commit, for example because it
 // is frozen or cut off. A cut is a time in which a link drops messages. A response gap is a follower's time after
