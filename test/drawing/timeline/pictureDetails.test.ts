@@ -48,15 +48,14 @@ test.each([
 )
 
 test('a connection is not green while its request gets no response', () => {
-  const [{ group }] = variantsOf(pictureFor(scenarioOf('twice')).run)
-  const { tracks, labels } = group.lanes.find(({ id }) => id === 'broker 1')
+  const { model, traces, scenario } = pictureFor(scenarioOf('twice')).run
+  const { tracks, labels } = model.nodeStates(traces[0], scenario, 0).find(({ id }) => id === 'broker 1')
   const spans = tracks.flatMap(({ from, to, tone, label }) =>
     [...from.keys()]
       .filter((i) => from[i] < 20_000 && to[i] > 20_000)
       .map((i) => `${tones[tone[i]]}: ${writeLabel(labels[label[i]])}`),
   )
-  expect(spans).toContain('pending: connected · no response')
-  expect(spans).not.toContain('healthy: connected')
+  expect(spans).toEqual([expect.stringMatching(/^pending: .* not respond$/)])
 })
 
 test('the period of a call names the input that decides it', () => {
