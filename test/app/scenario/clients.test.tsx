@@ -30,7 +30,7 @@ import { rangeHint } from '../../../src/base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { exampleOf } from '../../../src/tools/review/example.ts'
 import { labReviewOf } from '../../../src/tools/review/rows.ts'
-import { SizesSentence } from '../../../src/tools/review/screen/system/SizesSentence.tsx'
+import { SystemSentences } from '../../../src/tools/review/screen/system/SystemSentences.tsx'
 import { CompleteForm, loadFormsOf, openDetails, settingRow } from '../../support/form.tsx'
 import { ordinaryCases, withAcceptedSettings } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab } from '../../support/page.ts'
@@ -188,7 +188,7 @@ describe('the choice of a client', () => {
   test('in the sentence of a review leaves no value of the example', () => {
     const example = exampleOf(labReviewOf(frozen))
     openLab(example)
-    render(<SizesSentence system={example} onPaste={() => undefined} />)
+    render(<SystemSentences />)
     fireEvent.click(screen.getByRole('button', { name: 'Java clients' }))
     fireEvent.change(screen.getByLabelText('Producer'), { target: { value: 'librdkafka' } })
     const { variants, example: isExample } = currentScenario()
