@@ -8,24 +8,41 @@ import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
 
+/**
+ * Waits for a frame in which the page has drawn its first run, or its latest one. `waitForFunction` would make the
+ * browser produce every frame until then, and would load a large script into each page.
+ */
+const frameWith = (page: Page, run: 'first run' | 'latest run'): Promise<void> =>
+  page.evaluate(async (wanted) => {
+    const root = document.documentElement
+    function isDrawn() {
+      const { ready, typing, asked, drawn } = root.dataset
+      if (wanted === 'first run') return ready !== undefined
+      return typing === undefined && (asked === undefined || asked === drawn)
+    }
+    while (!isDrawn()) {
+      const { promise: change, resolve } = Promise.withResolvers()
+      const observer = new MutationObserver(resolve)
+      observer.observe(root, { attributes: true })
+      await change
+      observer.disconnect()
+      await new Promise(requestAnimationFrame)
+    }
+  }, run)
+
 /** Opens a link and waits until the timeline is drawn. */
 export async function openLab(page: Page, link = 'c1.two-dead.3'): Promise<void> {
   // Changing only the fragment would not reload the page, so the previous scenario would remain briefly.
   if (page.url() !== 'about:blank') await page.goto('about:blank')
   await page.goto(link === '' ? '/' : `/#${link}`)
-  await page.waitForFunction(() => document.documentElement.dataset.ready)
+  await frameWith(page, 'first run')
 }
 
 /** Opens the address of the page again, as someone who gets the link would. */
 export const reopen = (page: Page) => openLab(page, new URL(page.url()).hash.slice(1))
 
 /** Waits until the timeline reflects every accepted edit, including text that a field still holds back. */
-export async function pictured(page: Page): Promise<void> {
-  await page.waitForFunction(() => {
-    const { typing, asked, drawn } = document.documentElement.dataset
-    return typing === undefined && (asked === undefined || asked === drawn)
-  })
-}
+export const pictured = (page: Page): Promise<void> => frameWith(page, 'latest run')
 
 /**
  * For `test.beforeEach` in a file whose tests need no analysis, which takes about a fifth of their time. The page gets
