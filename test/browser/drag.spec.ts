@@ -1,8 +1,9 @@
 // Dragging a timer by its end.
 
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { centerOf, drag, dragByTouch, pull } from './gestures.ts'
 import { expectAccessible, headline, holdTrials, NEW, OLD, openLab, pictured, SETUP } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })

@@ -42,6 +42,17 @@ test.describe(() => {
       expect(total).toBeLessThanOrEqual(630_000)
     })
   }
+
+  test('a sweep and the settings load no other lab', async ({ page }) => {
+    await holdTrials({ page })
+    const requested = []
+    page.on('request', (request) => requested.push(request.url()))
+    await openLab(page, 'c1.slow-batch.2')
+    await (await openSettings(page)).getByRole('button', { name: 'Done' }).click()
+    await page.getByRole('tab', { name: 'Sweep' }).click()
+    await page.locator('.sweep').waitFor()
+    expect(requested.filter((url) => /\/(page|engine)-(?!start|run|sweep|views|[a-z-]*groups)/.test(url))).toEqual([])
+  })
 })
 
 for (const [link, ownPanel] of [
@@ -97,6 +108,7 @@ test.describe('when the script of a lab cannot be fetched', () => {
   })
 
   test('Examples gets a message, and the open lab stays', async ({ page }) => {
+    await holdTrials({ page })
     await openLab(page)
     await page.getByRole('button', { name: 'Examples', exact: true }).click()
     await expect(page.getByRole('main', { name: 'Examples' })).toContainText('could not be loaded')
@@ -127,17 +139,6 @@ test('the lab that a result refers to loads after the table, and opens the scena
   await releaseTrials(page)
   await page.getByRole('button', { name: 'Show this in Broker failover' }).click()
   await expect(page.locator('.answer-table')).toContainText('Writes stop')
-})
-
-test('a sweep and the settings load no other lab', async ({ page }) => {
-  await holdTrials({ page })
-  const requested = []
-  page.on('request', (request) => requested.push(request.url()))
-  await openLab(page, 'c1.slow-batch.2')
-  await (await openSettings(page)).getByRole('button', { name: 'Done' }).click()
-  await page.getByRole('tab', { name: 'Sweep' }).click()
-  await page.locator('.sweep').waitFor()
-  expect(requested.filter((url) => /\/(page|engine)-(?!start|run|sweep|views|[a-z-]*groups)/.test(url))).toEqual([])
 })
 
 test('a link to a sweep loads the timeline and the causes when its run is shown', async ({ page }) => {

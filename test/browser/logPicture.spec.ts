@@ -1,9 +1,10 @@
 // The picture of a pasted log, with the browser's own fonts.
 
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import fc from 'fast-check'
 import { SEED } from '../support/propertySeed.ts'
 import { expectAccessible, openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 const MESSAGES = [
   'INFO Cancelled in-flight PRODUCE request with correlation id 8 due to node 2 being disconnected (elapsed time since creation: 30004ms, elapsed time since send: 30004ms, request timeout: 30000ms)',

@@ -1,8 +1,9 @@
 // The Messages tab.
 
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { expectAccessible, holdTrials, inBothThemes, openLab, reopen } from './lab.ts'
 import { expectNoHorizontalScroll } from './measure.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test('a compressed log that fits 2 clients gets the run of the chosen one, which says what it assumes', {
   tag: '@sample',

@@ -1,9 +1,10 @@
 // The recipient of a link sees the sender's picture.
 
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { sampledInputs } from '../support/sample.ts'
 import { enter } from './gestures.ts'
 import { headline, holdTrials, openLab, pictured } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 const textsOf = (page, selector) => page.locator(selector).allTextContents()
 

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { builtFileAt, chooseFromMenu, figure, headline, holdTrials, OLD, openLab, pictured, tested } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 /** Keeps the worker for edits silent until `release`. */
 function holdRuns(): void {
@@ -21,29 +22,44 @@ const latency = (page: Page) => page.getByRole('textbox', { name: 'Latency' })
 
 test.beforeEach(holdTrials)
 
-test('the result and its cause appear after the workers were silent for 10 minutes', async ({ page }) => {
-  await page.clock.install()
-  await page.addInitScript(holdRuns)
-  await page.goto('/#c1.two-dead.3')
-  await button(page, 'Stop').waitFor()
-  await page.clock.fastForward('10:00')
-  await expect(page.locator('.computing')).not.toContainText('previous run')
-  await release(page)
-  await expect(figure(page, OLD)).toHaveText('262 s')
-  await page.clock.fastForward('10:00')
-  await expect(await tested(page)).toHaveAttribute('data-complete')
-  await expect(page.getByRole('alert').or(button(page, 'Stop'))).toHaveCount(0)
-})
+test.describe(() => {
+  test.use({ hasOwnTab: true })
 
-test('a slow run shows how far it is', async ({ page }) => {
-  // In this worker, each step takes a second, and the result never arrives.
-  const slow = `let now = 0; performance.now = () => (now += 1000)
+  test('the result and its cause appear after the workers were silent for 10 minutes', async ({ page }) => {
+    await page.clock.install()
+    await page.addInitScript(holdRuns)
+    await page.goto('/#c1.two-dead.3')
+    await button(page, 'Stop').waitFor()
+    await page.clock.fastForward('10:00')
+    await expect(page.locator('.computing')).not.toContainText('previous run')
+    await release(page)
+    await expect(figure(page, OLD)).toHaveText('262 s')
+    await page.clock.fastForward('10:00')
+    await expect(await tested(page)).toHaveAttribute('data-complete')
+    await expect(page.getByRole('alert').or(button(page, 'Stop'))).toHaveCount(0)
+  })
+
+  test('a slow run shows how far it is', async ({ page }) => {
+    // In this worker, each step takes a second, and the result never arrives.
+    const slow = `let now = 0; performance.now = () => (now += 1000)
     const post = self.postMessage; self.postMessage = (message) => message.kind === 'ran' || post(message)`
-  await page.route('**/worker-*.js', (route) =>
-    route.fulfill({ contentType: 'text/javascript', body: `${builtFileAt(route.request().url())}\n{${slow}}` }),
-  )
-  await page.goto('/#c1.two-dead.3')
-  await expect(page.locator('.computing')).toContainText(/Simulation [2-9] has reached [1-9]/)
+    await page.route('**/worker-*.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: `${builtFileAt(route.request().url())}\n{${slow}}` }),
+    )
+    await page.goto('/#c1.two-dead.3')
+    await expect(page.locator('.computing')).toContainText(/Simulation [2-9] has reached [1-9]/)
+  })
+
+  for (const script of ['worker', 'engine-client'])
+    test(`the missing script ${script} is no bug, and Reload brings the result`, async ({ page }) => {
+      await page.route(`**/${script}-*.js`, (route) => route.fulfill({ status: 404 }))
+      await page.goto('/#c1.two-dead.3')
+      await expect(page.getByRole('alert')).toContainText('could not be loaded')
+      await expect(page.getByRole('alert')).not.toContainText(/bug|still shown/)
+      await page.unrouteAll()
+      await button(page, 'Reload').click()
+      await expect(figure(page, OLD)).toHaveText('262 s')
+    })
 })
 
 for (const [link, result] of [
@@ -82,17 +98,6 @@ test('the run of a lesson can be stopped and run again', async ({ page }) => {
   await button(page, 'Run it again').click()
   await expect(page.locator('.lesson-text')).not.toBeEmpty()
 })
-
-for (const script of ['worker', 'engine-client'])
-  test(`the missing script ${script} is no bug, and Reload brings the result`, async ({ page }) => {
-    await page.route(`**/${script}-*.js`, (route) => route.fulfill({ status: 404 }))
-    await page.goto('/#c1.two-dead.3')
-    await expect(page.getByRole('alert')).toContainText('could not be loaded')
-    await expect(page.getByRole('alert')).not.toContainText(/bug|still shown/)
-    await page.unrouteAll()
-    await button(page, 'Reload').click()
-    await expect(figure(page, OLD)).toHaveText('262 s')
-  })
 
 test('the lab stays usable if the script of Present is missing', async ({ page }) => {
   await openLab(page)

@@ -1,6 +1,6 @@
 // After an edit, only its consequences move.
 
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { sampledInputs } from '../support/sample.ts'
 import { drag, enter, linkedScenario, placesOf } from './gestures.ts'
 import {
@@ -16,6 +16,7 @@ import {
   settled,
 } from './lab.ts'
 import { boxOf, expectBandsFit, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
