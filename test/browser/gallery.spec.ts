@@ -3,11 +3,12 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { expectAccessible, headline, holdTrials, openExamples, openLab } from './lab.ts'
 import { linkTo } from './link.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -29,7 +30,7 @@ test('a card opens in a new tab, and in the same one', async ({ page }) => {
 
 test('so it does in a saved HTML file', async ({ page }) => {
   const path = test.info().outputPath('run.html')
-  const command = ['scripts/cli.mjs', 'run', 'offline-servers', '--format', 'html']
+  const command = ['scripts/cli.mjs', 'run', 'offline-servers', '--quick', '--format', 'html']
   writeFileSync(path, execFileSync(process.execPath, command, { maxBuffer: 5_000_000 }))
   await page.goto(pathToFileURL(path).href)
   await expectCardInNewTab(page)

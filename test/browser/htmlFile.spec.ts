@@ -10,12 +10,14 @@ import {
   dropFile,
   expectAccessible,
   headline,
+  holdTrials,
   openLab,
   openSection,
   openSettings,
   pictured,
   tested,
 } from './lab.ts'
+import { SMALL_SYSTEM } from './smallSystem.ts'
 
 const command = (...args) =>
   execFileSync(process.execPath, ['scripts/cli.mjs', ...args], { encoding: 'utf8', maxBuffer: 3_000_000 })
@@ -105,6 +107,7 @@ test('a file is saved again with its view and steps, and their text stays text',
   expect([...file.problems, ...again.problems]).toEqual([])
 
   expect(JSON.parse(command('scenario', second))).toMatchObject({ title: text, steps: [{ text }] })
+  await holdTrials({ page })
   await openLab(page, 'c1.five.1')
   await dropFile(page, 'body', 'second.html', readFileSync(second, 'utf8'))
   await expect(page.getByRole('button', { name: 'Present 1 step' })).toBeVisible()
@@ -126,8 +129,7 @@ test('a damaged file says so, and still shows its result', async ({ browser }) =
 })
 
 test('the file of a sweep opens the sweep, the course and the configuration check', async ({ page, browser }) => {
-  await openLab(page, 'c1.five.1')
-  await page.getByRole('tab', { name: 'Sweep' }).click()
+  await openLab(page, 'c1.sweep-acks.1')
   await page.locator('.sweep[aria-busy=false]').waitFor()
   const answer = await headline(page).textContent()
 
@@ -151,10 +153,9 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
 
 test('a review has the picture of its failing row in its file and in print', async ({ page, browser }) => {
   test.slow()
-  const without = ['broker-pauses', 'broker-drops-packets', 'follower-stalls', 'controller-crashes', 'brokers-restart']
   const variants = [{ kafka: '3.9', config: { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 } }]
   const proposals = [{ variant: 0, set: ['delivery.timeout.ms=60 s'] }]
-  const system = JSON.stringify({ lab: 'failover', world: { faults: [] }, variants, proposals, review: { without } })
+  const system = JSON.stringify({ ...SMALL_SYSTEM, variants, proposals })
   const written = test.info().outputPath('review.html')
   const args = ['scripts/cli.mjs', 'review', system, '--format', 'html']
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: 3_000_000 })
@@ -181,8 +182,7 @@ test('a review has the picture of its failing row in its file and in print', asy
 
 test('the file of a review shows its document at once, opens a run, and returns with Back', async ({ browser }) => {
   const path = test.info().outputPath('review.html')
-  const without = ['broker-pauses', 'broker-drops-packets', 'follower-stalls', 'controller-crashes', 'brokers-restart']
-  const system = { lab: 'failover', title: 'Orders', world: { faults: [] }, review: { without } }
+  const system = { ...SMALL_SYSTEM, title: 'Orders' }
   writeFileSync(path, command('review', JSON.stringify(system), '--format', 'html'))
 
   const plain = await openFromDisk(browser, path, { javaScriptEnabled: false })

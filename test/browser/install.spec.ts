@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test as base, expect, type Page } from '@playwright/test'
 import { headline } from './lab.ts'
+import { SMALL_SYSTEM } from './smallSystem.ts'
 
 const root = join(import.meta.dirname, '../..')
 const RESULT = /waits\s262\ss for metadata/
@@ -118,20 +119,13 @@ function expectLibraryExample(folder: string): void {
   }
 }
 
-const SMALL_SYSTEM = JSON.stringify({
-  lab: 'failover',
-  world: { faults: [] },
-  review: {
-    without: ['broker-pauses', 'broker-drops-packets', 'follower-stalls', 'controller-crashes', 'brokers-restart'],
-  },
-})
-
 function expectSameResultWithThreads(folder: string, command: string): void {
-  const [alone, inThreads] = [1, 4].map((cores) => {
+  // With fewer than 3 cores, a run of this size starts no threads.
+  const [alone, inThreads] = [1, 3].map((cores) => {
     const setCores = `import os from 'os'; import m from 'module'; os.availableParallelism = () => ${cores}; m.syncBuiltinESMExports()`
     return [
       ['run', 'rebootstrap'],
-      ['review', SMALL_SYSTEM, '--format', 'json'],
+      ['review', JSON.stringify(SMALL_SYSTEM), '--format', 'json'],
     ].map((args) => output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, ...args))
   })
   expect(inThreads).toEqual(alone)
@@ -165,6 +159,9 @@ test('an install from a git URL builds a working command and page', async ({ fol
   const repository = join(folder, 'repository')
   const git = (...args: string[]) => output(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...args)
   output(folder, 'git', 'init', '--bare', repository)
+  // Compressing the files would take longer than copying them.
+  git('config', 'core.compression', '0')
+  git('config', 'pack.window', '0')
   git('add', '.')
   git('-c', 'user.name=Test', '-c', 'user.email=test@example.com', 'commit', '--no-gpg-sign', '-nqm', 'Test')
 
