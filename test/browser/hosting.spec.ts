@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import config from '../../playwright.config.ts'
 import { serve } from '../../src/entry/cli/server.ts'
-import { chooseFromShare, copyFromShare, expectAccessible, openLab, tested } from './lab.ts'
+import { chooseFromShare, copyFromShare, expectAccessible, holdTrials, openLab, tested } from './lab.ts'
 
 const { launchOptions } = config.use
 test.use({
@@ -56,6 +56,7 @@ test('site replaces no file that it did not write', () => {
 })
 
 test('the address is set once in the page', async ({ page }) => {
+  await holdTrials({ page })
   await openLab(page)
   await button(page, 'Share').click()
   await expect(page.getByText('Links open only on this computer')).toBeVisible()
@@ -77,6 +78,7 @@ test('the address is set once in the page', async ({ page }) => {
 })
 
 test('TIMEOUT_LAB_URL reaches the commands and the page that open serves', async ({ page }) => {
+  await holdTrials({ page })
   expect(command(['link', 'two-dead-of-three'], TEAM).stdout).toContain(`${TEAM}#c1.`)
   expect(command(['link', 'two-dead-of-three', '--base', 'http://other/'], TEAM).stdout).toContain('http://other/#c1.')
   expect(command(['doctor', '-', '--format', 'json'], TEAM, 'acks=1').stdout).toContain(`${TEAM}#c1.`)

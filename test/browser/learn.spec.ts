@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { copyFromShare, expectAccessible, openLab, openSection } from './lab.ts'
+import { copyFromShare, expectAccessible, holdTrials, openLab, openSection } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -34,6 +34,7 @@ test('a whole lesson goes forward and back, and the overview remembers it', { ta
 })
 
 test('a wrong answer gets its own explanation, and only then the run goes on', async ({ page }) => {
+  await holdTrials({ page })
   await openLab(page, 'learn/record/7')
   await expect(page.locator('.lesson-stage')).not.toContainText(/120\ss/)
   const lanes = page.locator('.timeline-name')
@@ -121,6 +122,7 @@ test('a lesson is presented by keys, with large text', async ({ page }) => {
 })
 
 test('own steps travel in the link, and their text stays text', async ({ page }) => {
+  await holdTrials({ page })
   await openLab(page)
   const section = await openSection(page, 'Steps and presenting')
   const sentences = ['<img src=x> & *this*', 'Delete me', 'The cluster']
@@ -143,6 +145,7 @@ test('own steps travel in the link, and their text stays text', async ({ page })
 })
 
 test('a scenario without steps is presented in large text, with its answer last', async ({ page }) => {
+  await holdTrials({ page })
   await page.setViewportSize({ width: 1024, height: 768 })
   await openLab(page)
   await button(await openSection(page, 'Steps and presenting'), 'Present').click()

@@ -5,7 +5,16 @@ import { expect, type Page } from '@playwright/test'
 import { parse } from 'csv-parse/sync'
 import { marked } from 'marked'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
-import { chooseFromShare, copyFromShare, dropFile, expectAccessible, headline, NEW, openLab } from './lab.ts'
+import {
+  chooseFromShare,
+  copyFromShare,
+  dropFile,
+  expectAccessible,
+  headline,
+  holdTrials,
+  NEW,
+  openLab,
+} from './lab.ts'
 import { linkTo } from './link.ts'
 import { test } from './sharedTab.ts'
 
@@ -99,6 +108,7 @@ test('the Share menu exports the run in each format, and typed text stays text',
 })
 
 test('the embed code shows the run in another page, at 800 and 320 px', async ({ page }) => {
+  await holdTrials({ page })
   const title = `"${TITLE}`
   await openLab(page, linkWith(title))
   const answer = await headline(page).allTextContents()
