@@ -11,22 +11,23 @@ import {
   openSection,
   openSettings,
   pictured,
+  settled,
 } from './lab.ts'
 import { expectNoHorizontalScroll } from './measure.ts'
 import { test } from './sharedTab.ts'
 
-const sizes = [
-  ['1440 × 900', { width: 1440, height: 900 }],
-  ['1024 × 768', { width: 1024, height: 768 }],
-  ['390 × 844', { width: 390, height: 844 }],
-] as const
-
-for (const [name, viewport] of sizes) {
-  test(`at ${name}: axe finds no violation in either theme, nothing scrolls sideways, targets have 24 px`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport)
-    await openLab(page)
+test('at 3 sizes, axe finds no violation in either theme, nothing scrolls sideways, targets have 24 px', async ({
+  page,
+}) => {
+  test.slow()
+  await openLab(page)
+  for (const [width, height] of [
+    [1440, 900],
+    [1024, 768],
+    [390, 844],
+  ]) {
+    await page.setViewportSize({ width, height })
+    await settled(page)
     await inBothThemes(page, async () => {
       await expectAccessible(page)
       await expectNoHorizontalScroll(page)
@@ -43,10 +44,10 @@ for (const [name, viewport] of sizes) {
           return width > 1 && (across < 24 || down < 24) ? [element.outerHTML.slice(0, 120)] : []
         })
       })
-      expect(small).toEqual([])
+      expect(small, `${width} px`).toEqual([])
     })
-  })
-}
+  }
+})
 
 test('an error, an open fault, Events and the sections are accessible', async ({ page }) => {
   await openLab(page)
@@ -84,6 +85,7 @@ test('the main menu, the presets, the help and all settings are accessible', asy
 
 test('on a phone, the outcomes stay visible above the settings', async ({ browser }) => {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  await holdTrials({ page })
   await openLab(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).tap()
   const sheet = page.getByRole('dialog', { name: 'Settings' })

@@ -1,6 +1,6 @@
 // The bar of a fault, and the fault menu.
 
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { encode } from '../../src/base/scenario/link/link.ts'
 import { sampledInputs } from '../support/sample.ts'
 import {
@@ -15,6 +15,7 @@ import {
   TIMED_LINKS,
 } from './gestures.ts'
 import { expectAccessible, framesLater, headline, holdTrials, inBothThemes, openLab, pictured } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
@@ -133,16 +134,9 @@ test('an edge snaps to a round time, or with Ctrl to an event, and Escape leaves
 const TWO_FAULTS =
   'c1.e.follower.1&f1=kill,1,5000-15000&f2=pause,2,30000-50000&variants=1&from=0&to=60000&title=&v1.name=&v1.min.insync.replicas=.3d6e9e2c'
 
-test('a drag ends when its fault is removed', async ({ page }) => {
-  await openLab(page, TWO_FAULTS)
-  const { x, y } = await pull(page, label(page), 40)
-  await page.keyboard.press('Delete')
-  await page.mouse.move(x + 40, y)
-  await page.mouse.up()
-  await expect.poll(() => faultsOf(page)).toMatchObject([{ at: 30_000, until: 50_000 }])
-})
-
-test('a press that is released outside the timeline starts no drag', async ({ page }) => {
+test('a press that is released outside the timeline starts no drag, and a drag ends when its fault is removed', async ({
+  page,
+}) => {
   await openLab(page, TWO_FAULTS)
   const { x, y } = await centerOf(label(page))
   await page.mouse.move(x, y)
@@ -152,6 +146,12 @@ test('a press that is released outside the timeline starts no drag', async ({ pa
   await page.mouse.move(x + 80, y)
   await framesLater(page)
   await expect(page.getByRole('button', { name: 'Undo', disabled: false })).toHaveCount(0)
+
+  const pointer = await pull(page, label(page), 40)
+  await page.keyboard.press('Delete')
+  await page.mouse.move(pointer.x + 40, pointer.y)
+  await page.mouse.up()
+  await expect.poll(() => faultsOf(page)).toMatchObject([{ at: 30_000, until: 50_000 }])
 })
 
 test('one of 200 faults can be dragged in an overlay, and the menu adds no more', async ({ page }) => {

@@ -86,13 +86,22 @@ test('letter keys zoom, pan and switch the axis, except in a field', async ({ pa
   expect(await ticks()).toBe(whole)
 })
 
-test('Space plays and pauses, and the playhead describes its position', async ({ page }) => {
+test('Space plays and pauses, the playhead describes its position, and the help lists every key', async ({ page }) => {
   await openLab(page)
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /\d\sm?s\. Kafka 2\.6/)
+
+  await page.keyboard.press('?')
+  const help = page.getByRole('dialog', { name: 'Help and keys' })
+  await expect(help).toBeVisible()
+  for (const key of ['+', 'W', 'S', 'A', 'D', '0', 'Home', 'L', 'F', 'P', 'C', '/', '?', 'Space', 'Enter']) {
+    await expect(help.locator('kbd', { hasText: new RegExp(`^${key.replace(/[+?]/, '\\$&')}$`) }).first()).toBeVisible()
+  }
+  await page.keyboard.press('Escape')
+  await expect(help).toHaveCount(0)
 })
 
 test('the search key opens the Events tab, and arrow keys switch tabs', async ({ page }) => {
@@ -105,18 +114,6 @@ test('the search key opens the Events tab, and arrow keys switch tabs', async ({
   await page.keyboard.press('ArrowLeft')
   await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused()
   await expect(page.getByRole('list', { name: 'Story' }).first()).toBeVisible()
-})
-
-test('the help lists every key and closes with Escape', async ({ page }) => {
-  await openLab(page)
-  await page.keyboard.press('?')
-  const help = page.getByRole('dialog', { name: 'Help and keys' })
-  await expect(help).toBeVisible()
-  for (const key of ['+', 'W', 'S', 'A', 'D', '0', 'Home', 'L', 'F', 'P', 'C', '/', '?', 'Space', 'Enter']) {
-    await expect(help.locator('kbd', { hasText: new RegExp(`^${key.replace(/[+?]/, '\\$&')}$`) }).first()).toBeVisible()
-  }
-  await page.keyboard.press('Escape')
-  await expect(help).toHaveCount(0)
 })
 
 test('a key works as soon as the page or a presentation appears', async ({ page }) => {
@@ -137,7 +134,9 @@ test('a key works as soon as the page or a presentation appears', async ({ page 
   await expect(page.locator('.step-buttons')).toContainText('2 of')
 })
 
-test('the first Tab reaches the skip link, and Enter follows a link in the results', async ({ page }) => {
+test('the first Tab reaches the skip link, Enter follows a link in the results, and arrow keys move a slider', async ({
+  page,
+}) => {
   await openLab(page)
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
@@ -147,10 +146,7 @@ test('the first Tab reaches the skip link, and Enter follows a link in the resul
   const results = await openSection(page, 'Results in detail')
   await results.getByRole('button', { name: '262 s' }).first().press('Enter')
   await expect(page.locator(clock)).toContainText('131')
-})
 
-test('arrow keys move the slider of a setting from any value', async ({ page }) => {
-  await openLab(page)
   await openSettings(page)
   const slider = await settingSlider(page, SETUP)
   await slider.focus()

@@ -201,7 +201,7 @@ test('a low window has one column and room for the lanes', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the name, the headline, the fault and each variant come first, and the axis stays in view', async ({
+  test('the answer comes first, the axis stays in view, and a figure and the bottom bar lead to Why and Events', async ({
     page,
   }) => {
     await openLab(page, FOUR)
@@ -215,10 +215,8 @@ test.describe('on a phone', () => {
     await expectNoHorizontalScroll(page)
     await page.evaluate(() => scrollTo(0, 600))
     expect((await boxOf(page.locator('.timeline-axis'))).top).toBe(0)
-  })
 
-  test('a figure leads to its Why, and the bottom bar to Events and Why', async ({ page }) => {
-    await openLab(page, FOUR)
+    await page.evaluate(() => scrollTo(0, 0))
     await result(page, LAST).tap()
     await expect(page.locator('.why > .why-when')).toContainText(LAST)
     const bar = page.getByRole('navigation', { name: 'Panels' })

@@ -50,7 +50,7 @@ test('a changed setting updates the timeline and the result, and can be undone a
   await expect(figure(page, NEW)).not.toHaveText('10 s')
 })
 
-test('an edit in the input bar changes the headline', async ({ page }) => {
+test('an edit in the input bar changes the headline, and edits do not widen the page', async ({ page }) => {
   await openLab(page)
   await expect(headline(page)).toHaveText(/262\ss.* 10\ss/)
   const field = page.getByRole('textbox', { name: 'Setup timeout' })
@@ -59,6 +59,16 @@ test('an edit in the input bar changes the headline', async ({ page }) => {
   await expect(headline(page)).toHaveText(/262\ss.* 15\ss/)
   await expect(field).toHaveValue('15 s')
   await expect(field).toBeFocused()
+
+  await page.getByRole('textbox', { name: 'Latency' }).fill('3')
+  await page.keyboard.press('Tab')
+  for (const width of [1440, 1280, 1024]) {
+    await page.setViewportSize({ width, height: 720 })
+    await openSettings(page)
+    await framesLater(page)
+    await expect(page.getByText('Example was edited')).toBeVisible()
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
+  }
 })
 
 test('the settings are searched, edited and pasted with the keyboard alone', async ({ page }) => {
@@ -203,17 +213,4 @@ test('print shows the whole timeline in the light theme without controls', async
     return data.some((value) => value > 0)
   })
   expect(drawn).toBe(true)
-})
-
-test('an edited scenario does not widen the page', async ({ page }) => {
-  await openLab(page)
-  await page.getByRole('textbox', { name: 'Latency' }).fill('3')
-  await page.keyboard.press('Tab')
-  for (const width of [1440, 1280, 1024]) {
-    await page.setViewportSize({ width, height: 720 })
-    await openSettings(page)
-    await framesLater(page)
-    await expect(page.getByText('Example was edited')).toBeVisible()
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
-  }
 })

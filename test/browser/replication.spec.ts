@@ -13,20 +13,9 @@ const table = (page: Page) => page.getByRole('region', { name: PROMISES }).locat
 const grids = (page: Page) => page.getByRole('grid')
 const heading = (page: Page, step: number) => page.getByRole('button', { name: new RegExp(`^${step}\\. `) })
 
-test('the table of promises stays open when the window is resized', async ({ page }) => {
-  await page.setViewportSize({ width: 1400, height: 900 })
-  await openLab(page, ELR)
-  await openSection(page, PROMISES)
-  await expect(table(page)).toBeVisible()
-  await page.setViewportSize({ width: 390, height: 844 })
-  await expect(page.locator('.phone-bar')).toBeAttached()
-  await expect(table(page)).toBeVisible()
-  await page.setViewportSize({ width: 1400, height: 900 })
-  await expect(page.locator('.phone-bar')).not.toBeAttached()
-  await expect(table(page)).toBeVisible()
-})
-
-test('playback stops at the last step', async ({ page }) => {
+test('playback stops at the last step, and the table of promises stays open when the window is resized', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openLab(page, ELR)
   await page.getByLabel('Speed').selectOption('10')
@@ -38,6 +27,15 @@ test('playback stops at the last step', async ({ page }) => {
     await heading(page, 9).boundingBox(),
   ]
   expect(Math.abs(playhead.x - last.x)).toBeLessThan(4)
+
+  await openSection(page, PROMISES)
+  await expect(table(page)).toBeVisible()
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(page.locator('.phone-bar')).toBeAttached()
+  await expect(table(page)).toBeVisible()
+  await page.setViewportSize({ width: 1400, height: 900 })
+  await expect(page.locator('.phone-bar')).not.toBeAttached()
+  await expect(table(page)).toBeVisible()
 })
 
 test.describe('in a tall window', () => {

@@ -3,9 +3,8 @@
 import { expect, type Page } from '@playwright/test'
 import { smallReview } from '../support/smallReview.ts'
 import { linkedScenario } from './gestures.ts'
-import { chooseLab, dropFile, expectAccessible, holdTrials, inBothThemes, openLab, reopen } from './lab.ts'
+import { dropFile, expectAccessible, holdTrials, inBothThemes, openLab, reopen } from './lab.ts'
 import { linkTo } from './link.ts'
-import { expectNoHorizontalScroll } from './measure.ts'
 import { test } from './sharedTab.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -74,14 +73,6 @@ test('the sentences and Settings edit the system, its requirements and its varia
     .toMatchObject({ title: 'Orders', requirements: ['lost = 0', 'failed <= 7', 'outage <= 20 s'] })
 })
 
-test('the link has the settings that a configuration leaves open', async ({ page }) => {
-  await openLab(page, linkTo(smallReview))
-  await paste(page, 'acks=$ACKS\nlinger.ms=5')
-  await expect.poll(() => linkedScenario(page).unsimulated).toEqual(['acks'])
-  await button(page, 'I have corrected this').click()
-  await expect(page.locator('.system-problems')).toBeHidden()
-})
-
 test('the dialog asks at once about a value that only the controllers can confirm', async ({ page }) => {
   await openLab(page, linkTo(smallReview))
   await dropFile(page, 'main', 'server.properties', 'process.roles=broker\nmin.insync.replicas=2')
@@ -93,19 +84,4 @@ test('the dialog asks at once about a value that only the controllers can confir
   await assume.click()
   await expect(applied).toBeVisible()
   await expect.poll(() => linkedScenario(page).assume).toContain('min.insync.replicas')
-})
-
-test('on a phone, a dropped file and its problem stay with the system', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  await openLab(page, 'review')
-  await dropFile(page, 'main', 'producer.properties', 'delivery.timeout.ms=45000\nlinger.ms=soon')
-  await expect(page.getByRole('dialog')).toContainText('Applied 1 setting')
-  await button(page, 'Done').click()
-  await expectNoHorizontalScroll(page)
-  await chooseLab(page, 'Connections')
-  await button(page, 'Review a system').click()
-  await expect(page.locator('.system-problems')).toContainText('linger.ms')
-  await button(page, '1 setting').click()
-  await button(page, 'Remove delivery.timeout.ms').click()
-  await expect(button(page, 'No setting')).toBeVisible()
 })

@@ -60,7 +60,7 @@ test('a checkbox of the View menu works as soon as it appears', async ({ page })
   await expect(page.locator('body')).toHaveAttribute('data-checked', 'true')
 })
 
-test('the minimap selects a range, pans, zooms and centers', async ({ page }) => {
+test('the minimap selects a range, pans, zooms and centers, and Escape cancels a drag', async ({ page }) => {
   await openWithMinimap(page)
   await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
   await drag(page, strip, 0.2, 0.4)
@@ -75,10 +75,7 @@ test('the minimap selects a range, pans, zooms and centers', async ({ page }) =>
   await expect.poll(() => ends(page)).toMatchObject({ from: expect.closeTo(6, 0), to: expect.closeTo(66, 0) })
   await page.keyboard.press('Home')
   await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
-})
 
-test('Escape cancels a drag on the minimap', async ({ page }) => {
-  await openWithMinimap(page)
   await drag(page, strip, 0.2, 0.4)
   await expect(minimap(page)).toHaveAttribute('aria-valuetext', /^30 s to 60 s/)
   const before = await inView(page)

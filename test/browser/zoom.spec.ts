@@ -1,8 +1,9 @@
 // The gestures that enlarge a small result, and the red tick beside a grip and the playhead.
 
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { centerOf } from './gestures.ts'
 import { holdTrials, openLab, SETUP } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
@@ -45,7 +46,7 @@ test('a double click on a result zooms to its bar, and so does Fit', async ({ pa
   await expect(shownRange(page)).toHaveText(/^0 s to 23\.\d s$/)
 })
 
-test('in a low window, the tick of an expiry stands out of its grip, and the playhead keeps off it', async ({
+test('in a low window, the tick of an expiry stands out of its grip, and the playhead keeps off it and has no line until it is used', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 })
@@ -66,10 +67,7 @@ test('in a low window, the tick of an expiry stands out of its grip, and the pla
   )
   // The grip covers the 18 pixels in the middle.
   expect(column).toMatch(/^\.{2,4}r{28,32}\.{2,4}$/)
-})
 
-test('the playhead has no line before it is used', async ({ page }) => {
-  await openLab(page, 'c1.silent.1')
   const display = () => page.locator('.timeline-line').evaluate((line) => getComputedStyle(line, '::before').display)
   await expect.poll(display).toBe('none')
   await page.locator('.timeline-slider').press('ArrowRight')
