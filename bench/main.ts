@@ -89,9 +89,9 @@ const [firstRevision] = presets
 function runAndBuildLanes(scenario: Scenario): number {
   const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
   const plan = compilePlan(model, scenario, { extend: false })
-  return finish(runPlan(engine, plan)).traces.reduce((rows, trace, variant) => {
+  return finish(runPlan(engine, plan)).traces.reduce((eventCount, trace, variant) => {
     buildLanes(engine.lanes(trace, inputOfTrace(plan, variant, trace)).builder)
-    return rows + trace.rows
+    return eventCount + trace.eventCount
   }, 0)
 }
 
@@ -105,11 +105,13 @@ function benchRuns(): void {
     ['about 2,000 events', short] as const,
     ...presets.map((p) => [p.id, p.scenario] as const),
   ]) {
-    let rows = 0
+    let eventCount = 0
     const ms = median(() => {
-      rows = runAndBuildLanes(scenario)
+      eventCount = runAndBuildLanes(scenario)
     })
-    print(`  ${name.padEnd(48)}${String(rows).padStart(6)}${fixed(ms).padStart(8)}${fixed(rows / ms, 0).padStart(10)}`)
+    print(
+      `  ${name.padEnd(48)}${String(eventCount).padStart(6)}${fixed(ms).padStart(8)}${fixed(eventCount / ms, 0).padStart(10)}`,
+    )
   }
 }
 

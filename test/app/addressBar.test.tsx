@@ -136,7 +136,7 @@ test('a link restores the view', async () => {
   expect(appState().view.chosen.overlay).toEqual([1, 0])
   expect(appState().view.chosen.only).toBe('differences')
   expect(appState().view.chosen.axis).toBe('elastic')
-  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 12 })
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, event: 12 })
   expect(currentScenario()).toEqual(start)
 })
 
@@ -238,14 +238,14 @@ test('a link omits a view beyond a shortened run', async () => {
   expect(decode(await linkOf(appState()))).not.toHaveProperty('problem')
 })
 
-test('a link that replaces a scenario selects its own row', async () => {
+test('a link that replaces a scenario selects its own event', async () => {
   selectEvent(1, 12)
   const scenario = presetOf('dead-leader')?.scenario ?? start
   const late = answerLate()
   goTo(`#${encode({ ...scenario, view: { selected: [1, 40] } })}`)
   await vi.waitFor(() => expect(currentScenario()).toEqual(scenario))
   act(late)
-  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 40 })
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, event: 40 })
 })
 
 const withLatency = (latency: number): string => encode(setWorld(start, { latency }))

@@ -54,12 +54,12 @@ test.each(labs)('in $name, the main events have each expiry, each failure and ea
     openLab(scenario)
     const { traces, readings, model } = shown()
     traces.forEach((trace, variant) => {
-      const listed = new Set(listEvents(shown(), { ...mainEvents, variant }).row)
-      const results = Object.values(readings[variant]).map((reading) => reading?.row)
-      const missing = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => {
-        if (listed.has(row) || isQuiet(kindOf(trace, row))) return false
-        const milestone = model.events.milestoneOf(trace, row)
-        return milestone?.role === 'expiry' || milestone?.isFailure || results.includes(row)
+      const listed = new Set(listEvents(shown(), { ...mainEvents, variant }).event)
+      const results = Object.values(readings[variant]).map((reading) => reading?.event)
+      const missing = Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) => {
+        if (listed.has(event) || isQuiet(kindOf(trace, event))) return false
+        const milestone = model.events.milestoneOf(trace, event)
+        return milestone?.role === 'expiry' || milestone?.isFailure || results.includes(event)
       })
       expect(missing).toEqual([])
     })
@@ -176,24 +176,24 @@ test('Escape clears the search and restores the focus', async () => {
   expect(screen.getByRole('searchbox')).toHaveValue('')
 })
 
-/** A run with one variant and `rows` events. */
-function longRun(rows: number): StoredRun {
+/** A run with one variant and `eventCount` events. */
+function longRun(eventCount: number): StoredRun {
   const writer = new TraceWriter('client', [
     { kind: 'run', name: 'run' },
     { kind: 'client', name: 'client' },
   ])
-  writer.row(0, 0, RUN, NO_RULE, -1, -1)
-  for (let row = 1; row < rows; row++) {
-    writer.row(row, 1, METADATA, NO_RULE, 0, -1)
+  writer.startEvent(0, 0, RUN, NO_RULE, -1, -1)
+  for (let event = 1; event < eventCount; event++) {
+    writer.startEvent(event, 1, METADATA, NO_RULE, 0, -1)
     writer.field(word('requested'))
-    writer.field(row)
+    writer.field(event)
   }
-  const trace = writer.finish(rows, 'until')
-  const scenario = { ...(presetOf('two-dead-of-three')?.scenario ?? shown().scenario), until: rows }
+  const trace = writer.finish(eventCount, 'until')
+  const scenario = { ...(presetOf('two-dead-of-three')?.scenario ?? shown().scenario), until: eventCount }
   return {
     ...shown(),
     scenario: { ...scenario, variants: scenario.variants.slice(0, 1) },
-    until: rows,
+    until: eventCount,
     traces: [trace],
     readings: shown().readings.slice(0, 1),
     progress: shown().progress.slice(0, 1),
@@ -229,14 +229,14 @@ function openLongRun(run: StoredRun): void {
   Object.assign(appState(), { run })
 }
 
-test('the events of all variants are merged, and each row maps to its line', () => {
+test('the events of all variants are merged, and each event maps to its line', () => {
   const run = shown()
   const events = listEvents(run, noFilter)
   const all = Array.from({ length: events.length }, (_, line) => line)
   const at = all.map((line) => {
-    const { variant, row } = { variant: events.variant[line] ?? 0, row: events.row[line] ?? 0 }
-    expect(lineAt(run, events, variant, row)).toBe(line)
-    return row
+    const { variant, event } = { variant: events.variant[line] ?? 0, event: events.event[line] ?? 0 }
+    expect(lineAt(run, events, variant, event)).toBe(line)
+    return event
   })
   expect(at.length).toBeGreaterThan(50)
   expect(matchingLines(run, events, 'TimeoutException').length).toBeGreaterThan(0)

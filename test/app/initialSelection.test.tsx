@@ -4,7 +4,7 @@ import { appState } from '../../src/app/state/state.ts'
 import { seek, selectEvent, selectedEvent } from '../../src/app/state/view/view.ts'
 import { letterOf } from '../../src/base/core/text/letter.ts'
 import { kinds } from '../../src/base/core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { kindOf, timeOf } from '../../src/base/core/trace/trace.ts'
 import { STEP_MS } from '../../src/simulation/replication/input/world.ts'
 import { openLab, shown } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'
@@ -14,7 +14,7 @@ function opensOn(id: string): [string | undefined, number] | undefined {
   openLab(presetScenario(id))
   const place = selectedEvent(appState())
   const trace = place && appState().run?.traces[place.variant]
-  return place && trace && [kinds[kindOf(trace, place.row)]?.name, timeOfRow(trace, place.row)]
+  return place && trace && [kinds[kindOf(trace, place.event)]?.name, timeOf(trace, place.event)]
 }
 
 test.each<[string, string, string, number]>([
@@ -70,7 +70,7 @@ function selectedAt(id: string, variant: number, step: number): string {
   const place = selectedEvent(appState())
   const trace = place && appState().run?.traces[place.variant]
   if (!place || !trace) return 'nothing'
-  return `${letterOf(place.variant)} ${timeOfRow(trace, place.row) / STEP_MS} ${kinds[kindOf(trace, place.row)]?.name}`
+  return `${letterOf(place.variant)} ${timeOf(trace, place.event) / STEP_MS} ${kinds[kindOf(trace, place.event)]?.name}`
 }
 
 // biome-ignore format: a case is one line.

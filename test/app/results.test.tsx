@@ -91,8 +91,8 @@ test('the headline and the difference follow the chosen pair', () => {
 test('a number and its unit stay on one line', () => {
   render(
     <RichTextView
-      richText={['it is 10,047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
-      onRow={() => undefined}
+      richText={['it is 10,047 ms old, ', { text: '60', as: 'number', event: 1 }, ' s late; a = 5']}
+      onEvent={() => undefined}
     />,
   )
   expect(document.body.textContent).toContain('10,047\u00a0ms old, 60\u00a0s late; a =\u00a05')

@@ -5,7 +5,7 @@ import { edit } from '../../src/app/state/edits.ts'
 import { startWorker } from '../../src/app/state/run.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
-import { timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { timeOf } from '../../src/base/core/trace/trace.ts'
 import { setSeed } from '../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
@@ -35,8 +35,8 @@ test('a click is 1 undo step, and the outcome and its moment wait for the run', 
   expect(outcomes()).toEqual([
     'The client checks its timeouts less often, so it notices the setup timeout only after 14 s.',
   ])
-  const { variant, row } = appState().view.chosen.selected ?? expect.unreachable()
-  expect([variant, Math.round(timeOfRow(shown().traces[variant], row) / 1000)]).toEqual([1, 14])
+  const { variant, event } = appState().view.chosen.selected ?? expect.unreachable()
+  expect([variant, Math.round(timeOf(shown().traces[variant], event) / 1000)]).toEqual([1, 14])
   act(undo)
   expect(outcomes()).toEqual([''])
   expect(currentScenario()).toEqual(latestScenario('tick'))

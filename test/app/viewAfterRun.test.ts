@@ -15,7 +15,7 @@ function runOf(scenario) {
   return shown()
 }
 const zoom = { from: 1000, to: 2000 }
-const inFirst = { variant: 0, row: 3 }
+const inFirst = { variant: 0, event: 3 }
 const shorter = setSetting(start, 2, 'socket.connection.setup.timeout.max.ms', 20_000)
 const slower = setWorld(start, { latency: 9 })
 

@@ -90,13 +90,13 @@ test.each([
   ['a small run is not repeated', 400, 2000, ['run', 'run']],
   ['an early edit cancels it', 4000, 900, ['run', 'run']],
   ['the picture of a review is not repeated', 4000, 2000, ['run', 'run'], { trial: {} }],
-])('warm-up: %s', (_, rows, pause, kinds, more = {}) => {
+])('warm-up: %s', (_, eventCount, pause, kinds, more = {}) => {
   vi.useFakeTimers()
   const { made, fresh } = fakeWorkers()
   const client = createWorkerClient(() => undefined, fresh)
   for (const id of [1, 2]) {
     client.send({ ...request(id), ...more })
-    const data = { kind: 'ran', id, outcome: { traces: [{ rows }] } }
+    const data = { kind: 'ran', id, outcome: { traces: [{ eventCount }] } }
     made[0].onmessage?.call(made[0] as unknown as Worker, { data } as MessageEvent)
     vi.advanceTimersByTime(pause)
   }

@@ -44,7 +44,7 @@ test('each link gives the recorded digests, and has lanes', async () => {
     digests: runInputsOf(scenario, ROW_LIMIT).map((input) => {
       const engine = partOf(scenario.lab, 'engine')
       const { trace } = runToEnd(engine.begin(input, endOf(scenario)))
-      if (trace.rows < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
+      if (trace.eventCount < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
       return trace.digest
     }),
   }))

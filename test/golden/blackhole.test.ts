@@ -2,7 +2,7 @@
 // each attempt and the wait after it must be within the model's range over many seeds.
 
 import { expect, test } from 'vitest'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOf } from '../../src/base/core/trace/trace.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/simulation/client/trace/events.ts'
 import { readGolden } from '../support/golden.ts'
@@ -92,8 +92,8 @@ function stretchesOf(client: string, attempts: readonly Tried[]): Stretch[] {
 
 function modeled(trace: Trace): Tried[] {
   const attempts: Tried[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const [kind, at, broker] = [kindOf(trace, row), timeOfRow(trace, row), subjectOf(trace, row)]
+  for (let event = 0; event < trace.eventCount; event++) {
+    const [kind, at, broker] = [kindOf(trace, event), timeOf(trace, event), subjectOf(trace, event)]
     if (kind === CONNECT) attempts.push({ broker, from: at, to: at, over: false })
     const last = attempts.at(-1)
     if (last && (kind === CLOSE || kind === KERNEL_TIMEOUT))

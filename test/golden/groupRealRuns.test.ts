@@ -40,7 +40,7 @@ describe.each(cases)('$real.recording', ({ preset, real }) => {
 
   test('belongs to a variant with the recorded release, settings, workload and faults', () => {
     const scenario = latestScenario(preset)
-    const { seed, rowLimit, delayOf, config, ...world } = worldOfCase(recording, 1)
+    const { seed, eventLimit, delayOf, config, ...world } = worldOfCase(recording, 1)
     // A replay shortens the poll interval by a random wait.
     const maxPollInterval = recording.input.settings['max.poll.interval.ms']
     expect(scenario.variants[real.variant].kafka).toBe(releaseOf(recording))

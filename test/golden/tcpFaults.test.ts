@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { instant } from '../../src/base/core/time.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, type Trace, timeOf, wordAt } from '../../src/base/core/trace/trace.ts'
 import { dataSchedule, retransmissionTimeout } from '../../src/base/kafka/kernel/dataSchedule.ts'
 import { timersOf } from '../../src/base/kafka/kernel/timerWheel.ts'
 import type { Kernel } from '../../src/base/kafka/kernel/types.ts'
@@ -54,22 +54,22 @@ type Case = {
   readonly asked?: VariantSpec
 }
 
-const rowOf = (trace: Trace, kinds: readonly number[], from = 0): number => {
-  for (let row = from; row < trace.rows; row++) if (kinds.includes(kindOf(trace, row))) return row
+const eventOf = (trace: Trace, kinds: readonly number[], from = 0): EventIndex => {
+  for (let event = from; event < trace.eventCount; event++) if (kinds.includes(kindOf(trace, event))) return event
   return -1
 }
 
-const at = (trace: Trace, row: number): number => (row < 0 ? Number.NaN : timeOfRow(trace, row))
+const at = (trace: Trace, event: EventIndex): number => (event < 0 ? Number.NaN : timeOf(trace, event))
 /** Measures from the last connect() before the final event. */
-const connect = (trace: Trace): number => at(trace, rowOf(trace, [CONNECT]))
+const connect = (trace: Trace): number => at(trace, eventOf(trace, [CONNECT]))
 /** Measures from the write of the lost data. */
-const write = (trace: Trace): number => fieldOf(trace, rowOf(trace, [LOST]), 'sentAt')
-const firstSend = (trace: Trace): number => at(trace, rowOf(trace, [SEND]))
+const write = (trace: Trace): number => fieldOf(trace, eventOf(trace, [LOST]), 'sentAt')
+const firstSend = (trace: Trace): number => at(trace, eventOf(trace, [SEND]))
 /** Measures from the last byte received. */
 function heard(trace: Trace): number {
-  const end = rowOf(trace, [DROPPED])
+  const end = eventOf(trace, [DROPPED])
   let last = Number.NaN
-  for (let row = 0; row < end; row++) if (kindOf(trace, row) === RECEIVE) last = timeOfRow(trace, row)
+  for (let event = 0; event < end; event++) if (kindOf(trace, event) === RECEIVE) last = timeOf(trace, event)
   return last
 }
 
@@ -140,7 +140,7 @@ const cases: { readonly [scenario: string]: (params: Params) => Case | string } 
       { ...arp, at: 20 },
     ],
     kernel: kernelOf(6, linear),
-    from: (trace) => at(trace, rowOf(trace, [CONNECT], rowOf(trace, [REFUSED]))),
+    from: (trace) => at(trace, eventOf(trace, [CONNECT], eventOf(trace, [REFUSED]))),
     to: [UNREACHABLE],
   }),
   router_rejects: ({ reply }) =>
@@ -200,16 +200,16 @@ function traceAt({ faults, kernel = {}, asked = patient }: Case, phase: number, 
 function modeled(each: Case, phase: number, until: number): { readonly outcome: string; readonly ms: number } {
   const trace = traceAt(each, phase, until)
   const from = each.from(trace)
-  let end = rowOf(trace, each.to ?? ENDS)
-  while (end >= 0 && timeOfRow(trace, end) < from) end = rowOf(trace, each.to ?? ENDS, end + 1)
+  let end = eventOf(trace, each.to ?? ENDS)
+  while (end >= 0 && timeOf(trace, end) < from) end = eventOf(trace, each.to ?? ENDS, end + 1)
   return { outcome: each.outcome ?? errnoOf(trace, end), ms: at(trace, end) - from }
 }
 
-function errnoOf(trace: Trace, row: number): string {
-  const what = row < 0 ? -1 : kindOf(trace, row)
+function errnoOf(trace: Trace, event: EventIndex): string {
+  const what = event < 0 ? -1 : kindOf(trace, event)
   if (what === KERNEL_TIMEOUT) return 'ETIMEDOUT'
   if (what === REFUSED) return 'ECONNREFUSED'
-  return what === UNREACHABLE || what === DROPPED ? (wordAt(trace, row, 'error') ?? '') : 'PENDING'
+  return what === UNREACHABLE || what === DROPPED ? (wordAt(trace, event, 'error') ?? '') : 'PENDING'
 }
 
 const named = measured.map((each) => [`${each.scenario} ${JSON.stringify(each.params)}`, each] as const)
@@ -253,7 +253,7 @@ describe('measured Linux behavior', () => {
   })
 
   test('an idle connection stays open when all packets are dropped', () =>
-    expect(rowOf(traceAt({ faults: [{ at: IDLE }], from: connect }, 0, 20_000), ENDS)).toBe(-1))
+    expect(eventOf(traceAt({ faults: [{ at: IDLE }], from: connect }, 0, 20_000), ENDS)).toBe(-1))
 
   test('a router rejects 12 simultaneous attempts: 6 at 0 s, 1 at 1 s, 2 at 3 s and 3 at 7 s', () => {
     const limit = new IcmpLimit()

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { textsOf } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { rowsOfKind, subjectAt, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { eventsOfKind, subjectAt, timeOf } from '../../src/base/core/trace/trace.ts'
 import { parse, run } from '../../src/entry/library/index.ts'
 import { DROPPED } from '../../src/simulation/client/trace/events.ts'
 
@@ -15,9 +15,9 @@ describe('connections.max.idle.ms of a broker', () => {
   const limited = (limit) => ({ kafka: '3.9', config: { broker: { 'connections.max.idle.ms': limit } } })
   const file = (workload, ...variants) => ({ lab: 'requests', until: '5 min', world: { nodes: 1, workload }, variants })
   const closesIn = (trace) =>
-    rowsOfKind(trace, DROPPED)
-      .filter((row) => subjectAt(trace, row).node === 1)
-      .map((row) => Math.floor(timeOfRow(trace, row) / 1000))
+    eventsOfKind(trace, DROPPED)
+      .filter((event) => subjectAt(trace, event).node === 1)
+      .map((event) => Math.floor(timeOf(trace, event) / 1000))
 
   test('counts from the last request, and only in its variant', () =>
     expect(

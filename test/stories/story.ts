@@ -3,16 +3,17 @@
 
 import { chooseMainMeasure, comparedOf } from '../../src/analysis/results/measures.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
-import { notableRows } from '../../src/analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../src/analysis/results/story/notableEvents.ts'
 import { NONE } from '../../src/base/core/trace/eventKinds.ts'
 import {
   declarationOf,
+  type EventIndex,
   fieldAt,
   restFieldsOf,
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../src/base/core/trace/trace.ts'
 import { words } from '../../src/base/core/trace/words.ts'
 
@@ -29,7 +30,7 @@ export function storyOf(run: Run): string {
     ...analysisLines(run, variant),
     ...eventLines(
       trace,
-      run.readings[variant][chooseMainMeasure(run)]?.row ?? -1,
+      run.readings[variant][chooseMainMeasure(run)]?.event ?? -1,
       Math.floor(MAX_EVENTS / run.traces.length),
     ),
   ])
@@ -71,23 +72,26 @@ function analysisLines(run: Run, variant: number): string[] {
 
 /** `>` marks the event of the result. Without one, these are the last events. */
 function eventLines(trace: Trace, result: number, count: number): string[] {
-  const rows = [...notableRows(trace)]
-  const next = result < 0 ? -1 : rows.findIndex((row) => row > result)
-  const end = next < 0 ? rows.length : Math.max(next + EVENTS_AFTER_RESULT, count)
-  return rows
+  const events = [...notableEvents(trace)]
+  const next = result < 0 ? -1 : events.findIndex((event) => event > result)
+  const end = next < 0 ? events.length : Math.max(next + EVENTS_AFTER_RESULT, count)
+  return events
     .slice(0, end)
     .slice(-count)
-    .map((row) => `${row === result ? '>' : ' '}${String(timeOfRow(trace, row)).padStart(7)}  ${eventText(trace, row)}`)
+    .map(
+      (event) =>
+        `${event === result ? '>' : ' '}${String(timeOf(trace, event)).padStart(7)}  ${eventText(trace, event)}`,
+    )
 }
 
-function eventText(trace: Trace, row: number): string {
-  const { name, fields, rest } = declarationOf(trace, row)
+function eventText(trace: Trace, event: EventIndex): string {
+  const { name, fields, rest } = declarationOf(trace, event)
   const values = fields.flatMap(([field, type], n) => {
-    const value = type === 'word' ? words[fieldAt(trace, row, n)] : fieldAt(trace, row, n)
-    return type === 'row' || value === NONE || value === '' ? [] : `${field}=${value}`
+    const value = type === 'word' ? words[fieldAt(trace, event, n)] : fieldAt(trace, event, n)
+    return type === 'event' || value === NONE || value === '' ? [] : `${field}=${value}`
   })
-  if (rest && rest !== 'row')
-    values.push(`[${restFieldsOf(trace, row).map((value) => (rest === 'word' ? words[value] : value))}]`)
-  const { setting } = ruleOf(trace, row)
-  return [subjectAt(trace, row).name.padEnd(12), name, ...values, ...(setting ? [`(${setting})`] : [])].join(' ')
+  if (rest && rest !== 'event')
+    values.push(`[${restFieldsOf(trace, event).map((value) => (rest === 'word' ? words[value] : value))}]`)
+  const { setting } = ruleOf(trace, event)
+  return [subjectAt(trace, event).name.padEnd(12), name, ...values, ...(setting ? [`(${setting})`] : [])].join(' ')
 }

@@ -27,8 +27,8 @@ const historyIn = memoize((group, run, variant: number) => historyOf(run, varian
 export function diagramsOf(run, { width = 1025, height = 520, allWithin = undefined, selected = undefined } = {}) {
   const { width: each, maxLifelines } = arrange(run.drawn.length, width)
   const excerpts = run.drawn.map((variant) => {
-    const selectedRow = selected?.variant === variant ? selected.row : undefined
-    const options = { compared: run.compared, maxLifelines, allWithin, selectedRow }
+    const selectedEvent = selected?.variant === variant ? selected.event : undefined
+    const options = { compared: run.compared, maxLifelines, allWithin, selectedEvent }
     return excerptOf(run, historyIn(run.groups[variant], run, variant), options)
   })
   return layOutDiagrams(excerpts, each, height)

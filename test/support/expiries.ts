@@ -1,4 +1,12 @@
-import { hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../src/base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  hasKind,
+  hasRule,
+  kindOf,
+  ruleOf,
+  type Trace,
+  wordAt,
+} from '../../src/base/core/trace/trace.ts'
 import { findExpiredStateTimer } from '../../src/labs/quorum/trace/rows.ts'
 import { CLOSE, POLL } from '../../src/simulation/client/trace/events.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/simulation/cluster/trace/consumerEvents.ts'
@@ -10,29 +18,29 @@ import { REQUEST_TIMEOUT, ROLE } from '../../src/simulation/quorum/trace/events.
 import { BACKOFF_TIMED_OUT } from '../../src/simulation/quorum/trace/rules.ts'
 
 /** Whether an event of a consumer group, or one of `otherKinds`, is the expiry of a timeout. */
-const isGroupExpiry = (trace: Trace, row: number, otherKinds: readonly number[] = []): boolean =>
-  [REMOVED, POLL_TIMEOUT, COMMIT_FAILED, STATE, ...otherKinds].includes(kindOf(trace, row)) &&
-  /timeout|max\.poll\.interval|lag\.time|^tcp_.*retries/.test(ruleOf(trace, row).setting ?? '')
+const isGroupExpiry = (trace: Trace, event: EventIndex, otherKinds: readonly number[] = []): boolean =>
+  [REMOVED, POLL_TIMEOUT, COMMIT_FAILED, STATE, ...otherKinds].includes(kindOf(trace, event)) &&
+  /timeout|max\.poll\.interval|lag\.time|^tcp_.*retries/.test(ruleOf(trace, event).setting ?? '')
 
-function isFailoverExpiry(trace: Trace, row: number): boolean {
-  if (hasKind(trace, row, SESSION) && wordAt(trace, row, 'state') === 'refused') return false
+function isFailoverExpiry(trace: Trace, event: EventIndex): boolean {
+  if (hasKind(trace, event, SESSION) && wordAt(trace, event, 'state') === 'refused') return false
   if (
     [NO_HEARTBEAT_RESPONSE, REGISTRATION_TIMEOUT, HEARTBEAT_TIMEOUT, SHUTDOWN_TIMEOUT].some((rule) =>
-      hasRule(trace, row, rule),
+      hasRule(trace, event, rule),
     )
   )
     return true
-  return isGroupExpiry(trace, row, [SESSION, PARTITION, LOCKED, CLOSE, WAIT_EXPIRED, REMOVED_BY_REPLACED])
+  return isGroupExpiry(trace, event, [SESSION, PARTITION, LOCKED, CLOSE, WAIT_EXPIRED, REMOVED_BY_REPLACED])
 }
 
-const isQuorumExpiry = (trace, row) =>
-  hasKind(trace, row, ROLE)
-    ? findExpiredStateTimer(trace, row) !== undefined
-    : hasKind(trace, row, REQUEST_TIMEOUT) || hasRule(trace, row, BACKOFF_TIMED_OUT)
+const isQuorumExpiry = (trace, event) =>
+  hasKind(trace, event, ROLE)
+    ? findExpiredStateTimer(trace, event) !== undefined
+    : hasKind(trace, event, REQUEST_TIMEOUT) || hasRule(trace, event, BACKOFF_TIMED_OUT)
 
 /** Polls and requests also have the rules of timeouts, but they start a wait. */
-const isClientExpiry = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) !== POLL && /timed-out|expired|gave-up|never-ready|arp-failed/.test(ruleOf(trace, row).id)
+const isClientExpiry = (trace: Trace, event: EventIndex): boolean =>
+  kindOf(trace, event) !== POLL && /timed-out|expired|gave-up|never-ready|arp-failed/.test(ruleOf(trace, event).id)
 
 /** For each timed lab, whether an event is the expiry of a timeout. */
 export const isExpiryIn = {

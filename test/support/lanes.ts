@@ -3,9 +3,10 @@
 import { type SequenceMessage, textOfMessage } from '../../src/analysis/results/sequence.ts'
 import type { Label } from '../../src/base/core/lanes/label.ts'
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
+import type { EventIndex } from '../../src/base/core/trace/trace.ts'
 
-/** One mark. If `row` is omitted, it is numbered automatically. */
-export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]
+/** One mark. If `event` is omitted, it is numbered automatically. */
+export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, event?: EventIndex]
 
 /** A lane and the tracks that it holds, as lines. */
 export type LaneSpec = readonly [
@@ -24,7 +25,7 @@ export function readLabel(text: string): Label {
   return { name, details }
 }
 
-let rows = 0
+let eventCount = 0
 
 function trackOf([mark, ...lines]: readonly [Mark, ...(readonly MarkSpec[])], labels: string[]): Track {
   const sorted = [...lines].sort((a, b) => a[0] - b[0])
@@ -38,7 +39,7 @@ function trackOf([mark, ...lines]: readonly [Mark, ...(readonly MarkSpec[])], la
     to: Float64Array.from(sorted, ([, to]) => to),
     tone: Uint8Array.from(sorted, ([, , tone = 'plain']) => tones.indexOf(tone)),
     label: Uint16Array.from(sorted, ([, , , label]) => labelled(label)),
-    row: Int32Array.from(sorted, ([, , , , row = rows++]) => row),
+    event: Int32Array.from(sorted, ([, , , , event = eventCount++]) => event),
   }
 }
 

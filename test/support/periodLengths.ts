@@ -5,13 +5,13 @@ import type { Run } from '../../src/analysis/results/run.ts'
 import { formatDuration } from '../../src/base/core/text/duration.ts'
 import type { Timer, TimerPeriod } from '../../src/base/core/timers.ts'
 import {
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
-  rowsOfKind,
   ruleOf,
   subjectOf,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
@@ -58,9 +58,9 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
   switch (period.timer) {
     case 'election':
       // A candidate that backs off has no time left to pass on to Unattached. That timer expires before it has an event.
-      if (period.armedRow === period.endRow && hasKind(trace, period.endRow, ROLE))
-        return wordAt(trace, period.endRow, 'from') === 'Unattached'
-      return period.armedRow >= 0 && ruleOf(trace, period.armedRow).id === 'election-inherited'
+      if (period.armedEvent === period.endEvent && hasKind(trace, period.endEvent, ROLE))
+        return wordAt(trace, period.endEvent, 'from') === 'Unattached'
+      return period.armedEvent >= 0 && ruleOf(trace, period.armedEvent).id === 'election-inherited'
     case 'request':
       // A PRODUCE of librdkafka gets the time that its oldest record has left (rd_kafka_ProduceRequest).
       if (period.input === 'delivery.timeout.ms') return true
@@ -74,7 +74,7 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
         (period.timer === 'reconnect-backoff' && scenario.variants[variant].clients?.producer === 'librdkafka') ||
         (usesPollStart && period.timer === 'retry-backoff') ||
         period.knownDeadlines?.length === 0 ||
-        rowsOfKind(trace, BLOCKED).some((row) => fieldOf(trace, row, 'deadline') === period.deadline)
+        eventsOfKind(trace, BLOCKED).some((event) => fieldOf(trace, event, 'deadline') === period.deadline)
       )
     case 'metadata-age':
       return usesPollStart
@@ -95,11 +95,11 @@ export function hasDeclaredLength(run: Run, variant: number, timer: Timer, perio
   const nominals = nominalsOf(timer, input, read)
   // The oldest clients count the backoff from the start of the attempt (ClusterConnectionStates.canConnect).
   const trace = run.traces[variant]
-  if (timer.id === 'reconnect-backoff' && hasRule(trace, period.armedRow, BACKOFF_FROM_START)) {
-    const start = rowsOfKind(trace, CONNECT).findLast(
-      (row) => row < period.armedRow && subjectOf(trace, row) === subjectOf(trace, period.armedRow),
+  if (timer.id === 'reconnect-backoff' && hasRule(trace, period.armedEvent, BACKOFF_FROM_START)) {
+    const start = eventsOfKind(trace, CONNECT).findLast(
+      (event) => event < period.armedEvent && subjectOf(trace, event) === subjectOf(trace, period.armedEvent),
     )
-    return period.deadline === Math.max(period.armedAt, timeOfRow(trace, start) + read(input))
+    return period.deadline === Math.max(period.armedAt, timeOf(trace, start) + read(input))
   }
   if (isRemainder(run, variant, period)) return isWithin(length, [0, nominals.at(-1)[1]], jitter)
   // Before KIP-91, a batch's time begins after its linger time or its backoff (ProducerBatch.maybeExpire).

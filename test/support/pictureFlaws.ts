@@ -20,11 +20,11 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
   for (const variant of variants) {
     const { tracks, result, captions } = groups[variant].lanes.find(({ kind }) => kind === 'result')
     const [{ from, to }] = tracks
-    const { value = 0, severity = 'none', rows, atLeast, isEndless, never } = run.readings[variant][measure] ?? {}
+    const { value = 0, severity = 'none', events, atLeast, isEndless, never } = run.readings[variant][measure] ?? {}
     // One event can stand for several records.
     const [drawn, expected] =
       result.form === 'count'
-        ? [from.length, value && (rows?.length || 1)]
+        ? [from.length, value && (events?.length || 1)]
         : [from.reduce((sum, at, i) => sum + to[i] - at, 0), severity === 'none' ? 0 : value]
     // If the value is an instant, the bar ends there, and starts with the wait.
     const before =
@@ -94,9 +94,9 @@ function* flawsOfLane(groups, { labels, layout, axis, grips }, g: number, l: num
   const { armedAt, deadline } = timer?.periods.at(-1) ?? {}
   const needsGrip = timer?.input && deadline > armedAt && deadline >= axis.view.from && deadline <= axis.view.to
   if (needsGrip && !grips.some((grip) => grip.y === y)) yield `${id} lacks its grip`
-  const [{ from, row }] = tracks
+  const [{ from, event }] = tracks
   const hit =
-    row[0] >= 0 &&
+    event[0] >= 0 &&
     from[0] >= axis.view.from &&
     from[0] < axis.view.to &&
     hitTest(groups, layout, axis, axis.x(from[0]), y)

@@ -14,7 +14,7 @@ import { detailsOf } from '../../src/analysis/results/text/details.ts'
 import { initialEvent } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
-import type { Trace } from '../../src/base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../src/base/core/trace/trace.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
@@ -41,13 +41,13 @@ export function withTable(run: Run, compared: Compared = chooseCompared(run)): R
 
 /** The report of the library's `analyze` without the advice, whose search takes most of the runs. */
 export function testedReportOf(scenario: Scenario) {
-  const run = runScenario(scenario, { rowLimit: limits.rowsHeadless })
+  const run = runScenario(scenario, { eventLimit: limits.eventsHeadless })
   return reportOf(withTable(run, comparedOf(run)))
 }
 
 /** The headline of a scenario with its second result, and its reason, as plain text. */
-export function headlineTextsOf(scenario: Scenario, compared?: Compared, rowLimit?: number) {
-  const run = runScenario(scenario, { rowLimit })
+export function headlineTextsOf(scenario: Scenario, compared?: Compared, eventLimit?: number) {
+  const run = runScenario(scenario, { eventLimit })
   const pair = compared ?? chooseCompared(run)
   return {
     sentence: [headlineText(headlineOf(run, pair)), ...[secondResultOf(run, pair)?.slice(0, -1) ?? []].flat()].join(
@@ -93,7 +93,7 @@ export function expectCompleteTexts(given: Run): void {
       const event = firstEventOf(run, pair)
       if (!event) continue
       expect(pair).toContain(event.variant)
-      expect(sentence(run.traces[event.variant], event.row)).not.toBe('')
+      expect(sentence(run.traces[event.variant], event.event)).not.toBe('')
     }
   }
 }
@@ -101,12 +101,12 @@ export function expectCompleteTexts(given: Run): void {
 /** Builds the periods and the lane of state of a run synchronously. */
 export const lanesOfRun = (trace: Trace, input: object) => buildLanes(engineFor(input).lanes(trace, input).builder)
 
-export const sentence = (trace: Trace, row: number) => modelOf(trace).events.sentence(trace, row)
+export const sentence = (trace: Trace, event: EventIndex) => modelOf(trace).events.sentence(trace, event)
 
-export const causesOf = (trace: Trace, row: number, scenario?: Scenario, variant = 0) =>
+export const causesOf = (trace: Trace, event: EventIndex, scenario?: Scenario, variant = 0) =>
   modelOf(trace)
-    .events.causes(trace, row, scenario as Scenario, variant)
+    .events.causes(trace, event, scenario as Scenario, variant)
     .map((link) => ({ ...link, description: textOfLink(link) }))
 
-export const decidedBy = (trace: Trace, row: number, scenario: Scenario, variant: number) =>
-  modelOf(trace).events.decided(trace, row, scenario, variant)
+export const decidedBy = (trace: Trace, event: EventIndex, scenario: Scenario, variant: number) =>
+  modelOf(trace).events.decided(trace, event, scenario, variant)

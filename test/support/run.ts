@@ -3,7 +3,7 @@
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { runToEnd } from '../../src/base/core/engine/simulation.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
-import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOf } from '../../src/base/core/trace/trace.ts'
 import { words } from '../../src/base/core/trace/words.ts'
 import { presetOf, presetOfLink, withSourcePreset } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
@@ -24,11 +24,11 @@ export const engineFor = (input: object) => Object.entries(engines).find(([key])
 
 export const modelOf = ({ lab }: { readonly lab: string }) => partOf(lab, 'model')
 
-export const runInputOf = (scenario: Scenario, variant: number, rowLimit?: number) =>
-  modelOf(scenario).compile(scenario, variant, rowLimit)
+export const runInputOf = (scenario: Scenario, variant: number, eventLimit?: number) =>
+  modelOf(scenario).compile(scenario, variant, eventLimit)
 
-export const runInputsOf = (scenario: Scenario, rowLimit?: number) =>
-  scenario.variants.map((_, i) => runInputOf(scenario, i, rowLimit))
+export const runInputsOf = (scenario: Scenario, eventLimit?: number) =>
+  scenario.variants.map((_, i) => runInputOf(scenario, i, eventLimit))
 
 export const beginRun = (input: object) => engineFor(input).begin(input, (input.world ?? input.quorum ?? input).until)
 
@@ -56,17 +56,19 @@ export function presetScenario(id: string, revision = correctedPresets.includes(
 export const latestScenario = (id: string): Scenario => presetScenario(id, presetOf(id)?.revision)
 
 /** The events of these kinds as text, such as `10050 CLOSE broker 1`. `fields` is the number of fields to include. */
-export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): string[] {
-  const rows = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kinds.includes(kindOf(trace, row)))
-  return rows.map((row) => {
-    const declared = declarationOf(trace, row).fields.slice(0, fields)
+export function eventTexts(trace: Trace, kinds: readonly number[], fields = 0): string[] {
+  const events = Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) =>
+    kinds.includes(kindOf(trace, event)),
+  )
+  return events.map((event) => {
+    const declared = declarationOf(trace, event).fields.slice(0, fields)
     const values = declared.map(([, type], n) =>
-      type === 'word' ? words[fieldAt(trace, row, n)] : fieldAt(trace, row, n),
+      type === 'word' ? words[fieldAt(trace, event, n)] : fieldAt(trace, event, n),
     )
     return [
-      timeOfRow(trace, row),
-      declarationOf(trace, row).name,
-      trace.subjects[subjectOf(trace, row)]?.name,
+      timeOf(trace, event),
+      declarationOf(trace, event).name,
+      trace.subjects[subjectOf(trace, event)]?.name,
       ...values,
     ].join(' ')
   })
@@ -76,10 +78,10 @@ const presetScenarios = new Set(labs.flatMap(({ presets }) => presets.map(({ sce
 const runOfPreset = memoize((scenario: Scenario) => runScenario(scenario, { extend: false }))
 
 /** Runs a scenario to its own end only, with a limit on its events if one is given. Tests share the run of a preset. */
-export const runOf = (scenario: Scenario, rowLimit?: number) =>
-  rowLimit === undefined && presetScenarios.has(scenario)
+export const runOf = (scenario: Scenario, eventLimit?: number) =>
+  eventLimit === undefined && presetScenarios.has(scenario)
     ? runOfPreset(scenario)
-    : runScenario(scenario, { rowLimit, extend: false })
+    : runScenario(scenario, { eventLimit, extend: false })
 
 /** A preset with these inputs set in all variants, as the page edits it. */
 export const editedPreset = (id, values) =>

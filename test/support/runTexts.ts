@@ -10,7 +10,7 @@ import { detailsOf } from '../../src/analysis/results/text/details.ts'
 import { transcriptLines } from '../../src/analysis/results/text/transcript.ts'
 import { waitSentenceOf, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
-import { kindOf, ruleOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, ruleOf, timeOf } from '../../src/base/core/trace/trace.ts'
 import { writeHelpOfTimer } from '../../src/base/scenario/helpOfTimer.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
@@ -29,26 +29,26 @@ function stringsIn(value: unknown): string[] {
 }
 
 /** The first 2 events and the last one of each kind and rule. */
-function typicalRows(trace): number[] {
+function typicalEvents(trace): EventIndex[] {
   const groups = new Map<string, number[]>()
-  for (let row = 0; row < trace.rows; row++) {
-    const key = `${kindOf(trace, row)} ${ruleOf(trace, row).id}`
-    groups.set(key, [...(groups.get(key) ?? []).slice(0, 2), row])
+  for (let event = 0; event < trace.eventCount; event++) {
+    const key = `${kindOf(trace, event)} ${ruleOf(trace, event).id}`
+    groups.set(key, [...(groups.get(key) ?? []).slice(0, 2), event])
   }
   return [...groups.values()].flat()
 }
 
-function eventTexts({ model: { events }, scenario, traces }: Run, variant: number, row: number) {
+function eventTexts({ model: { events }, scenario, traces }: Run, variant: number, event: EventIndex) {
   const trace = traces[variant]
-  const { setting, description = [], lead } = events.decided(trace, row, scenario, variant)
-  const { text, effect, companion } = events.milestoneOf(trace, row) ?? {}
+  const { setting, description = [], lead } = events.decided(trace, event, scenario, variant)
+  const { text, effect, companion } = events.milestoneOf(trace, event) ?? {}
   return {
-    event: [events.sentence(trace, row), events.symptomOf?.(trace, row), events.snapText?.(trace, row)],
-    milestone: [text, effect, companion?.text, events.notableOf?.(trace, row)],
-    [`rule ${ruleOf(trace, row).id}`]: events.ruleText(trace, row),
+    event: [events.sentence(trace, event), events.symptomOf?.(trace, event), events.snapText?.(trace, event)],
+    milestone: [text, effect, companion?.text, events.notableOf?.(trace, event)],
+    [`rule ${ruleOf(trace, event).id}`]: events.ruleText(trace, event),
     decided: [setting && `${setting.key}=${setting.value} ${setting.origin}`, toPlainText(description), lead],
     causes: events
-      .causes(trace, row, scenario, variant)
+      .causes(trace, event, scenario, variant)
       .map(({ description, details = [], source }) => [toPlainText(description), toPlainText(details), source]),
   }
 }
@@ -61,13 +61,13 @@ export function textsOfVariant(given: Run, variant: number): RunText[] {
   const run = withLanes(given)
   const { model, scenario, traces, readings } = run
   const [trace, { group }] = [traces[variant], run.variants[variant]]
-  const rows = typicalRows(trace)
+  const events = typicalEvents(trace)
   const cluster = buildCluster(run, variant, group)
-  const instants = [...new Set(rows.flatMap((row) => [timeOfRow(trace, row), timeOfRow(trace, row) + 900]))]
+  const instants = [...new Set(events.flatMap((event) => [timeOf(trace, event), timeOf(trace, event) + 900]))]
   const measures = Object.keys(readings[variant]).filter((id) => readings[variant][id])
   const timers = model.timers(scenario, variant)
   return [
-    ...rows.flatMap((row) => flattened(eventTexts(run, variant, row))),
+    ...events.flatMap((event) => flattened(eventTexts(run, variant, event))),
     ...timers.flatMap((timer) =>
       flattened({ [`timer ${timer.id}`]: timer, [`help ${timer.id}`]: writeHelpOfTimer(scenario, variant, timer) }),
     ),

@@ -9,7 +9,7 @@ import { findPartEnds, isTimed } from '../../src/analysis/results/waits/waitEnds
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import type { TimerPeriod } from '../../src/base/core/timers.ts'
-import { ruleOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { type EventIndex, ruleOf, timeOf } from '../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -72,7 +72,7 @@ function brokenPeriods(run: Run, variant: number, group: LaneGroup): string[] {
   const timers = run.model.timers(run.scenario, variant)
   const names = buildCluster(run, variant, group).nodes.flatMap((node) => [node.name, ...processesOf(node)])
   return group.periods.flatMap((period, n, all) => {
-    const { timer, node, armedAt, deadline, endedAt, end, armedRow, endRow, routine } = period
+    const { timer, node, armedAt, deadline, endedAt, end, armedEvent, endEvent, routine } = period
     return violations(period, {
       'the variant has its timer': timers.some(({ id, absence }) => id === timer && !absence),
       'the cluster has its node': names.includes(node),
@@ -81,7 +81,7 @@ function brokenPeriods(run: Run, variant: number, group: LaneGroup): string[] {
       'it ends within the run': armedAt <= endedAt && endedAt <= trace.until,
       'it does not expire early': end !== 'expired' || endedAt >= deadline,
       'it runs until the end': end !== 'running' || endedAt === trace.until,
-      'its events exist': [armedRow, endRow].every((row) => row >= -1 && row < trace.rows),
+      'its events exist': [armedEvent, endEvent].every((event) => event >= -1 && event < trace.eventCount),
       'its routine comes first': !routine || (routine.from <= armedAt && routine.every >= 0),
     })
   })
@@ -103,10 +103,10 @@ function missingExpiries(run: Run, variant: number, periods: readonly TimerPerio
   const expired = periods.filter(({ end }) => end === 'expired')
   const hasKey = ({ timer }: TimerPeriod, key: string): boolean =>
     timers.some(({ id, input, otherKeys = [] }) => id === timer && [input, ...otherKeys].includes(key))
-  const expiresAt = (at: number, row: number, key: string): boolean =>
+  const expiresAt = (at: number, event: EventIndex, key: string): boolean =>
     expired.some(
       (each) =>
-        (row >= 0 && each.endRow === row) ||
+        (event >= 0 && each.endEvent === event) ||
         (hasKey(each, key) && (each.routine?.from ?? each.deadline) <= at && at <= each.endedAt),
     )
   // A part can end before its backoff does, if the wait gets another reason. A part that waits for a retransmission
@@ -120,18 +120,18 @@ function missingExpiries(run: Run, variant: number, periods: readonly TimerPerio
         (each.routine?.from ?? each.armedAt) < to &&
         from < each.endedAt,
     )
-  const events = [...resultChainOf(run, variant)].filter((row) => isExpiryIn[run.scenario.lab](trace, row))
+  const events = [...resultChainOf(run, variant)].filter((event) => isExpiryIn[run.scenario.lab](trace, event))
   const parts = waitsIn(run, variant)
     .flatMap((wait) => findPartEnds(wait, { ...waitContextOf(run, variant), faults: [] }))
     .filter(isTimed)
   return [
-    ...events.flatMap((row) => {
-      const [at, rule] = [timeOfRow(trace, row), ruleOf(trace, row)]
-      return violations({ row, at, rule }, { 'a period expires with this event': expiresAt(at, row, rule.setting) })
+    ...events.flatMap((event) => {
+      const [at, rule] = [timeOf(trace, event), ruleOf(trace, event)]
+      return violations({ event, at, rule }, { 'a period expires with this event': expiresAt(at, event, rule.setting) })
     }),
     ...parts.flatMap((part) =>
       violations(part, {
-        'a period expires with this part': expiresAt(part.to, part.row, part.rule.setting) || meetsInterval(part),
+        'a period expires with this part': expiresAt(part.to, part.event, part.rule.setting) || meetsInterval(part),
       }),
     ),
   ]

@@ -14,7 +14,7 @@ import {
   NO_EVENT,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -114,7 +114,7 @@ export function findCauseCandidates(
   const sharesOfWait = sumPartsByEnd(parts)
   const shares = isTime ? sharesOfWait : []
   const value = base.readings[measure]?.value ?? 0
-  const event = base.readings[measure]?.row ?? NO_EVENT
+  const event = base.readings[measure]?.event ?? NO_EVENT
   const observed: ObservedWait = { scenario, trace, context, value, event, isTime, shares, findInputs }
 
   const statements = model.statements(trace, scenario, measure)
@@ -176,7 +176,7 @@ function selectSuspects(namedInputs: readonly Input[]): Input[] {
 function findExpiringTimeouts(observed: ObservedWait): Input[] {
   const { trace, value, event, isTime, shares, findInputs } = observed
   // A wait that the lab does not divide is one part, which ends with its event.
-  const endAt = isTime && event !== NO_EVENT ? timeOfRow(trace, event) : 0
+  const endAt = isTime && event !== NO_EVENT ? timeOf(trace, event) : 0
   const ranges = shares.length > 0 ? listLargeShares(observed) : [{ from: endAt - value, to: endAt }]
   return findInputs(ranges.flatMap((range) => listExpiredKeys(observed, range, LARGE_PART * value)))
 }
@@ -184,7 +184,7 @@ function findExpiringTimeouts(observed: ObservedWait): Input[] {
 function findLoweredTimeouts(observed: ObservedWait): Input[] {
   const { scenario, trace, event, findInputs } = observed
   if (event === NO_EVENT) return []
-  const expiredKeys = listExpiredKeys(observed, { from: 0, to: timeOfRow(trace, event) }, 0)
+  const expiredKeys = listExpiredKeys(observed, { from: 0, to: timeOf(trace, event) }, 0)
   return findInputs(expiredKeys).filter((input) => isBelowDefault(scenario, input))
 }
 
@@ -198,14 +198,14 @@ function listExpiredKeys(
   minLengthMs: number,
 ): string[] {
   const keys = new Set<string>()
-  for (let event = 0; event < trace.rows && timeOfRow(trace, event) <= range.to; event++) {
+  for (let event = 0; event < trace.eventCount && timeOf(trace, event) <= range.to; event++) {
     const { setting } = ruleOf(trace, event)
     if (!setting) continue
     // An event that is the expiry of a timeout points to the event that armed, that is, started the timeout. Other
     // events get a start before the run, so that they fall outside of a wait.
     const armingEvent = isTimeoutKey(context.timers, setting) ? armedByOf(trace, event) : NO_EVENT
-    const armedAt = armingEvent === NO_EVENT ? NOT_ARMED_AT : timeOfRow(trace, armingEvent)
-    const lengthMs = timeOfRow(trace, event) - armedAt
+    const armedAt = armingEvent === NO_EVENT ? NOT_ARMED_AT : timeOf(trace, armingEvent)
+    const lengthMs = timeOf(trace, event) - armedAt
     if (armedAt >= range.from && lengthMs >= minLengthMs) keys.add(setting)
   }
   return [...keys]

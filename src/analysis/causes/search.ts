@@ -4,7 +4,7 @@
 // gain of 0.5. But a gain does not prove that the timeout is the cause. The change can be harmful, it can get the work done
 // just before the fault starts, or it can be lucky with this seed. `firstReal` runs further trials to rule those out.
 
-import { NO_EVENT, timeOfRow } from '../../base/core/trace/trace.ts'
+import { NO_EVENT, timeOf } from '../../base/core/trace/trace.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
@@ -98,10 +98,10 @@ export class Search {
     const { scenario, measure, base, trace } = this.subject
     const [after] = yield* this.measure([{ scenario: withChanges(scenario, changes), withTrace: true }])
     if (!after?.trace) return false
-    const eventBefore = base.readings[measure]?.row ?? NO_EVENT
-    const eventAfter = after.readings[measure]?.row ?? NO_EVENT
+    const eventBefore = base.readings[measure]?.event ?? NO_EVENT
+    const eventAfter = after.readings[measure]?.event ?? NO_EVENT
     if (eventBefore === NO_EVENT || eventAfter === NO_EVENT) return false
-    return timeOfRow(trace, eventBefore) !== timeOfRow(after.trace, eventAfter)
+    return timeOf(trace, eventBefore) !== timeOf(after.trace, eventAfter)
   }
 
   /**

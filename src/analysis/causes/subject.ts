@@ -142,8 +142,8 @@ function chooseMeasure({ scenario, base, shown }: BaseRun, id: string): string {
 /** Returns whether a measure counts events, and nothing shows that they stop. */
 function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: string): boolean {
   const reading = base.readings[measure]
-  // Only a count has `rows`.
-  if (base.isSettled || reading?.rows === undefined) return false
+  // Only a count has `events`.
+  if (base.isSettled || reading?.events === undefined) return false
   // `run.longer` is the longer run that is made if the shown one does not settle.
   const laterCount = run.longer?.readings[index][measure]?.value
   return isExtended || laterCount === undefined || laterCount > reading.value
@@ -223,8 +223,8 @@ export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
 
 /** Returns whether a wait fails, and its event is among the events of a count. */
 function isCountedFailure(wait: Reading, count: Reading): boolean {
-  const countedEvents = count.rows ?? [count.row]
-  return wait.fails === true && countedEvents.includes(wait.row)
+  const countedEvents = count.events ?? [count.event]
+  return wait.fails === true && countedEvents.includes(wait.event)
 }
 
 /** Returns whether a subject misses a requirement that the scenario has for its measure. */

@@ -30,7 +30,7 @@ export function scenarioOfClaim(entry: KafkaDocument, claim: Claim, selected: Ev
     ...presetOfClaim(entry, claim).scenario,
     view: {
       compared,
-      selected: [selected.variant, selected.row],
+      selected: [selected.variant, selected.event],
       question: [measure, ...timers].join(),
       moments: [moment, ...(messages ?? [])].join(';'),
       ...(tab && { tab }),

@@ -6,12 +6,13 @@
 
 import {
   declarationOf,
+  type EventIndex,
   fieldOf,
   restFieldsOf,
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../base/core/trace/trace.ts'
 
@@ -23,7 +24,11 @@ export type CandidateNode = {
 }
 
 /** `at` is in ms. The candidates are in the order of the client's list. */
-export type NodeChoice = { readonly row: number; readonly at: number; readonly candidates: readonly CandidateNode[] }
+export type NodeChoice = {
+  readonly event: EventIndex
+  readonly at: number
+  readonly candidates: readonly CandidateNode[]
+}
 
 /** The choices that start a connection. The choice of a node that is ready has no other candidates. */
 export function nodeChoicesOf(trace: Trace): NodeChoice[] {
@@ -31,23 +36,23 @@ export function nodeChoicesOf(trace: Trace): NodeChoice[] {
   let list = trace.series?.firstNodeList ?? []
   /** The time from which the client can connect to a node again, by the node's id. */
   const connectableAt = new Map<number | undefined, number>()
-  for (let row = 0; row < trace.rows; row++) {
-    const kind = declarationOf(trace, row).name
+  for (let event = 0; event < trace.eventCount; event++) {
+    const kind = declarationOf(trace, event).name
     if (kind === 'METADATA') {
-      const updated = restFieldsOf(trace, row)
+      const updated = restFieldsOf(trace, event)
       if (updated.length > 0) list = updated
     } else if (kind === 'STATE') {
-      const isDisconnected = wordAt(trace, row, 'to') === 'DISCONNECTED'
-      connectableAt.set(subjectAt(trace, row).node, isDisconnected ? fieldOf(trace, row, 'until') : Infinity)
-    } else if (kind === 'CHOSEN' && ruleOf(trace, row).id !== 'chosen-ready') {
-      const [at, chosen] = [timeOfRow(trace, row), fieldOf(trace, row, 'node')]
+      const isDisconnected = wordAt(trace, event, 'to') === 'DISCONNECTED'
+      connectableAt.set(subjectAt(trace, event).node, isDisconnected ? fieldOf(trace, event, 'until') : Infinity)
+    } else if (kind === 'CHOSEN' && ruleOf(trace, event).id !== 'chosen-ready') {
+      const [at, chosen] = [timeOf(trace, event), fieldOf(trace, event, 'node')]
       const nodes = list.filter((node) => (connectableAt.get(node) ?? 0) <= at)
       const candidates = nodes.map((node) => ({
         name: trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`,
         isChosen: node === chosen,
         isLast: node === nodes.at(-1),
       }))
-      if (nodes.includes(chosen)) choices.push({ row, at, candidates })
+      if (nodes.includes(chosen)) choices.push({ event, at, candidates })
     }
   }
   return choices

@@ -2,7 +2,7 @@
 
 import type { Readings } from '../../base/core/measure.ts'
 import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
-import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { declarationOf, subjectAt, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -19,7 +19,7 @@ import { endsTooEarly, isOutcomeKnown } from '../results/notes/runLength.ts'
 import { describeIdleFault, untestedIn, withOpenCounts } from '../results/notes/untested.ts'
 import type { ShortResult, VariantResult } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { notableRows } from '../results/story/notableEvents.ts'
+import { notableEvents } from '../results/story/notableEvents.ts'
 import { detailsOf } from '../results/text/details.ts'
 import { formatFigure, normalizeSpaces } from '../results/text/transcript.ts'
 import { namedPartsOf } from '../results/waits/measuredParts.ts'
@@ -173,10 +173,10 @@ function resultReportOf(result: VariantResult, short: ShortResult, details: read
 /** The events of a run, one at a time, because there can be millions. */
 export function* eventReportsOf({ model, traces }: Run, variant: number): Iterable<EventReport> {
   const trace = traces[variant]
-  for (const index of notableRows(trace)) {
+  for (const index of notableEvents(trace)) {
     yield {
       index,
-      at: inTimeUnit(trace, timeOfRow(trace, index)),
+      at: inTimeUnit(trace, timeOf(trace, index)),
       component: subjectAt(trace, index).name,
       kind: declarationOf(trace, index).name,
       text: normalizeSpaces(model.events.sentence(trace, index)),

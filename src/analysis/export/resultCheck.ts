@@ -15,7 +15,7 @@ export const TOO_LONG = 'zzzzz'
 /** For each variant, a hash of its events followed by a hash of its main figure. */
 export const variantDigestsOf = ({ model, scenario, traces }: Run): readonly string[] =>
   traces.map((trace, variant) => {
-    if (trace.ended === 'rows' || trace.rows >= limits.rows) return TOO_LONG
+    if (trace.ended === 'rows' || trace.eventCount >= limits.events) return TOO_LONG
     const { headline } = model.resultOf(trace, scenario, variant)
     return shortHash(String(trace.digest), EVENTS_LENGTH) + shortHash(String(headline), FIGURE_LENGTH)
   })

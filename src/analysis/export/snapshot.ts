@@ -1,5 +1,6 @@
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import type { ShownRun } from '../results/view.ts'
@@ -21,7 +22,7 @@ export type Snapshot = ShownRun & {
   readonly range: Range
   readonly axis: 'elastic' | 'linear'
   readonly cursor: number
-  readonly selected: { readonly variant: number; readonly row: number } | undefined
+  readonly selected: { readonly variant: number; readonly event: EventIndex } | undefined
   readonly allMessages: boolean
   /** The link, with the result check. Undefined if the scenario is too long for a link. */
   readonly url: string | undefined

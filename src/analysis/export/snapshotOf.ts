@@ -5,7 +5,7 @@
 // file makes the same choice as the page does when it opens the link. The result is a `Snapshot`. All times are in ms.
 
 import { clipRange, type Range } from '../../base/core/range.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { timeOf } from '../../base/core/trace/trace.ts'
 import { comparedOf } from '../results/measures.ts'
 import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
@@ -65,7 +65,7 @@ export function withViewQuestion(run: ShownRun): ShownRun {
 function findStoredEvent(run: ShownRun): EventRef | undefined {
   const selected = run.scenario.view?.selected
   if (!selected) return undefined
-  const event = { variant: selected[0], row: selected[1] }
+  const event = { variant: selected[0], event: selected[1] }
   return hasEvent(run, event) ? event : undefined
 }
 
@@ -84,10 +84,10 @@ function findEventAtPlayhead(run: ShownRun, compared: Compared): EventRef | unde
   const event = run.model.events.eventAt?.(comparedTraces, playheadAt)
   if (!event) return undefined
   // The lab knows only the compared traces, so its `variant` is a position among those.
-  return { variant: variants[event.variant], row: event.row }
+  return { variant: variants[event.variant], event: event.event }
 }
 
-const hasEvent = ({ traces }: ShownRun, event: EventRef): boolean => event.row < traces[event.variant].rows
+const hasEvent = ({ traces }: ShownRun, event: EventRef): boolean => event.event < traces[event.variant].eventCount
 
 /** Returns what the lab has built, the visible lanes, the lane of the faults, and the variants that are drawn. */
 function chooseLanes(
@@ -148,5 +148,5 @@ function chooseCursorTime(
   const followsStory = !isUsersEvent && !isStepBased(run.scenario)
   const storyEvent = followsStory ? storyMomentOf(run, compared, selectedEvent.variant)?.event : undefined
   const event = storyEvent ?? selectedEvent
-  return timeOfRow(run.traces[event.variant], event.row)
+  return timeOf(run.traces[event.variant], event.event)
 }

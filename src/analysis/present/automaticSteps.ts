@@ -6,6 +6,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { invitationAt, isLive } from '../../base/scenario/findPreset.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
@@ -31,7 +32,7 @@ export type AutomaticStep = {
   /** The variant that is told, the step's index among those of that variant, and its last event. */
   readonly variant?: number
   readonly position?: number
-  readonly row?: number | undefined
+  readonly event?: EventIndex | undefined
   /** The milestones that the step tells, alone or folded. */
   readonly milestones?: ToldEvent['milestones']
   readonly tab: Tab
@@ -91,7 +92,7 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   return [first, ...told, ...comparison, { ...situation, ...whole, kind: 'answer' }]
 }
 
-type Moment = Pick<AutomaticStep, 'kind' | 'caption' | 'text' | 'row' | 'milestones'> & { readonly playhead: number }
+type Moment = Pick<AutomaticStep, 'kind' | 'caption' | 'text' | 'event' | 'milestones'> & { readonly playhead: number }
 
 function momentsOf(run: ShownRun, variant: number, steps: readonly ToldEvent[], range: Range): Moment[] {
   const name = asHeading(variantName(run.scenario, variant))
@@ -102,7 +103,7 @@ function momentsOf(run: ShownRun, variant: number, steps: readonly ToldEvent[], 
       kind: 'event',
       caption: `${name} · at ${time}`,
       text: [...new Set(events.map(({ text }) => text))].join(' '),
-      row: events.findLast(({ row }) => row >= 0)?.row,
+      event: events.findLast(({ event }) => event >= 0)?.event,
       playhead: events[events.length - 1].at,
       milestones: events.flatMap(({ milestones }) => milestones),
     }),

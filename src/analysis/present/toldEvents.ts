@@ -15,7 +15,7 @@ import { tell } from '../results/story/sentences.ts'
 import { storyOf } from '../results/story/story.ts'
 import type { ShownRun } from '../results/view.ts'
 
-export type ToldEvent = Pick<Milestone, 'row' | 'at'> & {
+export type ToldEvent = Pick<Milestone, 'event' | 'at'> & {
   readonly text: string
   /** The milestone, after the earlier repeats that are folded into it. */
   readonly milestones: readonly Milestone[]
@@ -46,9 +46,9 @@ export function toldEventsOf(run: ShownRun, variant: number, measureId: string, 
     for (const [index, milestone] of repeats.entries()) repeatNumbers.set(milestone, index + 1)
   }
   return steps.map((step) => {
-    const { row, at, text } = tell(run, variant, getLast(step))
+    const { event, at, text } = tell(run, variant, getLast(step))
     const repeatNumber = repeatNumbers.get(getLast(step)) ?? 1
-    return { row, at, milestones: step, text: describeStep(step, text, repeatNumber) }
+    return { event, at, milestones: step, text: describeStep(step, text, repeatNumber) }
   })
 }
 

@@ -1,13 +1,14 @@
 // What a lab provides for the picture of a state machine. Times are in ms.
 
 import type { Tone } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 
 /** The states from top to bottom. Each has those that can follow it, with the usual timer or message. The most important come first. */
 export type Diagram = { readonly [state: string]: { readonly [next: string]: string } }
 
 export type MachineStep = {
   readonly at: number
-  readonly row: number
+  readonly event: EventIndex
   /** One that the diagram lacks, such as `stopped`, means that the machine does not run. */
   readonly state: string
   readonly tone: Tone

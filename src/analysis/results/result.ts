@@ -2,6 +2,7 @@
 
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { DecidedBy, Rule } from '../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { NoteAction } from './notes/note.ts'
 
 /**
@@ -20,8 +21,8 @@ export type VariantResult = {
   readonly of?: string
   /** Text shown in place of the number, such as `at once` or `never`. */
   readonly word?: string
-  /** The row at which the headline was reached, or -1 if it never was. */
-  readonly row: number
+  /** The event at which the headline was reached, or -1 if it never was. */
+  readonly event: EventIndex
   /** Sentences about counts and mechanisms that no measure has. An empty one is left out. */
   readonly facts: readonly RichText[]
 }
@@ -31,7 +32,7 @@ export type VariantResult = {
  * run. One more link may follow that origin: a consequence of the event, with the label "Later".
  */
 export type CauseLink = {
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   readonly label?: 'Fault' | 'Later' | undefined
   /** One short sentence. After a label, it starts with a small letter. */
@@ -66,7 +67,7 @@ export type LabMilestone = {
   /** An earlier event that this one only repeats, as a retransmission does. The story tells that one. */
   readonly repeats?: number | undefined
   /** An event that is told with this one, such as the first write of a duplicate, or the write of a failed record. */
-  readonly companion?: { readonly row: number; readonly text: string } | undefined
+  readonly companion?: { readonly event: EventIndex; readonly text: string } | undefined
 }
 
 export const textOfLink = ({ label, description }: CauseLink): RichText =>
@@ -134,7 +135,7 @@ export type ComparedVariant = { readonly index: number; readonly name: string }
 export type Compared = readonly [first: number, second?: number]
 
 /** Identifies an event by its variant and its position in that variant's trace. */
-export type EventRef = { readonly variant: number; readonly row: number }
+export type EventRef = { readonly variant: number; readonly event: EventIndex }
 
 export type PresetAnswer = {
   /** Comparisons that must all be true (values.ts): `v1.failed = 0`. */

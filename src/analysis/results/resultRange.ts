@@ -95,8 +95,8 @@ function findFittedEnd(run: Run, compared: Compared, resultRange: Range): number
     const reading = readings[measureId]
     if (!reading || !compared.includes(variant)) continue
     if (reading.atLeast) return run.until
-    // If a count stops growing, the range includes its last occurrence. Only a count has `rows`.
-    const isFinishedCount = reading.rows !== undefined && !reading.isEndless
+    // If a count stops growing, the range includes its last occurrence. Only a count has `events`.
+    const isFinishedCount = reading.events !== undefined && !reading.isEndless
     if (isFinishedCount) endAt = Math.max(endAt, countedAt(run, variant, measureId).at(-1) ?? endAt)
   }
   return endAt

@@ -1,5 +1,7 @@
 // A run as the messages and notes of a sequence diagram. A participant is an index in the trace's subjects.
 
+import type { EventIndex } from '../../base/core/trace/trace.ts'
+
 export type MessageType = {
   /** `Produce`, also for its response, or `SYN`. Empty for a request whose API is not simulated. */
   readonly api: string
@@ -36,7 +38,7 @@ export type SequenceMessage = MessageType & {
   readonly at: number
   /** When it arrives or would have arrived, if the trace says so. */
   readonly endsAt?: number
-  readonly row: number
+  readonly event: EventIndex
   readonly from: number
   readonly to: number
   readonly isLost?: boolean
@@ -45,7 +47,7 @@ export type SequenceMessage = MessageType & {
 }
 
 /** An event to describe at a participant. */
-export type SequenceNote = { readonly row: number; readonly over: number }
+export type SequenceNote = { readonly event: EventIndex; readonly over: number }
 
 /** The time in ms for which a participant holds a request before it responds. `label` is like `waits up to 500 ms`. */
 export type SequenceHold = SequenceNote & { readonly from: number; readonly to: number; readonly label: string }

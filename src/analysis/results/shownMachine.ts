@@ -14,12 +14,12 @@ import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   NO_EVENT,
-  rowsOfKind,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../base/core/trace/trace.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
@@ -31,7 +31,7 @@ import { isStepBased } from './text/instantText.ts'
 import type { ShownRun } from './view.ts'
 
 /** `node` is the name of the selected node or the id of the selected lane. */
-export type MachineChoice = { readonly node?: string | undefined; readonly row?: EventIndex | undefined }
+export type MachineChoice = { readonly node?: string | undefined; readonly event?: EventIndex | undefined }
 
 /** The timer that would end the present wait. `node` runs it, and waits for `peer`. */
 export type AwaitedTimer = { readonly id: string; readonly node: string; readonly peer?: string | undefined }
@@ -65,7 +65,7 @@ export function chooseMachine(run: Run, variant: number, at: number, selection: 
   const allMachines = machinesIn(run, variant)
   const machinesOfNode = allMachines.filter((machine) => isSelectedBy(machine, selection.node))
   const candidates = machinesOfNode.length > 0 ? machinesOfNode : allMachines
-  const machineOfEvent = findMachineOfEvent(run.traces[variant], candidates, selection.row ?? NO_EVENT)
+  const machineOfEvent = findMachineOfEvent(run.traces[variant], candidates, selection.event ?? NO_EVENT)
   return machineOfEvent ?? findLastChanged(candidates, at)
 }
 
@@ -84,10 +84,10 @@ function findMachineOfEvent(
   let event = selectedEvent
   for (let depth = 0; depth <= MAX_CAUSES; depth++) {
     // Event 0 is only the start of the run.
-    if (event <= 0 || event >= trace.rows) return undefined
+    if (event <= 0 || event >= trace.eventCount) return undefined
     const subject = subjectOf(trace, event)
     const machine = machines.find(
-      ({ subjects, steps }) => subjects.includes(subject) || steps.some((step) => step.row === event),
+      ({ subjects, steps }) => subjects.includes(subject) || steps.some((step) => step.event === event),
     )
     if (machine) return machine
     event = causeOf(trace, event)
@@ -98,7 +98,7 @@ function findMachineOfEvent(
 /** Returns the machine whose state changed last before an instant. A later event has a higher index. */
 function findLastChanged(machines: readonly Machine[], at: number): Machine {
   let latest = machines[0]
-  for (const machine of machines) if (stepAt(machine, at).row > stepAt(latest, at).row) latest = machine
+  for (const machine of machines) if (stepAt(machine, at).event > stepAt(latest, at).event) latest = machine
   return latest
 }
 
@@ -138,7 +138,7 @@ function findMachineOfTimer(trace: Trace, machines: readonly Machine[], timer: A
 
 type ActiveFault = { readonly fault: Fault; readonly subject: number }
 
-const listFaultEvents = memoize((trace: Trace) => rowsOfKind(trace, FAULT))
+const listFaultEvents = memoize((trace: Trace) => eventsOfKind(trace, FAULT))
 
 /** Returns the faults that are in force at an instant, each with the subject that it hits. */
 function listActiveFaults({ scenario, traces }: Run, variant: number, at: number): ActiveFault[] {
@@ -147,7 +147,7 @@ function listActiveFaults({ scenario, traces }: Run, variant: number, at: number
   for (const event of listFaultEvents(trace)) {
     const fault = scenario.world.faults[fieldOf(trace, event, 'fault')]
     if (!fault) continue
-    const isInItsTime = timeOfRow(trace, event) <= at && at < (fault.until ?? Infinity)
+    const isInItsTime = timeOf(trace, event) <= at && at < (fault.until ?? Infinity)
     if (isInItsTime && isLasting(scenario, fault)) activeFaults.push({ fault, subject: subjectOf(trace, event) })
   }
   return activeFaults
@@ -167,26 +167,26 @@ const findStoryMomentOnce = memoize(findStoryMoment)
 /** Returns the transition of the timeout that ends most of the wait, or else the latest transition in the story. */
 function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep {
   const trace = run.traces[variant]
-  // A step with a negative `row` is not in the trace.
-  const storySteps = story.steps.filter((storyStep) => storyStep.row >= 0)
+  // A step with a negative `event` is not in the trace.
+  const storySteps = story.steps.filter((storyStep) => storyStep.event >= 0)
   // A lab without time opens at its outcome, so its machine has the last transition.
   const expiries = isStepBased(run.scenario) ? [] : listExpiriesByShare(storySteps)
 
   // Try the expiries first, and then all steps from the last to the first, until one of them changes the state of a
   // machine.
-  for (const { row: event, role } of [...expiries, ...storySteps.toReversed()]) {
+  for (const { event: event, role } of [...expiries, ...storySteps.toReversed()]) {
     for (const machine of machinesIn(run, variant)) {
       let step = transitionOf(trace, machine, event)
       if (!step && role === 'expiry') step = findFailureAfter(trace, machine, event)
-      if (step) return { machine, step, event: { variant, row: step.row } }
+      if (step) return { machine, step, event: { variant, event: step.event } }
     }
   }
 
   // Nothing in the story is a transition, so this shows the state at its main step.
   const mainStep = expiries.at(0) ?? storySteps.at(-1)
   const at = mainStep?.at ?? 0
-  const machine = chooseMachine(run, variant, at, { row: mainStep?.row })
-  return { machine, step: stepAt(machine, at), event: mainStep && { variant, row: mainStep.row } }
+  const machine = chooseMachine(run, variant, at, { event: mainStep?.event })
+  return { machine, step: stepAt(machine, at), event: mainStep && { variant, event: mainStep.event } }
 }
 
 /** Returns the expiries, starting with the one that ends the largest share of the wait, in whole percent. */
@@ -200,19 +200,19 @@ function listExpiriesByShare(storySteps: readonly StoryStep[]): StoryStep[] {
  * client that times out can connect again in the same millisecond.
  */
 export function transitionOf(trace: Trace, { steps }: Machine, event: EventIndex): MachineStep | undefined {
-  const at = timeOfRow(trace, event)
+  const at = timeOf(trace, event)
   return steps.find((step) => {
     const isTransitionAtThatTime = step.at === at && step.from !== undefined
-    return isTransitionAtThatTime && (step.row === event || causeOf(trace, step.row) === event)
+    return isTransitionAtThatTime && (step.event === event || causeOf(trace, step.event) === event)
   })
 }
 
 /** Returns the transition that a timeout causes through a message, as when a consumer leaves after its poll timeout. */
 function findFailureAfter(trace: Trace, { steps }: Machine, expiryEvent: EventIndex): MachineStep | undefined {
-  const nextFailure = steps.find((step) => step.isFailure && step.row > expiryEvent)
+  const nextFailure = steps.find((step) => step.isFailure && step.event > expiryEvent)
   if (!nextFailure) return undefined
   // Follow the failure's causes back in time, to see whether they pass through the expiry.
-  let cause = nextFailure.row
+  let cause = nextFailure.event
   for (let depth = 0; depth < MAX_CAUSES && cause > expiryEvent; depth++) cause = causeOf(trace, cause)
   return cause === expiryEvent ? nextFailure : undefined
 }

@@ -11,7 +11,15 @@ import { assert } from '../../base/core/assert.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
-import { declarationOf, fieldAt, ruleOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import {
+  declarationOf,
+  type EventIndex,
+  fieldAt,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOf,
+} from '../../base/core/trace/trace.ts'
 import { words } from '../../base/core/trace/words.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -29,10 +37,10 @@ export type Moments = { readonly [name: string]: string }
 export type ValueSource = { readonly run: Run; readonly moments?: Moments | undefined }
 
 /** What a pattern can name. */
-function termsOf(trace: Trace, row: number): string[] {
-  const { name, fields } = declarationOf(trace, row)
-  const own = fields.flatMap(([, type], n) => (type === 'word' ? words[fieldAt(trace, row, n)] : []))
-  return [name, ruleOf(trace, row).id, trace.subjects[subjectOf(trace, row)]?.name ?? '', ...own]
+function termsOf(trace: Trace, event: EventIndex): string[] {
+  const { name, fields } = declarationOf(trace, event)
+  const own = fields.flatMap(([, type], n) => (type === 'word' ? words[fieldAt(trace, event, n)] : []))
+  return [name, ruleOf(trace, event).id, trace.subjects[subjectOf(trace, event)]?.name ?? '', ...own]
 }
 
 /** The run lacks a value or an event that an expression names. */
@@ -56,11 +64,11 @@ function parsePattern(text: string): Pattern {
 }
 
 /** The search starts at `from` ms. */
-function rowMatching(trace: Trace, { terms, nth }: Pattern, from = 0): number | undefined {
+function eventMatching(trace: Trace, { terms, nth }: Pattern, from = 0): EventIndex | undefined {
   let matches = 0
-  for (let row = 0; row < trace.rows; row++) {
-    const own = timeOfRow(trace, row) < from ? [] : termsOf(trace, row)
-    if (terms.every((term) => own.includes(term)) && ++matches === nth) return row
+  for (let event = 0; event < trace.eventCount; event++) {
+    const own = timeOf(trace, event) < from ? [] : termsOf(trace, event)
+    if (terms.every((term) => own.includes(term)) && ++matches === nth) return event
   }
   return undefined
 }
@@ -71,22 +79,26 @@ export function eventOf(name: string, source: ValueSource): EventRef {
   assert(text !== undefined, `there is no moment ${name}`)
   const pattern = parsePattern(text)
   const { variant = 0, after } = pattern
-  const row = rowMatching(source.run.traces[variant], pattern, after === undefined ? 0 : timeOf(after, source))
-  if (row === undefined) throw new NoValueError(`the run has no event for the moment ${name}`)
-  return { variant, row }
+  const event = eventMatching(
+    source.run.traces[variant],
+    pattern,
+    after === undefined ? 0 : timeOfMoment(after, source),
+  )
+  if (event === undefined) throw new NoValueError(`the run has no event for the moment ${name}`)
+  return { variant, event }
 }
 
-/** The rows of the question's moments that a variant has. Here, a pattern without a variant is about each. */
-export const askedRowsOf = ({ question, traces }: Run, variant: number): number[] =>
+/** The events of the question's moments that a variant has. Here, a pattern without a variant is about each. */
+export const askedEventsOf = ({ question, traces }: Run, variant: number): EventIndex[] =>
   (question?.moments ?? [])
     .map(parsePattern)
     .filter((pattern) => (pattern.variant ?? variant) === variant)
-    .flatMap((pattern) => rowMatching(traces[variant], pattern) ?? [])
+    .flatMap((pattern) => eventMatching(traces[variant], pattern) ?? [])
 
 /** In ms. */
-function timeOf(name: string, source: ValueSource): number {
-  const { variant, row } = eventOf(name, source)
-  return timeOfRow(source.run.traces[variant], row)
+function timeOfMoment(name: string, source: ValueSource): EventIndex {
+  const { variant, event } = eventOf(name, source)
+  return timeOf(source.run.traces[variant], event)
 }
 
 export type Amount = { readonly value: number; readonly isTime: boolean; readonly atLeast?: boolean }
@@ -106,7 +118,7 @@ export function amountIn(expression: string, source: ValueSource): Amount {
   const typed = parseTypedNumber(expression, { unit: 'ms', name: '' })
   if ('value' in typed) return { value: typed.value, isTime: /[a-z]$/.test(expression) }
   const [, number, id] = /^v(\d)\.(.+)$/.exec(expression) ?? []
-  if (id === undefined) return { value: timeOf(expression, source), isTime: true }
+  if (id === undefined) return { value: timeOfMoment(expression, source), isTime: true }
   const { scenario, readings } = source.run
   const variant = Number(number) - 1
   const reading = readings[variant][id]

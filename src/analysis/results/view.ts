@@ -7,7 +7,7 @@
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Reading } from '../../base/core/measure.ts'
 import { clipRange, findCoveringRange, lengthOf, type Range } from '../../base/core/range.ts'
-import { type EventIndex, timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
@@ -58,7 +58,7 @@ export function initialEvent(run: Run, [first, second = first]: Compared): Event
   const event = findKeyEvent(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
   // After an edit, a kept question can have no event any more. Another result then says more than the start of the run.
   if (event === START_OF_RUN && run.question) return initialEvent({ ...run, question: undefined }, [first, second])
-  return { variant, row: event }
+  return { variant, event: event }
 }
 
 const occurs = (reading: Reading | undefined): boolean => reading !== undefined && reading.severity !== 'none'
@@ -72,11 +72,11 @@ function hasMore(reading: Reading | undefined, other: Reading | undefined): bool
 
 /** Returns the event that explains a measure: the lab's choice, the end of the longest part of its wait, or its own event. */
 export function findKeyEvent(run: Run, variant: number, measureId: string): EventIndex {
-  const chosenByLab = run.model.keyRow?.(run.traces[variant], run.scenario, variant, measureId)
+  const chosenByLab = run.model.keyEvent?.(run.traces[variant], run.scenario, variant, measureId)
   const reading = run.readings[variant][measureId]
   // A wait that fails is explained by its failure, and not by its parts.
   const longestPart = reading?.fails ? undefined : sharesOf(partsOf(waitsIn(run, variant), measureId)).at(0)
-  const event = chosenByLab ?? longestPart?.row ?? reading?.row ?? START_OF_RUN
+  const event = chosenByLab ?? longestPart?.event ?? reading?.event ?? START_OF_RUN
   // A reading or a part without an event has -1.
   return Math.max(event, START_OF_RUN)
 }
@@ -84,10 +84,10 @@ export function findKeyEvent(run: Run, variant: number, measureId: string): Even
 /** Returns an event together with its causes, and its variant as `group`. The run must have the event. */
 export function collectCauseEvents(
   { model, scenario, traces }: Run,
-  { variant, row: event }: EventRef,
-): { readonly group: number; readonly rows: ReadonlySet<EventIndex> } {
+  { variant, event: event }: EventRef,
+): { readonly group: number; readonly events: ReadonlySet<EventIndex> } {
   const causes = model.events.causes(traces[variant], event, scenario, variant)
-  return { group: variant, rows: new Set([event, ...causes.map((cause) => cause.row)]) }
+  return { group: variant, events: new Set([event, ...causes.map((cause) => cause.event)]) }
 }
 
 /** Returns the range to show first, with the faults, the result and the initial event. Undefined means the whole run. */
@@ -157,9 +157,9 @@ function listQuestionRanges(run: Run, compared: Compared): Range[] {
 
 /** The playhead starts on the initial event. If that is outside the range, this adds its variant's suggestion, or its time. */
 function extendToInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {
-  const { variant, row: event } = initialEvent(run, compared)
+  const { variant, event: event } = initialEvent(run, compared)
   const trace = run.traces[variant]
-  const eventAt = event < trace.rows ? timeOfRow(trace, event) : 0
+  const eventAt = event < trace.eventCount ? timeOf(trace, event) : 0
   const containsEvent = ({ from, to }: Range): boolean => from <= eventAt && eventAt <= to
   if (containsEvent(range)) return range
   const suggestion = run.variants[variant].opens

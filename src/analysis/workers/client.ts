@@ -96,7 +96,7 @@ export function createWorkerClient(
     if (response.kind !== 'ran' || warmLabs.has(request.plan.lab)) return
     // A request with a `trial` draws a run of a review. The review's own workers need all cores, so there is no warm-up.
     if (request.trial) return
-    const eventCount = response.outcome.traces.reduce((sum, trace) => sum + trace.rows, 0)
+    const eventCount = response.outcome.traces.reduce((sum, trace) => sum + trace.eventCount, 0)
     if (eventCount < WARM_UP_MIN_EVENTS || eventCount > WARM_UP_MAX_EVENTS) return
     warmLabs.add(request.plan.lab)
     warmUpTimer = setTimeout(() => worker?.postMessage({ ...request, kind: 'warm up' }), WARM_UP_AFTER_IDLE_MS)

@@ -16,8 +16,8 @@ type KeptRun = {
 /** The last run of each variant. */
 const kept: KeptRun[] = []
 
-/** An engine that does not repeat a run of fewer than `maxRows` events, if the request has a fixed length. */
-export function reusingRuns(engine: LabEngine, { kind, plan, trial }: WorkerRequest, maxRows: number): LabEngine {
+/** An engine that does not repeat a run of fewer than `maxEvents` events, if the request has a fixed length. */
+export function reusingRuns(engine: LabEngine, { kind, plan, trial }: WorkerRequest, maxEvents: number): LabEngine {
   if (kind !== 'run' || trial || plan.until === 'auto' || plan.openInputs) return engine
   const begin: LabEngine['begin'] = (input, until, ...options): Simulation => {
     const variant = plan.inputs.indexOf(input)
@@ -28,7 +28,7 @@ export function reusingRuns(engine: LabEngine, { kind, plan, trial }: WorkerRequ
     const simulation = engine.begin(input, until, ...options)
     const finish = (): { readonly trace: Trace } => {
       const { trace } = simulation.finish()
-      if (trace.rows < maxRows) kept[variant] = { key, trace, steps }
+      if (trace.eventCount < maxEvents) kept[variant] = { key, trace, steps }
       return { trace }
     }
     const advance = (entries: number): boolean => {

@@ -7,7 +7,7 @@
 
 import type { Simulation } from '../../base/core/engine/simulation.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
-import { type EventIndex, kindOf, NO_EVENT, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, NO_EVENT, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { ENTRIES_PER_STEP, reachesLimit } from '../../base/runs/outcome.ts'
 import { inputOfTrace, type Plan } from '../../base/runs/plan.ts'
@@ -100,15 +100,15 @@ function takeStateLanes(run: RunOutput, longerRun: RunOutput): RunOutput {
  */
 function keepSharedEvents(lane: Lane, trace: Trace, longerTrace: Trace): Lane {
   function isShared(event: EventIndex): boolean {
-    const isInTrace = event >= 0 && event < trace.rows
+    const isInTrace = event >= 0 && event < trace.eventCount
     if (!isInTrace) return false
-    const hasSameTime = timeOfRow(trace, event) === timeOfRow(longerTrace, event)
+    const hasSameTime = timeOf(trace, event) === timeOf(longerTrace, event)
     return hasSameTime && kindOf(trace, event) === kindOf(longerTrace, event)
   }
 
   const tracks = lane.tracks.map((track) => {
-    const eventsOfMarks = track.row.map((event) => (isShared(event) ? event : NO_EVENT))
-    return { ...track, row: eventsOfMarks }
+    const eventsOfMarks = track.event.map((event) => (isShared(event) ? event : NO_EVENT))
+    return { ...track, event: eventsOfMarks }
   })
   return { ...lane, tracks }
 }

@@ -36,8 +36,8 @@ const source: PictureSource = {
 
 /** Returns the event that a click on a node or a message selects, or `NO_EVENT` for any other target. */
 function findClickedEvent(target: ClickTarget, at: number): EventIndex {
-  if ('node' in target) return target.node.node.rowAt(at)
-  if ('message' in target) return target.message.row
+  if ('node' in target) return target.node.node.eventAt(at)
+  if ('message' in target) return target.message.event
   return NO_EVENT
 }
 
@@ -55,7 +55,7 @@ export default function ClusterView({ run, isEditable, canBreak, children }: Pro
     const clickedEvent = findClickedEvent(target, at)
     changeView({
       playhead: at,
-      ...(clickedEvent >= 0 && { selected: { variant, row: clickedEvent }, isSelectionAutomatic: false }),
+      ...(clickedEvent >= 0 && { selected: { variant, event: clickedEvent }, isSelectionAutomatic: false }),
       ...('node' in target && { node: target.node.node.name }),
     })
     const { details, ...edits } = detailsOf(run, variant, target, at)

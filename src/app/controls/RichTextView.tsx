@@ -1,16 +1,21 @@
 import { Fragment, type KeyboardEvent } from 'react'
 import type { RichText, TextPiece } from '../../base/core/text/richText.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 
 type Props = {
   readonly richText: RichText
   /** Called when a link to an event is activated. Without it, links render as plain text. */
-  readonly onRow?: (row: number) => void
+  readonly onEvent?: (event: EventIndex) => void
 }
 
 /** Renders rich text: code, bold text, and numbers or words that link to events. */
-export function RichTextView({ richText, onRow }: Props) {
+export function RichTextView({ richText, onEvent }: Props) {
   return richText.map((part, index) => (
-    <PartView key={index} part={index > 0 && endsInDigit(richText[index - 1]) ? withUnit(part) : part} onRow={onRow} />
+    <PartView
+      key={index}
+      part={index > 0 && endsInDigit(richText[index - 1]) ? withUnit(part) : part}
+      onEvent={onEvent}
+    />
   ))
 }
 
@@ -38,10 +43,11 @@ export function DottedName({ text }: { readonly text: string }) {
   ))
 }
 
-function PartView({ part, onRow }: { readonly part: TextPiece; readonly onRow: Props['onRow'] }) {
+function PartView({ part, onEvent }: { readonly part: TextPiece; readonly onEvent: Props['onEvent'] }) {
   if (typeof part === 'string') return withNonBreakingSpaces(part)
-  const { row, text } = part
-  if (row !== undefined && row >= 0 && onRow !== undefined) return <EventLink text={text} onRow={() => onRow(row)} />
+  const { event, text } = part
+  if (event !== undefined && event >= 0 && onEvent !== undefined)
+    return <EventLink text={text} onEvent={() => onEvent(event)} />
   if (part.as === 'code') {
     return (
       <code>
@@ -54,15 +60,15 @@ function PartView({ part, onRow }: { readonly part: TextPiece; readonly onRow: P
 }
 
 /** An inline link to an event. A button element would wrap as a box, so a following comma could start the next line. */
-function EventLink({ text, onRow }: { readonly text: string; readonly onRow: () => void }) {
+function EventLink({ text, onEvent }: { readonly text: string; readonly onEvent: () => void }) {
   const keyed = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return
     event.preventDefault()
-    onRow()
+    onEvent()
   }
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button element is never part of the line it stands in.
-    <span role="button" tabIndex={0} className="to-row" onClick={onRow} onKeyDown={keyed}>
+    <span role="button" tabIndex={0} className="to-row" onClick={onEvent} onKeyDown={keyed}>
       {withNonBreakingSpaces(text)}
     </span>
   )

@@ -26,8 +26,8 @@ export function NodeChoices({ variant }: { readonly variant: number }) {
           </span>
         )}
       </p>
-      {choices.slice(0, MAX_CHOICES).map(({ row, at, candidates }) => (
-        <div key={row} className="node-choice">
+      {choices.slice(0, MAX_CHOICES).map(({ event, at, candidates }) => (
+        <div key={event} className="node-choice">
           <strong>{at === 0 ? '0 s' : formatResultDuration(at, false)}</strong>
           <ol>
             {candidates.map((candidate) => (

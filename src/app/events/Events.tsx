@@ -6,7 +6,7 @@ import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
 import type { Range } from '../../base/core/range.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import { useDifferingRows } from '../results/differences.ts'
+import { useDifferingEvents } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type AppState, type EventRef, type StoredRun, useAppState } from '../state/state.ts'
 import { cursorTime, eventAtCursor, selectEvent } from '../state/view/view.ts'
@@ -52,7 +52,7 @@ function EventsOfRun({ run }: { readonly run: StoredRun }) {
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
     return { ...filter, topic, variant, within: marked }
   }, [filter, topics, variants, marked])
-  const differing = useDifferingRows(run)
+  const differing = useDifferingEvents(run)
   const only = useAppState((state) => state.view.chosen.only) && differing
   const end = useDeferredValue(useAppState(listedUntil))
   const passing = useMemo(() => {
@@ -73,12 +73,12 @@ function EventsOfRun({ run }: { readonly run: StoredRun }) {
     [run, found, wanted, end],
   )
   const place = useDeferredValue(useAppState((state) => eventAtCursor(state)))
-  const here = place ? lineAt(run, events, place.variant, place.row) : -1
+  const here = place ? lineAt(run, events, place.variant, place.event) : -1
   const cycle = (direction: 1 | -1) => {
     // Enter searches for the field's current text, even if the deferred list still shows the previous matches.
     const list = wanted === text ? events : passing
     const finds = wanted === text ? found : matchingLines(run, passing, text)
-    const from = place ? lineAt(run, list, place.variant, place.row) : -1
+    const from = place ? lineAt(run, list, place.variant, place.event) : -1
     const next =
       direction === 1
         ? (finds.find((line) => line > from) ?? finds[0])
@@ -129,7 +129,7 @@ function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => v
   return [limited ? brush : undefined, setLimited]
 }
 
-/** Matches all rows, including polls and random draws. */
+/** Matches all events, including polls and random draws. */
 const everything: EventFilter = { ...noFilter, topic: 'everything' }
 
 /** How many matches the filter hides. Counted only when the search has no visible match. */
@@ -148,8 +148,8 @@ function HiddenMatches({ count, onShow }: { readonly count: number; readonly onS
 }
 
 function selectLine(run: StoredRun, events: EventList, line: number): void {
-  const { variant, row } = lineOf(run, events, line)
-  selectEvent(variant, row)
+  const { variant, event } = lineOf(run, events, line)
+  selectEvent(variant, event)
 }
 
 /** The user's root font size relative to 16 px. */
@@ -163,7 +163,7 @@ const OVERSCAN_LINES = 6
 type LinesProps = {
   readonly run: StoredRun
   readonly events: EventList
-  /** Per variant, the rows that have no match in the other compared variant. */
+  /** Per variant, the events that have no match in the other compared variant. */
   readonly differing: readonly Uint8Array[] | undefined
   readonly here: number
   readonly place: EventRef | undefined
@@ -216,7 +216,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
             run={run}
             events={events}
             line={line}
-            differs={differing?.[events.variant[line]]?.[events.row[line]] === 1}
+            differs={differing?.[events.variant[line]]?.[events.event[line]] === 1}
             chosen={line === here}
             exact={isExact(events, line, place)}
             wanted={wanted}
@@ -229,7 +229,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
 }
 
 const isExact = (events: EventList, line: number, place: EventRef | undefined): boolean =>
-  events.variant[line] === place?.variant && events.row[line] === place?.row
+  events.variant[line] === place?.variant && events.event[line] === place?.event
 
 /** The scroll offset that centers a line, or undefined if the line is already visible. */
 function scrollTopFor(top: number, height: number, line: number): number | undefined {
@@ -265,7 +265,7 @@ type LineProps = {
 }
 
 function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
-  const { variant, row, at, description } = lineOf(run, events, line)
+  const { variant, event, at, description } = lineOf(run, events, line)
   const name = variantName(run.scenario, variant)
   const chosenClass = exact ? 'line chosen' : 'line near'
   return (
@@ -280,7 +280,7 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       tabIndex={-1}
       title={description}
       style={{ top: line * LINE_HEIGHT }}
-      onClick={() => selectEvent(variant, row)}
+      onClick={() => selectEvent(variant, event)}
     >
       <span className="at">{formatExactInstant(run.scenario, at)}</span>{' '}
       {run.variants.length > 1 && (

@@ -2,7 +2,7 @@
 
 import type { Range } from '../../base/core/range.ts'
 import { isQuiet, isRoutine } from '../../base/core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, firstEventFrom, kindOf, subjectOf, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import type { StoredRun } from '../state/state.ts'
 
 export type EventFilter = {
@@ -20,10 +20,10 @@ export const noFilter: EventFilter = { topic: 'events', subject: undefined, vari
 /** The filter with which the list opens. */
 export const mainEvents: EventFilter = { ...noFilter, topic: 'main' }
 
-/** The listed rows, stored as columns. `more` is the number of rows cut off at the end. */
+/** The listed events, stored as columns. `more` is the number of events cut off at the end. */
 export type EventList = {
   readonly variant: Uint8Array
-  readonly row: Int32Array
+  readonly event: Int32Array
   readonly length: number
   readonly more: number
 }
@@ -31,47 +31,47 @@ export type EventList = {
 /** Roughly the most lines that browsers can scroll through. */
 const MAX_LINES = 400_000
 
-/** Lists the events that pass a filter. `only` is a mask per variant, with 1 for each row that may be listed. */
+/** Lists the events that pass a filter. `only` is a mask per variant, with 1 for each event that may be listed. */
 export function listEvents(run: StoredRun, filter: EventFilter, only?: readonly Uint8Array[]): EventList {
   const traces = run.traces
   const passing = traces.map((_, variant) =>
-    (filter.variant ?? variant) === variant ? rowsPassing(run, variant, filter, only?.[variant]) : new Int32Array(0),
+    (filter.variant ?? variant) === variant ? eventsPassing(run, variant, filter, only?.[variant]) : new Int32Array(0),
   )
-  const total = passing.reduce((sum, rows) => sum + rows.length, 0)
+  const total = passing.reduce((sum, events) => sum + events.length, 0)
   const length = Math.min(total, MAX_LINES)
   return { ...mergeByTime(traces, passing, length), length, more: total - length }
 }
 
 /** A list that contains only the given lines. */
-export const onlyLines = ({ variant, row, more }: EventList, lines: readonly number[]): EventList => ({
+export const onlyLines = ({ variant, event, more }: EventList, lines: readonly number[]): EventList => ({
   variant: Uint8Array.from(lines, (line) => variant[line]),
-  row: Int32Array.from(lines, (line) => row[line]),
+  event: Int32Array.from(lines, (line) => event[line]),
   length: lines.length,
   more,
 })
 
 /** A routine event is a main one if a result is read at it, or if it is part of a story, as a record that fails is. */
-function isMain({ model: { events }, traces, readings }: StoredRun, variant: number): (row: number) => boolean {
+function isMain({ model: { events }, traces, readings }: StoredRun, variant: number): (event: EventIndex) => boolean {
   const trace = traces[variant]
-  const results = new Set(Object.values(readings[variant]).map((reading) => reading?.row))
-  return (row) => {
-    const kind = kindOf(trace, row)
+  const results = new Set(Object.values(readings[variant]).map((reading) => reading?.event))
+  return (event) => {
+    const kind = kindOf(trace, event)
     if (!isRoutine(kind)) return !isQuiet(kind)
-    const milestone = events.milestoneOf(trace, row)
+    const milestone = events.milestoneOf(trace, event)
     const isTold = milestone !== undefined && (milestone.role !== 'end' || milestone.isFailure === true)
-    return isTold || results.has(row) || events.symptomOf?.(trace, row) !== undefined
+    return isTold || results.has(event) || events.symptomOf?.(trace, event) !== undefined
   }
 }
 
-function hasTopic(run: StoredRun, variant: number, topic: string): (row: number) => boolean {
+function hasTopic(run: StoredRun, variant: number, topic: string): (event: EventIndex) => boolean {
   const trace = run.traces[variant]
   if (topic === 'everything') return () => true
   if (topic === mainEvents.topic) return isMain(run, variant)
-  if (topic === noFilter.topic) return (row) => !isQuiet(kindOf(trace, row))
-  return (row) => run.model.events.topicOf(kindOf(trace, row)) === topic
+  if (topic === noFilter.topic) return (event) => !isQuiet(kindOf(trace, event))
+  return (event) => run.model.events.topicOf(kindOf(trace, event)) === topic
 }
 
-function rowsPassing(
+function eventsPassing(
   run: StoredRun,
   variant: number,
   { topic, subject, within }: EventFilter,
@@ -80,43 +80,43 @@ function rowsPassing(
   const trace = run.traces[variant]
   // The first difference between two variants can be a routine event.
   const passes = hasTopic(run, variant, only && topic === mainEvents.topic ? noFilter.topic : topic)
-  const first = within ? firstRowFrom(trace, within.from) : 0
-  const end = within ? firstRowFrom(trace, within.to + 1) : trace.rows
-  const rows = new Int32Array(end - first)
+  const first = within ? firstEventFrom(trace, within.from) : 0
+  const end = within ? firstEventFrom(trace, within.to + 1) : trace.eventCount
+  const events = new Int32Array(end - first)
   let count = 0
-  for (let row = first; row < end; row++) {
-    if (only?.[row] === 0 || !passes(row)) continue
-    if (subject !== undefined && trace.subjects[subjectOf(trace, row)]?.name !== subject) continue
-    rows[count++] = row
+  for (let event = first; event < end; event++) {
+    if (only?.[event] === 0 || !passes(event)) continue
+    if (subject !== undefined && trace.subjects[subjectOf(trace, event)]?.name !== subject) continue
+    events[count++] = event
   }
-  return rows.subarray(0, count)
+  return events.subarray(0, count)
 }
 
-/** Merges the rows by time, then by variant. */
+/** Merges the events by time, then by variant. */
 function mergeByTime(
   traces: readonly Trace[],
   passing: readonly Int32Array[],
   length: number,
-): Pick<EventList, 'variant' | 'row'> {
+): Pick<EventList, 'variant' | 'event'> {
   const variant = new Uint8Array(length)
-  const row = new Int32Array(length)
+  const event = new Int32Array(length)
   const next = passing.map(() => 0)
   for (let line = 0; line < length; line++) {
     const from = earliest(traces, passing, next)
     variant[line] = from
-    row[line] = passing[from][next[from]]
+    event[line] = passing[from][next[from]]
     next[from]++
   }
-  return { variant, row }
+  return { variant, event }
 }
 
 function earliest(traces: readonly Trace[], passing: readonly Int32Array[], next: readonly number[]): number {
   let best = 0
   let bestAt = Number.POSITIVE_INFINITY
   for (let variant = 0; variant < traces.length; variant++) {
-    const row = passing[variant][next[variant]]
-    if (row === undefined) continue
-    const at = timeOfRow(traces[variant], row)
+    const event = passing[variant][next[variant]]
+    if (event === undefined) continue
+    const at = timeOf(traces[variant], event)
     if (at >= bestAt) continue
     best = variant
     bestAt = at
@@ -124,26 +124,26 @@ function earliest(traces: readonly Trace[], passing: readonly Int32Array[], next
   return best
 }
 
-/** The variant, row, time and text of a line. */
+/** The variant, event, time and text of a line. */
 export function lineOf(
   run: StoredRun,
   events: EventList,
   line: number,
-): { variant: number; row: number; at: number; description: string } {
+): { variant: number; event: EventIndex; at: number; description: string } {
   const variant = events.variant[line]
-  const row = events.row[line]
+  const event = events.event[line]
   const trace = run.traces[variant]
-  return { variant, row, at: timeOfRow(trace, row), description: run.model.events.sentence(trace, row) }
+  return { variant, event, at: timeOf(trace, event), description: run.model.events.sentence(trace, event) }
 }
 
-/** The line of a row. If the row is not listed, returns the last line at or before its time, or -1 if there is none. */
-export function lineAt(run: StoredRun, events: EventList, variant: number, row: number): number {
+/** The line of an event. If the event is not listed, returns the last line at or before its time, or -1 if there is none. */
+export function lineAt(run: StoredRun, events: EventList, variant: number, event: EventIndex): number {
   const trace = run.traces[variant]
   if (trace === undefined) return -1
-  const at = row < trace.rows ? timeOfRow(trace, row) : 0
+  const at = event < trace.eventCount ? timeOf(trace, event) : 0
   const end = firstLineAfter(run, events, at)
   for (let line = end - 1; line >= 0; line--) {
-    if (events.variant[line] === variant && events.row[line] === row) return line
+    if (events.variant[line] === variant && events.event[line] === event) return line
     if (lineOf(run, events, line).at < at) break
   }
   return end - 1
@@ -155,7 +155,7 @@ function firstLineAfter(run: StoredRun, events: EventList, at: number): number {
   while (low < high) {
     const middle = (low + high) >>> 1
     const trace = run.traces[events.variant[middle]]
-    if (timeOfRow(trace, events.row[middle]) <= at) low = middle + 1
+    if (timeOf(trace, events.event[middle]) <= at) low = middle + 1
     else high = middle
   }
   return low

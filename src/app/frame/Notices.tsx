@@ -172,7 +172,7 @@ function earlyEndMessages({ traces, scenario }: StoredRun): string[] {
     const at = formatStop(trace)
     if (trace.ended === 'rows')
       return [
-        `${name}: the run was stopped at ${at}, because it reached the limit of ${formatNumber(limits.rows)} events.`,
+        `${name}: the run was stopped at ${at}, because it reached the limit of ${formatNumber(limits.events)} events.`,
       ]
     if (trace.ended === 'steps') return [`${name}: the run was stopped at ${at} after too many polls and requests.`]
     if (trace.ended === 'events an instant')

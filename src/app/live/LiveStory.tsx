@@ -1,6 +1,7 @@
 import { memo, useMemo } from 'react'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { StorySoFar } from '../../drawing/cluster/live/storySoFar.ts'
 import { Steps } from '../results/Steps.tsx'
 import { clusterIn } from '../state/clusters.ts'
@@ -12,7 +13,7 @@ import { useCursor } from '../timeline/cursor/useCursor.ts'
 /** The number of steps that the variants share. */
 const MAX_STEPS = 10
 
-type Props = { readonly run: StoredRun; readonly onEvent: (variant: number, row: number) => void }
+type Props = { readonly run: StoredRun; readonly onEvent: (variant: number, event: EventIndex) => void }
 
 /** The story of each compared variant up to the playhead. */
 export function LiveStory({ run, onEvent }: Props) {
@@ -27,7 +28,7 @@ function VariantStory({ run, variant, limit, onEvent }: Props & { readonly varia
   const story = useMemo(() => new StorySoFar(run, variant, clusterIn(run, variant).activities), [run, variant])
   const now = useCursor()
   const steps = story.stepsAt(now, limit).map((step) => ({ ...step, time: formatPlayedInstant(run, step.at) }))
-  const current = steps.find(({ at, role }) => at === now && role === 'expiry')?.row
+  const current = steps.find(({ at, role }) => at === now && role === 'expiry')?.event
   return (
     <div className="story">
       <p className="why-when">{asHeading(variantName(run.scenario, variant))}</p>
@@ -36,7 +37,7 @@ function VariantStory({ run, variant, limit, onEvent }: Props & { readonly varia
           <KeptSteps
             label="Story so far"
             {...{ run, variant, steps, current }}
-            onRow={(row) => onEvent(variant, row)}
+            onEvent={(event) => onEvent(variant, event)}
           />
         </div>
       ) : (

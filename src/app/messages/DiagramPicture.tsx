@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../base/core/trace/trace.ts'
 import type { MessageDiagram } from '../../drawing/messages/diagram.ts'
 import { drawLines, instantAt, yAt } from '../../drawing/messages/drawLines.ts'
 import { type DiagramTarget, drawRows } from '../../drawing/messages/drawRows.ts'
@@ -32,9 +32,9 @@ type Props = {
 }
 
 /** Returns the event that the user has selected, if that is in this variant. */
-function selectedRowIn(state: AppState, variant: number): number | undefined {
+function selectedEventIn(state: AppState, variant: number): EventIndex | undefined {
   const selected = outlinedEvent(state)
-  return selected?.variant === variant ? selected.row : undefined
+  return selected?.variant === variant ? selected.event : undefined
 }
 
 export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensTimers }: Props) {
@@ -59,7 +59,7 @@ export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensT
       const state = appState()
       const { playhead } = state.view.chosen
       const [shownUntil, paleAfter] = [shownUntilIn(state, variant), paleAfterIn(state)]
-      const options = { palette, shownUntil, paleAfter, selectedRow: selectedRowIn(state, variant) }
+      const options = { palette, shownUntil, paleAfter, selectedEvent: selectedEventIn(state, variant) }
       // A slide shows how far the story has come by where it ends.
       const isSlide = state.view.fitted.shownUntil !== undefined
       joinShapes(lines, drawLines(diagram, options, isSlide ? undefined : playhead))
@@ -69,7 +69,7 @@ export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensT
       const wantedRows = [
         countUpTo(diagram.rows, paleAfter, ({ entry }) => entry.at),
         shownUntil,
-        options.selectedRow,
+        options.selectedEvent,
       ].join()
       if (wantedRows === drawnRows) return
       drawnRows = wantedRows
@@ -109,8 +109,8 @@ export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensT
 }
 
 function selectedTimeIn(state: AppState, variant: number): number | undefined {
-  const [row, trace] = [selectedRowIn(state, variant), state.run?.traces[variant]]
-  return row !== undefined && trace && row < trace.rows ? timeOfRow(trace, row) : undefined
+  const [event, trace] = [selectedEventIn(state, variant), state.run?.traces[variant]]
+  return event !== undefined && trace && event < trace.eventCount ? timeOf(trace, event) : undefined
 }
 
 /** The room that stays in view below the playhead, in pixels. */
@@ -128,12 +128,12 @@ function scrollTo(scroller: HTMLElement, diagram: MessageDiagram, at: number): v
 /** Opens a timer, or selects an event. A message that can be lost also opens its menu, and a claim then stays beside the picture. */
 function pick(variant: number, target: DiagramTarget, event: Event, isEditable: boolean): void {
   if ('timer' in target) selectTimer(target.timer, variant)
-  if ('row' in target) selectEvent(variant, target.row)
+  if ('event' in target) selectEvent(variant, target.event)
   if (!('message' in target)) return
   const { message } = target
   const { run } = appState()
   const { tab } = usePanels.getState()
-  if (message.row >= 0) selectEvent(variant, message.row)
+  if (message.event >= 0) selectEvent(variant, message.event)
   if (!run || !isEditable || !message.lose) return
   if (tab === 'claims') usePanels.setState({ tab })
   openFaultMenu({

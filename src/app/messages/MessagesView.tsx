@@ -61,8 +61,8 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
     return zoomedDiagrams({ width: roomWidth / columns, height: roomHeight }, leastZoom, ({ width, height }) => {
       const { maxLifelines } = arrange(1, width)
       const excerpts = variants.map((variant) => {
-        const selectedRow = selected?.variant === variant ? selected.row : undefined
-        return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedRow })
+        const selectedEvent = selected?.variant === variant ? selected.event : undefined
+        return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedEvent })
       })
       return layOutDiagrams(excerpts, Math.floor(width), height)
     })

@@ -1,21 +1,25 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
 import type { LabEvents } from '../../analysis/results/labModel.ts'
-import { firstRowFrom, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { firstEventFrom, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import { nameFaultSubject } from '../../base/scenario/faultFields.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../drawing/timeline/axis/snap.ts'
 import type { StoredRun } from '../state/state.ts'
 
-/** The maximum number of rows scanned per variant in one lookup. */
-const MAX_SCANNED_ROWS = 2000
+/** The maximum number of events scanned per variant in one lookup. */
+const MAX_SCANNED_EVENTS = 2000
 
-function rowsNear({ snapText }: LabEvents, trace: Trace, from: number, to: number): SnapTarget[] {
-  const first = firstRowFrom(trace, from)
+function eventsNear({ snapText }: LabEvents, trace: Trace, from: number, to: number): SnapTarget[] {
+  const first = firstEventFrom(trace, from)
   const found: SnapTarget[] = []
-  for (let row = first; row < Math.min(trace.rows, first + MAX_SCANNED_ROWS) && timeOfRow(trace, row) <= to; row++) {
-    const text = snapText?.(trace, row)
-    if (text !== undefined) found.push({ at: timeOfRow(trace, row), text })
+  for (
+    let event = first;
+    event < Math.min(trace.eventCount, first + MAX_SCANNED_EVENTS) && timeOf(trace, event) <= to;
+    event++
+  ) {
+    const text = snapText?.(trace, event)
+    if (text !== undefined) found.push({ at: timeOf(trace, event), text })
   }
   return found
 }
@@ -39,6 +43,6 @@ export function snapTargetsOf(run: StoredRun, scenario: Scenario, besides: reado
   const traces = run.traces
   return (from, to) => [
     ...ends.filter(({ at }) => at >= from && at <= to),
-    ...traces.flatMap((trace) => rowsNear(run.model.events, trace, from, to)),
+    ...traces.flatMap((trace) => eventsNear(run.model.events, trace, from, to)),
   ]
 }

@@ -51,7 +51,7 @@ export function useNavigation({ scenario, traces }: StoredRun, until: number): N
       spoken: (at) => formatShortInstant(scenario, at),
       onView: (view) => live.change({ view }),
       onCursor: (cursor) => live.change({ cursor, selected: undefined }),
-      onSelect: (group, row) => live.change({ selected: { group, row } }),
+      onSelect: (group, event) => live.change({ selected: { group, event } }),
     }),
     [live, until, scenario],
   )

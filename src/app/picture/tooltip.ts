@@ -6,32 +6,32 @@ import { formatExactInstant, isStepBased } from '../../analysis/results/text/ins
 import { memoize } from '../../base/core/memoize.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
-import { rowsOfKind, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import type { TooltipContent } from '../../drawing/timeline/overlay/overlay.ts'
 
 /** `marked` is the start of the marked range, in ms. The variant is drawn `delay` ms earlier than it has run. */
-export function tooltipOf(run: Run, variant: number, row: number, marked?: number, delay = 0): TooltipContent {
+export function tooltipOf(run: Run, variant: number, event: EventIndex, marked?: number, delay = 0): TooltipContent {
   const trace = run.traces[variant]
-  if (trace === undefined || row < 0 || row >= trace.rows) return { title: '', lines: [] }
-  const at = timeOfRow(trace, row)
+  if (trace === undefined || event < 0 || event >= trace.eventCount) return { title: '', lines: [] }
+  const at = timeOf(trace, event)
   const before = at > 0 ? lastEvent(trace, at - 1) : undefined
-  const fault = lastFault(trace, row)
+  const fault = lastFault(trace, event)
   if (isStepBased(run.scenario))
-    return { title: run.model.events.sentence(trace, row), lines: [formatExactInstant(run.scenario, at)] }
+    return { title: run.model.events.sentence(trace, event), lines: [formatExactInstant(run.scenario, at)] }
   const lines = [
     `At ${formatNumber(at - delay)} ms`,
-    ...(before === undefined ? [] : [`${formatNumber(at - timeOfRow(trace, before))} ms after the previous event`]),
-    ...(fault === undefined || fault === row
+    ...(before === undefined ? [] : [`${formatNumber(at - timeOf(trace, before))} ms after the previous event`]),
+    ...(fault === undefined || fault === event
       ? []
-      : [`${formatNumber(at - timeOfRow(trace, fault))} ms after the fault`]),
+      : [`${formatNumber(at - timeOf(trace, fault))} ms after the fault`]),
     ...(marked === undefined
       ? []
       : [`${formatNumber(Math.abs(at - marked))} ms ${at < marked ? 'before' : 'after'} the marked range starts`]),
   ]
-  return { title: run.model.events.sentence(trace, row), lines }
+  return { title: run.model.events.sentence(trace, event), lines }
 }
 
-const faultRowsOf = memoize((trace: Trace): readonly number[] => rowsOfKind(trace, FAULT))
+const faultEventsOf = memoize((trace: Trace): readonly number[] => eventsOfKind(trace, FAULT))
 
-const lastFault = (trace: Trace, row: number): number | undefined =>
-  faultRowsOf(trace).findLast((fault) => fault <= row)
+const lastFault = (trace: Trace, event: EventIndex): number | undefined =>
+  faultEventsOf(trace).findLast((fault) => fault <= event)

@@ -33,8 +33,8 @@ export function showAutomaticStep(step: AutomaticStep, { holdsAxis }: { readonly
   const { tab, range, playhead, shownUntil } = step
   const { run, view } = appState()
   if (!run) return
-  const { variant = comparedIn(run, view.chosen.compared)[0], row = 0 } = step
-  const selected = shownUntil && { variant, row }
+  const { variant = comparedIn(run, view.chosen.compared)[0], event = 0 } = step
+  const selected = shownUntil && { variant, event }
   showWholeRun()
   changeView({ tab, playhead, shownUntil, selected, ...(!holdsAxis && { range, opens: range }) })
 }

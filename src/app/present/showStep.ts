@@ -1,6 +1,6 @@
 // Turns the current view into a step, and shows a step.
 
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { timeOf } from '../../base/core/trace/trace.ts'
 import type { PresentedStep, View } from '../../base/scenario/declared/view.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { requestRun } from '../state/run.ts'
@@ -14,13 +14,13 @@ import { draftOfStep, hasOtherValues } from './stepValues.ts'
 
 /** The view with its range and its moment, also if the user has not chosen them. */
 export function currentView(state: AppState): View {
-  const { variant = 0, row = 0 } = selectedEvent(state) ?? {}
+  const { variant = 0, event = 0 } = selectedEvent(state) ?? {}
   const { from, to } = visibleRange(state)
   const moment = {
     from: Math.floor(from),
     to: Math.ceil(to),
     playhead: cursorTime(state),
-    selected: [variant, row] as const,
+    selected: [variant, event] as const,
   }
   // A step has its own values and its own range.
   const {
@@ -106,12 +106,12 @@ function showView({ view = {}, sharesAxis }: PresentedStep, { scenario, traces }
   const { selected, playhead, ...rest } = view
   applyView({ ...scenario, view: rest }, editsIn(appState()))
   if (sharesAxis) showSharedAxis(scenario.steps ?? [])
-  const [variant = 0, row = Infinity] = selected ?? []
+  const [variant = 0, event = Infinity] = selected ?? []
   const trace = traces.at(variant)
-  const time = trace && row < trace.rows ? timeOfRow(trace, row) : undefined
-  if (time !== undefined && time === (playhead ?? time)) return changeView({ selected: { variant, row } })
+  const time = trace && event < trace.eventCount ? timeOf(trace, event) : undefined
+  if (time !== undefined && time === (playhead ?? time)) return changeView({ selected: { variant, event } })
   // The step is between 2 events, or an edit has renumbered them.
-  if (trace && selected) changeView({ selected: { variant, row: 0 } })
+  if (trace && selected) changeView({ selected: { variant, event: 0 } })
   if (playhead !== undefined) seek(playhead)
 }
 

@@ -1,5 +1,6 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { paleAfterIn } from '../state/view/hiddenFuture.ts'
@@ -10,7 +11,7 @@ import { Steps } from './Steps.tsx'
 type Props = {
   readonly run: StoredRun
   readonly chosen: number
-  readonly onEvent: (variant: number, row: number) => void
+  readonly onEvent: (variant: number, event: EventIndex) => void
 }
 
 /** The story of the headline's result in each compared variant. Their common beginning is told once. */
@@ -24,7 +25,7 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   // A remark is about the whole run, such as a wait that never ends.
   const isPlayed = useAppState((state) => paleAfterIn(state) < Infinity)
   const list = (label: string, variant: number, steps: readonly TimedStep[]) => (
-    <Steps {...{ label, run, variant, steps, timeLength, paleFrom }} onRow={(row) => onEvent(variant, row)} />
+    <Steps {...{ label, run, variant, steps, timeLength, paleFrom }} onEvent={(event) => onEvent(variant, event)} />
   )
   return (
     <>

@@ -3,7 +3,7 @@ import { isExactIn } from '../../analysis/results/measures.ts'
 import type { ToldMilestone } from '../../analysis/results/story/sentences.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../base/core/trace/trace.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import type { StoredRun } from '../state/state.ts'
 
@@ -11,11 +11,11 @@ import type { StoredRun } from '../state/state.ts'
 export type ListedStep = Pick<ToldMilestone, 'text' | 'tone'> &
   Partial<Pick<ToldMilestone, 'sentence' | 'at'>> & {
     readonly role: string
-    readonly row: number | undefined
+    readonly event: EventIndex | undefined
     /** The number of steps that are left out before it. */
     readonly omitted?: number
     readonly repeats?: string | undefined
-    /** By default, the time of the row, in the unit that suits all steps. */
+    /** By default, the time of the event, in the unit that suits all steps. */
     readonly time?: string
   }
 
@@ -30,20 +30,22 @@ type Props = {
   readonly current?: number | undefined
   /** The steps from this time in ms on are pale, because playback has not reached them. */
   readonly paleFrom?: number
-  readonly onRow: (row: number) => void
+  readonly onEvent: (event: EventIndex) => void
 }
 
 /** Events in order, each with a dot, its sentence and its time. */
-export function Steps({ run, variant, label, steps, timeLength, current, paleFrom = Infinity, onRow }: Props) {
+export function Steps({ run, variant, label, steps, timeLength, current, paleFrom = Infinity, onEvent }: Props) {
   const { scenario, traces } = run
-  const instants = steps.map(({ at, row }) => at ?? (row === undefined ? undefined : timeOfRow(traces[variant], row)))
+  const instants = steps.map(
+    ({ at, event }) => at ?? (event === undefined ? undefined : timeOf(traces[variant], event)),
+  )
   const known = instants.filter((at) => at !== undefined)
   const times = formatInstantColumn(scenario, known, isExactIn(scenario))
   const longest =
     timeLength ?? Math.max(0, ...[...times, ...steps.map(({ time = '' }) => time)].map(({ length }) => length))
   return (
     <ol className="chain timed" aria-label={label} style={{ '--time-length': longest } as CSSProperties}>
-      {steps.map(({ role, tone, text, sentence = [text], row = -1, omitted = 0, repeats, time }, index) => {
+      {steps.map(({ role, tone, text, sentence = [text], event = -1, omitted = 0, repeats, time }, index) => {
         const at = instants[index]
         const isLater = at !== undefined && at >= paleFrom
         const words = (
@@ -66,12 +68,12 @@ export function Steps({ run, variant, label, steps, timeLength, current, paleFro
             key={index}
             className={isLater ? `dot-${tone} later` : `dot-${tone}`}
             data-role={role}
-            aria-current={row === current || undefined}
+            aria-current={event === current || undefined}
           >
-            {row < 0 ? (
+            {event < 0 ? (
               words
             ) : (
-              <button type="button" className="chain-step" onClick={() => onRow(row)}>
+              <button type="button" className="chain-step" onClick={() => onEvent(event)}>
                 {words}
               </button>
             )}

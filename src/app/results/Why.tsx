@@ -13,7 +13,7 @@ import './why.css'
 import { lazy, useDeferredValue, useRef, useState } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../base/core/trace/trace.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { outlinedEvent, selectEvent, selectedEvent, showStory } from '../state/view/view.ts'
@@ -29,10 +29,10 @@ export function Why() {
   const isSoFar = useAppState(hidesFuture)
   const panel = useRef<HTMLDivElement>(null)
   // The button that was pressed goes away, so the panel takes the focus.
-  const onEvent = (variant: number, row?: number): void => {
+  const onEvent = (variant: number, event?: EventIndex): void => {
     panel.current?.focus({ preventScroll: true })
-    if (row === undefined) showStory(variant)
-    else selectEvent(variant, row)
+    if (event === undefined) showStory(variant)
+    else selectEvent(variant, event)
   }
   return (
     <div className="why" data-so-far={isSoFar} aria-live={isSoFar ? 'off' : 'polite'} ref={panel} tabIndex={-1}>
@@ -42,7 +42,7 @@ export function Why() {
 }
 
 /** `onEvent` goes to an event, or without one to the story of the result. */
-type ContentProps = { readonly onEvent: (variant: number, row?: number) => void }
+type ContentProps = { readonly onEvent: (variant: number, event?: EventIndex) => void }
 
 function UpToPlayhead({ onEvent }: ContentProps) {
   const run = useAppState((state) => state.run)
@@ -57,12 +57,12 @@ function OfWholeRun({ onEvent }: ContentProps) {
   // Playback selects each event in turn, which must not render the story again.
   const place = useDeferredValue(useAppState(outlinedEvent))
   const trace = run?.traces[place?.variant ?? variant ?? -1]
-  const hasEvent = trace !== undefined && (place?.row ?? 0) < trace.rows
+  const hasEvent = trace !== undefined && (place?.event ?? 0) < trace.eventCount
   if (!run || variant === undefined || !hasEvent) return <p>Select an event in the timeline.</p>
   if (place)
     return (
       <>
-        <EventCauses {...{ run, place }} show={(row) => onEvent(place.variant, row)} />
+        <EventCauses {...{ run, place }} show={(event) => onEvent(place.variant, event)} />
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />
         </Lazy>
@@ -86,20 +86,20 @@ function OfWholeRun({ onEvent }: ContentProps) {
  * The fault, the timer and the effect of an event. Its whole chain of causes is one click away. `show` goes to another
  * event, or without one to the story.
  */
-function EventCauses({ run, place, show }: Props & { readonly show: (row?: number) => void }) {
+function EventCauses({ run, place, show }: Props & { readonly show: (event?: EventIndex) => void }) {
   const clicked = useClickedMeasure(({ id }) => id)
   const analysis = useAnalysis((state) => state.analysis)
   const [detailed, setDetailed] = useState(false)
   const trace = run.traces[place.variant]
   const { scenario } = run
-  const { variant, row } = place
+  const { variant, event } = place
   const { events } = run.model
   const measure = measureAt(run, place, clicked)
   const explanation = measure === undefined ? undefined : analysis?.answers[variant]?.explanations[measure]
-  const factor = events.decided(trace, row, scenario, variant)
-  const causes = events.causes(trace, row, scenario, variant)
+  const factor = events.decided(trace, event, scenario, variant)
+  const causes = events.causes(trace, event, scenario, variant)
   const main = mainCausesOf(run, place, measure)
-  const hiddenCount = causes.filter((cause) => main.every((mainCause) => mainCause.row !== cause.row)).length
+  const hiddenCount = causes.filter((cause) => main.every((mainCause) => mainCause.event !== cause.event)).length
   const showDetailsLabel = hiddenCount > 0 ? formatCount(hiddenCount, 'more cause') : 'Details'
 
   return (
@@ -108,13 +108,13 @@ function EventCauses({ run, place, show }: Props & { readonly show: (row?: numbe
         ‹ Back to the story
       </button>
       <p className="why-when">
-        {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
+        {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOf(trace, event))}
       </p>
-      <h2 className="unseen">{events.sentence(trace, row)}</h2>
+      <h2 className="unseen">{events.sentence(trace, event)}</h2>
       {detailed ? (
         <AllCauses {...{ run, place, causes }} />
       ) : (
-        <Steps label="Causes" {...{ run, variant }} steps={main} current={row} onRow={show} />
+        <Steps label="Causes" {...{ run, variant }} steps={main} current={event} onEvent={show} />
       )}
       {/* The event of a result has the tested cause of the table, and any other event the timer that led to it. */}
       {explanation ? (
@@ -143,25 +143,25 @@ const relations: { readonly [link in CauseLink['link']]: string } = {
 
 /** The oldest first, like the main causes. A consequence of the event is last. */
 function AllCauses({ run, place, causes }: ChainProps) {
-  const onRow = (row: number): void => selectEvent(place.variant, row)
-  const isLater = ({ row }: CauseLink): number => Number(row > place.row)
+  const onEvent = (event: EventIndex): void => selectEvent(place.variant, event)
+  const isLater = ({ event }: CauseLink): number => Number(event > place.event)
   return (
     <ol className="chain" aria-label="Causes">
       {causes
         .toReversed()
         .sort((a, b) => isLater(a) - isLater(b))
-        .map(({ label, description, details, source, owner, link, row }, index) => (
+        .map(({ label, description, details, source, owner, link, event }, index) => (
           <li
             key={index}
             className={`dot-${owner === 'world' ? 'failed' : owner}`}
-            aria-current={row === place.row || undefined}
+            aria-current={event === place.event || undefined}
           >
             {label && `${label}: `}
-            <RichTextView richText={description} onRow={onRow} /> <Time {...{ run, place, row }} />{' '}
+            <RichTextView richText={description} onEvent={onEvent} /> <Time {...{ run, place, event }} />{' '}
             <small>{relations[link]}</small>
             {details && (
               <p className="quiet">
-                <RichTextView richText={details} onRow={onRow} />
+                <RichTextView richText={details} onEvent={onEvent} />
               </p>
             )}
             <Source text={source} />
@@ -171,12 +171,21 @@ function AllCauses({ run, place, causes }: ChainProps) {
   )
 }
 
-function Time({ run: { scenario, traces }, place: { variant, row: selected }, row }: Props & { readonly row: number }) {
-  const at = timeOfRow(traces[variant], row)
+function Time({
+  run: { scenario, traces },
+  place: { variant, event: selected },
+  event,
+}: Props & { readonly event: EventIndex }) {
+  const at = timeOf(traces[variant], event)
   const time = formatExactInstant(scenario, at).replace(/^0 ms$/, '0 s')
-  if (row === selected) return <span className="time">{time}</span>
+  if (event === selected) return <span className="time">{time}</span>
   return (
-    <button type="button" className="link time" aria-label={`Go to ${time}`} onClick={() => selectEvent(variant, row)}>
+    <button
+      type="button"
+      className="link time"
+      aria-label={`Go to ${time}`}
+      onClick={() => selectEvent(variant, event)}
+    >
       {time}
     </button>
   )
@@ -185,7 +194,7 @@ function Time({ run: { scenario, traces }, place: { variant, row: selected }, ro
 /** The parts of a result's wait, the lab's note on the event, and Kafka's rule with its source. */
 function Notes({
   run,
-  place: { variant, row },
+  place: { variant, event },
   causes,
   factor,
   measure,
@@ -193,14 +202,14 @@ function Notes({
   const parts = measure ? waitSentenceOf(waitSummaryOf(run, variant, measure)) : []
   // If the chain includes the poll that detected the event late, do not explain that twice.
   const note = (!causes.some(({ link }) => link === 'looked') && factor.description) || []
-  const rule = run.model.events.ruleText(run.traces[variant], row)
+  const rule = run.model.events.ruleText(run.traces[variant], event)
   return (
     <>
       {[parts, note].map(
         (text, n) =>
           text.length > 0 && (
             <p key={n}>
-              <RichTextView richText={text} onRow={(target) => selectEvent(variant, target)} />
+              <RichTextView richText={text} onEvent={(target) => selectEvent(variant, target)} />
             </p>
           ),
       )}

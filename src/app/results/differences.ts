@@ -30,21 +30,21 @@ export function useComparison(run: StoredRun, needed = true): PairComparison | u
 }
 
 /**
- * A mask per variant, with 1 for each row that has no match in the other compared variant. Undefined until the
+ * A mask per variant, with 1 for each event that has no match in the other compared variant. Undefined until the
  * comparison is done.
  */
-export function useDifferingRows(run: StoredRun): readonly Uint8Array[] | undefined {
+export function useDifferingEvents(run: StoredRun): readonly Uint8Array[] | undefined {
   const comparison = useComparison(run)
   const done = comparison?.isDone ? comparison : undefined
   return useMemo(() => done && masksOf(done), [done])
 }
 
 const masksOf = ({ run, pair, differs }: PairComparison): readonly Uint8Array[] =>
-  run.traces.map((trace, variant) => differs[pair.indexOf(variant)] ?? new Uint8Array(trace.rows))
+  run.traces.map((trace, variant) => differs[pair.indexOf(variant)] ?? new Uint8Array(trace.eventCount))
 
 /** Whether an event is one of the two at the first difference. */
-export const isFirstDifference = ({ firstDifference, pair }: PairComparison, { variant, row }: EventRef): boolean =>
-  firstDifference?.rows[pair.indexOf(variant)] === row
+export const isFirstDifference = ({ firstDifference, pair }: PairComparison, { variant, event }: EventRef): boolean =>
+  firstDifference?.events[pair.indexOf(variant)] === event
 
 export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparison): RichText =>
   describeFirstDifference(run, pair, firstDifference)
@@ -62,10 +62,10 @@ export function goToFirstDifference(): void {
     return
   }
   useFoundDifference.setState(toPlainText(firstDifferenceText(comparison)))
-  const side = firstDifference?.rows[1] === undefined ? 0 : 1
-  const row = firstDifference?.rows[side]
-  if (row === undefined) return
-  selectEvent(pair[side], row)
+  const side = firstDifference?.events[1] === undefined ? 0 : 1
+  const event = firstDifference?.events[side]
+  if (event === undefined) return
+  selectEvent(pair[side], event)
   // A step is wide enough without a zoom.
   if (!isStepBased(run.scenario)) centerCursor()
 }

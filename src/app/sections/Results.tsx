@@ -2,6 +2,7 @@ import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
 import { describeFailedWait, type Measure, type Reading } from '../../base/core/measure.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
@@ -18,8 +19,8 @@ export default function Results() {
   if (!run) return null
   const { scenario } = run
   const [first, second] = comparedIn(run, chosen)
-  const show = (variant: number, row: number): void => {
-    selectEvent(variant, row)
+  const show = (variant: number, event: EventIndex): void => {
+    selectEvent(variant, event)
     showTab('why')
   }
   return (
@@ -32,7 +33,7 @@ export default function Results() {
           </h3>
           {detailsOf(run, index).map((text, n) => (
             <p key={n}>
-              <RichTextView richText={text} onRow={(row) => show(index, row)} />
+              <RichTextView richText={text} onEvent={(event) => show(index, event)} />
             </p>
           ))}
           <Lazy>{VariantDetail && <VariantDetail run={run} variant={index} />}</Lazy>

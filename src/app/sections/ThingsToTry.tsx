@@ -35,8 +35,8 @@ function Thing({ preset, thing }: { readonly preset: Preset; readonly thing: Thi
     if (!awaitsRun || !run) return
     setAwaitsRun(false)
     if (at === undefined) return
-    const { variant, row } = eventOf(at, { run, moments })
-    selectEvent(variant, row)
+    const { variant, event } = eventOf(at, { run, moments })
+    selectEvent(variant, event)
   }, [awaitsRun, run, at, moments])
 
   function apply(): void {

@@ -21,8 +21,8 @@ export function explainCell(run: StoredRun, variant: number, id: string): void {
 }
 
 /** The measure that an event explains or ends, if any. */
-export const measureAt = (run: StoredRun, { variant, row }: EventRef, clicked?: string): string | undefined =>
+export const measureAt = (run: StoredRun, { variant, event }: EventRef, clicked?: string): string | undefined =>
   [...(clicked ? [clicked] : []), ...listExplainedMeasures(run, variant)].find((id) => {
     const reading = run.readings[variant][id]
-    return reading && (findKeyEvent(run, variant, id) === row || reading.row === row)
+    return reading && (findKeyEvent(run, variant, id) === event || reading.event === event)
   })

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import { suggestFaultStart } from '../../analysis/results/waits/faultStart.ts'
-import { firstRowFrom } from '../../base/core/trace/trace.ts'
+import { firstEventFrom } from '../../base/core/trace/trace.ts'
 import { type FaultSite, listFaultSubjects } from '../../base/scenario/faultSubjects.ts'
 import type { Action } from '../../drawing/cluster/cluster.ts'
 import { comparedIn } from './results.ts'
@@ -63,6 +63,6 @@ function defaultStart(): number {
 
 /** An edit comes before the other events of its instant, and would undo those that the picture shows. So it is 1 ms later then. */
 export function instantAfterShown(at: number): number {
-  const hasEvents = appState().run?.traces.some((trace) => firstRowFrom(trace, at) < firstRowFrom(trace, at + 1))
+  const hasEvents = appState().run?.traces.some((trace) => firstEventFrom(trace, at) < firstEventFrom(trace, at + 1))
   return at > 0 && at === cursorTime(appState()) && hasEvents ? at + 1 : at
 }

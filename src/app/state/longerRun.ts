@@ -17,7 +17,7 @@ export function lengthAfterEdit(run: Run, before: Run): number | undefined {
   const endsAWait = readings.some((each, variant) => each[id]?.atLeast && !longer.readings[variant][id]?.atLeast)
   // 1 election reads as a single event, even if the run only ends before the next one.
   const hidesRepeats = readings.some(
-    ({ [id]: now }, variant) => now?.rows && now.value < 2 && (longer.readings[variant][id]?.value ?? 0) > now.value,
+    ({ [id]: now }, variant) => now?.events && now.value < 2 && (longer.readings[variant][id]?.value ?? 0) > now.value,
   )
   return endsAWait || hidesRepeats || isSettled(longer) ? longer.until : undefined
 }

@@ -3,7 +3,7 @@
 import { chooseCompared, shortResultsOf } from '../../analysis/results/measures.ts'
 import type { Compared, ShortResult, VariantResult } from '../../analysis/results/result.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { timeOf } from '../../base/core/trace/trace.ts'
 import type { StoredRun } from './state.ts'
 
 /** The result of each variant. */
@@ -16,9 +16,9 @@ export const variantResultsOf: (run: StoredRun) => readonly VariantResult[] = me
  * instant, such as a quorum's, this is the time of its event.
  */
 export const headlineTimes = (run: StoredRun): (number | undefined)[] =>
-  variantResultsOf(run).map(({ headline, of, row }, variant) => {
+  variantResultsOf(run).map(({ headline, of, event }, variant) => {
     if (of === undefined) return headline
-    return row < 0 ? undefined : timeOfRow(run.traces[variant], row)
+    return event < 0 ? undefined : timeOf(run.traces[variant], event)
   })
 
 /** The result of each variant in a few words. */

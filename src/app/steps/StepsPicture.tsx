@@ -5,6 +5,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef, useSyncExternalStore } from 'react'
 import type { StepRun } from '../../analysis/results/steps/stepRun.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { drawHeadings, drawLegend, headingBoxOf, LEGEND_SIZE } from '../../drawing/steps/draw.ts'
 import { HEADINGS_NAME, headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
@@ -29,7 +30,7 @@ type Props = Pick<StepsChoice, 'variants' | 'shownUntil' | 'showsAllSteps' | 'ha
   readonly head: (variant: number) => ReactNode
   /** The range, the playhead, the selection and the marked range. */
   readonly live?: ViewStateSource | undefined
-  readonly onSelect?: ((variant: number, row: number) => void) | undefined
+  readonly onSelect?: ((variant: number, event: EventIndex) => void) | undefined
   /** With it, each heading opens a menu that edits the schedule. */
   readonly onEdit?: EditSteps | undefined
   readonly onDrawn?: (() => void) | undefined
@@ -77,7 +78,7 @@ export function StepsPicture({
     to: useLive(live, ({ marked }) => marked?.to) ?? 0,
   }
   const selectedVariant = useLive(live, ({ selected }) => selected?.group)
-  const selectedRow = useLive(live, ({ selected }) => selected?.row)
+  const selectedEvent = useLive(live, ({ selected }) => selected?.event)
   const layout = useMemo(
     () => layOutSteps(run, { variants, width, stretch, shownUntil, showsAllSteps, hasDetails, range: { from, to } }),
     [run, variants, width, stretch, shownUntil, showsAllSteps, hasDetails, from, to],
@@ -139,7 +140,7 @@ export function StepsPicture({
             <div className="steps-band">{head(rows.variant)}</div>
             <VariantTable
               {...{ layout, rows, look, veil, onSelect }}
-              selected={selectedVariant === rows.variant ? selectedRow : undefined}
+              selected={selectedVariant === rows.variant ? selectedEvent : undefined}
             />
           </div>
         ))}

@@ -5,6 +5,7 @@
 
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { cellOfEvent, cellsOf, drawRows, type PlacedCell, type StepsLook } from '../../drawing/steps/draw.ts'
 import type { StepsLayout, VariantRows } from '../../drawing/steps/layout.ts'
 import { placeOf, Shapes } from './Shapes.tsx'
@@ -18,7 +19,7 @@ type Props = {
   readonly veil: ReactNode
   /** The selected event in this variant's trace. */
   readonly selected: number | undefined
-  readonly onSelect: ((variant: number, row: number) => void) | undefined
+  readonly onSelect: ((variant: number, event: EventIndex) => void) | undefined
 }
 
 /** A row of the grid, and a step. */
@@ -30,12 +31,12 @@ export function VariantTable({ layout, rows, look, veil, selected, onSelect }: P
   const tabStop = nearest(cells[focusedRow] ?? [], focusedStep) ?? cells.flat()[0]
   // Several cells can stand for one event. The one that the user has chosen comes first.
   let outlined: PlacedCell | undefined
-  if (tabStop?.content.row === selected) outlined = tabStop
+  if (tabStop?.content.event === selected) outlined = tabStop
   else if (selected !== undefined) outlined = cellOfEvent(layout, rows, selected)
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>, row: number, cell: PlacedCell): void => {
     const next = placeAfter(event.key, cells, row, cell)
-    if (event.key === 'Enter') onSelect?.(rows.variant, cell.content.row)
+    if (event.key === 'Enter') onSelect?.(rows.variant, cell.content.event)
     else if (!next) return
     event.preventDefault()
     const grid = event.currentTarget.closest('[role=grid]')
@@ -66,7 +67,7 @@ export function VariantTable({ layout, rows, look, veil, selected, onSelect }: P
                 aria-selected={onSelect && cell.y === outlined?.y && cell.x === outlined.x}
                 style={placeOf({ ...cell, x: layout.namesWidth + cell.x, y: 0 })}
                 onFocus={() => setFocused([n, cell.first])}
-                onClick={() => onSelect?.(rows.variant, cell.content.row)}
+                onClick={() => onSelect?.(rows.variant, cell.content.event)}
                 onKeyDown={(event) => onKeyDown(event, n, cell)}
               />
             ))}

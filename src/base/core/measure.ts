@@ -1,5 +1,7 @@
 // What can be measured in a run, and what a run yields. Labs declare and read measures. Shared code compares them.
 
+import type { EventIndex } from './trace/trace.ts'
+
 export type Measure = {
   readonly label: string
   /** Its name in the answer's table. */
@@ -78,11 +80,11 @@ export type Reading<WordingId extends string = string> = {
   /** Replaces `wording` in that case. A wait without it is never called endless. */
   readonly endlessWording?: WordingId | undefined
   /** The event that shows it, or -1. */
-  readonly row: number
+  readonly event: EventIndex
   /** For a count: its events. One event can stand for several records. */
-  readonly rows?: readonly number[]
+  readonly events?: readonly EventIndex[]
   /** For a count: the events that Kafka keeps from counting, and the words for one: `retry ignored`. */
-  readonly prevented?: { readonly rows: readonly number[]; readonly label: string }
+  readonly prevented?: { readonly events: readonly EventIndex[]; readonly label: string }
   readonly severity: Severity
   readonly wording: WordingId
   /** Who acts in its sentences, if that depends on the run: `close()`. */
@@ -136,15 +138,15 @@ export type Progress = {
 
 /** The reading of events that should not occur. */
 export const countReading = <const WordingId extends string>(
-  rows: readonly number[],
+  events: readonly EventIndex[],
   severity: Severity,
   wording: WordingId,
   noun: string,
 ): Reading<WordingId> => ({
-  value: rows.length,
-  row: rows[0] ?? -1,
-  rows,
-  severity: rows.length > 0 ? severity : 'none',
+  value: events.length,
+  event: events[0] ?? -1,
+  events,
+  severity: events.length > 0 ? severity : 'none',
   wording,
   noun,
 })

@@ -41,7 +41,7 @@ export function foldRoutine(
     return foldSeries(series, createRoutineTest(series, foldsExpiries, override))
   })
   // Periods that start in the same ms are in the order of the events that arm them.
-  return folded.sort((a, b) => a.armedAt - b.armedAt || a.armedRow - b.armedRow)
+  return folded.sort((a, b) => a.armedAt - b.armedAt || a.armedEvent - b.armedEvent)
 }
 
 /** Returns how long a period has run. */

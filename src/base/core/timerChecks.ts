@@ -7,8 +7,9 @@
 //      Not needed   Sent again           the verdict of each expiry
 
 import type { CheckedGap, CheckPeriod } from './lanes/lane.ts'
+import type { EventIndex } from './trace/trace.ts'
 
-export type CheckedEvent = { readonly at: number; readonly row: number }
+export type CheckedEvent = { readonly at: number; readonly event: EventIndex }
 
 /** The lane above the timer. Its events and its gaps are in order of time. */
 export type CheckedEvents = {
@@ -23,9 +24,9 @@ export type CheckedEvents = {
 export type TimerChecks = {
   /** The periods of all nodes, in the order in which they are armed. None is left out as routine. */
   readonly all: readonly CheckPeriod[]
-  /** Those of one node at a time, so that they fit into one row. */
+  /** Those of one node at a time, so that they fit into one event. */
   readonly periods: readonly CheckPeriod[]
   readonly checked: CheckedEvents
   /** The first expiry at which a node acts, with its sentence for a story. */
-  readonly firstAction: { readonly row: number; readonly text: string } | undefined
+  readonly firstAction: { readonly event: EventIndex; readonly text: string } | undefined
 }

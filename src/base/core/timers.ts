@@ -7,6 +7,7 @@
 
 import type { Range } from './range.ts'
 import type { Rule } from './trace/rules.ts'
+import type { EventIndex } from './trace/trace.ts'
 
 /** A timer in one variant. All variants of a scenario have the same ids, whatever their releases and their runs. */
 export type Timer = {
@@ -141,8 +142,8 @@ export type TimerPeriod = {
    */
   readonly endDelay?: number | undefined
   /** The events that arm and end it. -1 if the trace has none. */
-  readonly armedRow: number
-  readonly endRow: number
+  readonly armedEvent: EventIndex
+  readonly endEvent: EventIndex
   /** The input that decides this period, if that can differ from its timer's, as when a timeout has reached its maximum. */
   readonly input?: string | undefined
   /** Why it is shorter than its timer's setting, if it is: `ends with its record`. */
@@ -217,7 +218,7 @@ export function periodKnownAt(period: TimerPeriod, at: number): TimerPeriod | un
     deadline,
     endedAt: at,
     end: 'running',
-    endRow: -1,
+    endEvent: -1,
     stoppedBy: undefined,
     outcome: undefined,
     error: undefined,

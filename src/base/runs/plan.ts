@@ -28,7 +28,7 @@ export type Plan = {
   /** `inputs` without a time limit, in case the run ends before its outcome is known. Absent if no longer run is wanted. */
   readonly openInputs?: readonly RunInput[]
   /** A run is extended only while each variant has fewer events than this. By default, it is the limit of the page. */
-  readonly maxRows?: number
+  readonly maxEvents?: number
   /** When the last fault starts or ends. */
   readonly faultsEndAt: number
 }
@@ -36,7 +36,7 @@ export type Plan = {
 /** The part of a lab that makes inputs for its engine. */
 export type Compiler = {
   /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
-  compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
+  compile(scenario: Scenario, variant: number, eventLimit?: number): RunInput
   /** Returns a cheaper form of a large scenario, or undefined if the scenario is to be run as it is. */
   reductionOf?(scenario: Scenario): Reduction | undefined
 }
@@ -50,7 +50,7 @@ export type Reduction = {
 
 type PlanOptions = {
   /** The maximum number of events per run. */
-  readonly rowLimit?: number
+  readonly eventLimit?: number
   /** False for a caller that needs no longer run when a fixed length leaves the outcome open. */
   readonly extend?: boolean
   /** False for a caller that is content with a reduced run. */
@@ -59,25 +59,25 @@ type PlanOptions = {
 
 /** Compiles a scenario into a plan. The scenario must have passed `parse`, and `compiler` must be that of its lab. */
 export function compilePlan(compiler: Compiler, scenario: Scenario, options: PlanOptions = {}): Plan {
-  const { rowLimit, extend = true, triesExact = true } = options
+  const { eventLimit, extend = true, triesExact = true } = options
   const { lab, until } = scenario
   const reduction = compiler.reductionOf?.(scenario)
   const cheapestScenario = reduction?.scenario ?? scenario
-  const inputs = compileVariants(compiler, cheapestScenario, rowLimit)
+  const inputs = compileVariants(compiler, cheapestScenario, eventLimit)
   let plan: Omit<Plan, 'faultsEndAt'> = { lab, until, inputs }
 
   if (triesExact && reduction && reduction.exactEvents > 0) {
-    const maxEvents = Math.min(reduction.exactEvents, rowLimit ?? Infinity)
+    const maxEvents = Math.min(reduction.exactEvents, eventLimit ?? Infinity)
     plan = { ...plan, exactInputs: compileVariants(compiler, scenario, maxEvents) }
   }
   if (extend && !countsSteps(scenario)) {
     const openInputs =
-      until === 'auto' ? inputs : compileVariants(compiler, { ...cheapestScenario, until: 'auto' }, rowLimit)
+      until === 'auto' ? inputs : compileVariants(compiler, { ...cheapestScenario, until: 'auto' }, eventLimit)
     plan = { ...plan, openInputs }
   }
-  // `rowLimit` and `maxRows` both count events. A scenario can ask to be simulated exactly, however large it is. No
+  // `eventLimit` and `maxEvents` both count events. A scenario can ask to be simulated exactly, however large it is. No
   // reduction keeps its run small then, so the caller's limit must also stop it from being extended.
-  if (rowLimit && insistsOnExact(scenario)) plan = { ...plan, maxRows: rowLimit }
+  if (eventLimit && insistsOnExact(scenario)) plan = { ...plan, maxEvents: eventLimit }
   return { ...plan, faultsEndAt: findFaultsEnd(scenario) }
 }
 

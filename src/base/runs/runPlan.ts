@@ -88,7 +88,7 @@ function* checkWaits(
   // Chance can end a wait too, such as one of repeated elections. So a small run is followed beyond its timers.
   const cheapMs = Math.min(GROWTH_FACTOR * outcome.until, estimateLength(longestRun, variant, LARGE_ATTEMPT_EVENTS))
   const wantedMs = Math.max(timersEndAt, cheapMs)
-  const affordableMs = Math.min(limits.untilMs, estimateLength(longestRun, variant, plan.maxRows ?? limits.rows))
+  const affordableMs = Math.min(limits.untilMs, estimateLength(longestRun, variant, plan.maxEvents ?? limits.events))
   const inputsWithoutEnd = plan.until === 'auto' ? plan.inputs : plan.openInputs
   const input = inputsWithoutEnd?.[variant]
   // A separate run is pointless if it would be no longer, or if it could not outlast the timers within the limits.

@@ -4,7 +4,7 @@ import type { Machine } from '../../analysis/results/machine.ts'
 import type { MessageType, SequenceHold, SequenceMessage } from '../../analysis/results/sequence.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
-import type { Trace } from '../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Card, CardMachine, RunningTimer, Words } from './card.ts'
@@ -101,7 +101,7 @@ export type ClusterNode = {
   /** The state machine that a section of its card names. */
   machineAt?(id: number, at: number): CardMachine
   /** The event that began its state. */
-  rowAt(at: number): number
+  eventAt(at: number): EventIndex
   /** What the fault menu offers here. */
   readonly site?: FaultSite
   /** The steps that it can take, in a lab without faults. */
@@ -123,7 +123,7 @@ export type LinkState = {
 }
 
 export type ClusterMessage = MessageType &
-  Pick<SequenceMessage, 'row' | 'isLost' | 'isRoutine'> & {
+  Pick<SequenceMessage, 'event' | 'isLost' | 'isRoutine'> & {
     readonly from: string
     readonly to: string
     /** What the picture calls it, if that is not its API. */

@@ -128,7 +128,7 @@ const UNLISTED_FIELDS = ['message', 'api', 'to', 'nth', 'fate', 'half', 'request
 
 /** Returns the fields of a message's event that have a value and tell something new, such as `epoch 5`. */
 export function messageFields(trace: Trace, message: ClusterMessage): string[] {
-  const event: EventIndex = message.row
+  const event: EventIndex = message.event
   const texts: string[] = []
   for (const [name, type] of declarationOf(trace, event).fields) {
     const value = fieldOf(trace, event, name)

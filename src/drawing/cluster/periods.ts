@@ -42,11 +42,11 @@ export function timersInRun(run: Run, variant: number, group: LaneGroup): TimerI
   )
   const ids = [...new Set([question.measure, ...listExplainedMeasures(run, variant)])]
   const parts = ids.flatMap((id) => decisive(partsOf(waitsIn(run, variant), id)))
-  const events = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, findKeyEvent(run, variant, id)])
-  const rows = new Set([...events, ...parts.map(({ row }) => row)].filter((row) => row >= 0))
+  const events = ids.flatMap((id) => [run.readings[variant][id]?.event ?? -1, findKeyEvent(run, variant, id)])
+  const eventIndexes = new Set([...events, ...parts.map(({ event }) => event)].filter((event) => event >= 0))
   // A part can name another event than the expiry. Its period is then found by its setting and its end.
-  const expiries = new Set(group.periods?.filter(({ end }) => end === 'expired').map(({ endRow }) => endRow))
-  const otherParts = parts.filter(({ row }) => row < 0 || !expiries.has(row))
+  const expiries = new Set(group.periods?.filter(({ end }) => end === 'expired').map(({ endEvent }) => endEvent))
+  const otherParts = parts.filter(({ event }) => event < 0 || !expiries.has(event))
   const byTimer = groupBy(group.periods ?? [], ({ timer }) => timer)
   return (run.model.timers?.(run.scenario, variant) ?? []).map((timer) => {
     const periods = byTimer.get(timer.id) ?? []
@@ -61,7 +61,9 @@ export function timersInRun(run: Run, variant: number, group: LaneGroup): TimerI
       hasResets: periods.some(({ end }) => end === 'reset'),
       periods,
       deciding: new Set(
-        periods.filter(({ end, endRow, endedAt }) => end === 'expired' && (rows.has(endRow) || ends.has(endedAt))),
+        periods.filter(
+          ({ end, endEvent, endedAt }) => end === 'expired' && (eventIndexes.has(endEvent) || ends.has(endedAt)),
+        ),
       ),
     }
   })
@@ -117,8 +119,8 @@ export function routineWithin(entry: TimerPeriod, timer: TimerInRun, range: Rang
         ...entry,
         ...each,
         end,
-        armedRow: -1,
-        endRow: -1,
+        armedEvent: -1,
+        endEvent: -1,
         routine: undefined,
         knownDeadlines: knownDeadlinesOf(each),
       }))

@@ -19,7 +19,7 @@ export function clusterBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const { palette } = sheet
   const { node, hideRoutine } = scenario.view ?? {}
   const states = variants.map((variant) => {
-    const machine = { node, row: selected?.variant === variant ? selected.row : undefined }
+    const machine = { node, event: selected?.variant === variant ? selected.event : undefined }
     return createClusterStateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL_CURSOR_OFFSET_MS, {
       machine,
       hideRoutine,

@@ -3,6 +3,7 @@
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { describeRows, layOutDiagrams } from '../messages/diagram.ts'
 import { drawLines } from '../messages/drawLines.ts'
 import { drawRows } from '../messages/drawRows.ts'
@@ -25,15 +26,15 @@ export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const { columns, width, maxLifelines } = arrange(variants.length, sheet.width)
   // A snapshot always has a selected event, but only one that the user has chosen is marked.
   const isChosen = scenario.view?.selected !== undefined && scenario.view.playhead === undefined
-  const selectedRowIn = (variant: number): number | undefined =>
-    isChosen && selected?.variant === variant ? selected.row : undefined
+  const selectedEventIn = (variant: number): EventIndex | undefined =>
+    isChosen && selected?.variant === variant ? selected.event : undefined
   const histories = variants.map((variant) => historyOf(snapshot, variant, groups[variant]))
   const excerpts = variants.map((variant, n) =>
     excerptOf(snapshot, histories[n], {
       compared,
       maxLifelines,
       allWithin: allMessages ? range : undefined,
-      selectedRow: selectedRowIn(variant),
+      selectedEvent: selectedEventIn(variant),
     }),
   )
   const diagrams = layOutDiagrams(excerpts, width, HEIGHT)
@@ -41,7 +42,7 @@ export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const heads = variants.map((variant) => headBlock(headContentOf(snapshot, variant, { was }), band))
   const bandHeight = tallest(heads)
   const blocks = diagrams.map((diagram, n) => {
-    const options = { palette, shownUntil: Infinity, paleAfter: Infinity, selectedRow: selectedRowIn(variants[n]) }
+    const options = { palette, shownUntil: Infinity, paleAfter: Infinity, selectedEvent: selectedEventIn(variants[n]) }
     const shapes = [...drawLines(diagram, options, scenario.view?.playhead), ...drawRows(diagram, options)]
     return stack([
       { xml: onBand(heads[n], bandHeight, band), height: bandHeight },

@@ -36,7 +36,7 @@ export function stepsBlock(run: StepRun, options: Options): ImageBlock {
     height,
   })
   const selectionIn = (part: StepsLayout, rows: VariantRows): Shape[] => {
-    const cell = selected?.variant === rows.variant ? cellOfEvent(part, rows, selected.row) : undefined
+    const cell = selected?.variant === rows.variant ? cellOfEvent(part, rows, selected.event) : undefined
     if (!cell) return []
     const look = { class: 'selected', rx: 5, fill: 'none', stroke: palette.act, 'stroke-width': 2 }
     return [rect('selected', { x: cell.x, y: cell.y, width: cell.width, height: cell.height }, look)]

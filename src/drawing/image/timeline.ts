@@ -11,7 +11,7 @@ import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
 import { foldsOf } from '../timeline/axis/folds.ts'
 import { type AxisLabels, axisLabelsOf } from '../timeline/axis/ticks.ts'
 import { clampView } from '../timeline/axis/view.ts'
-import { markOfRow } from '../timeline/hitTest.ts'
+import { markOfEvent } from '../timeline/hitTest.ts'
 import { SPACINGS } from '../timeline/laneRows.ts'
 import { layoutOf, OVERLAY_MARKERS, RIGHT_MARGIN } from '../timeline/layout.ts'
 import { outlineOf } from '../timeline/overlay/highlight.ts'
@@ -126,7 +126,7 @@ function markedRange({ scenario }: Snapshot, axis: Axis, height: number, { palet
 
 /** As in the page, only an event that the user has selected gets an outline. */
 function selection({ scenario, selected }: Snapshot, scene: TimelineScene, axis: Axis, { palette }: Sheet): string {
-  const mark = scenario.view?.selected && selected && markOfRow(scene.groups, selected.variant, selected.row)
+  const mark = scenario.view?.selected && selected && markOfEvent(scene.groups, selected.variant, selected.event)
   const box = mark && outlineOf(scene, mark, axis)
   if (!box) return ''
   return element('rect', { class: 'selected', ...box, rx: 7, fill: 'none', stroke: palette.act, 'stroke-width': 1.5 })

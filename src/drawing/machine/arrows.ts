@@ -93,7 +93,7 @@ function createArrow(
   const labelsByTarget = machine.diagram[source]
   const occurrences = groupStepsByTransition(machine).get(`${source}>${target}`) ?? []
   // The label is that of the latest occurrence so far, or else of the first one to come, or else that of the diagram.
-  const occurrence = occurrences.findLast((step) => step.row <= lastStep.row) ?? occurrences.at(0)
+  const occurrence = occurrences.findLast((step) => step.event <= lastStep.event) ?? occurrences.at(0)
   const label = occurrence?.label ?? labelsByTarget[target]
   if (!label) return undefined
 

@@ -2,6 +2,7 @@
 
 import { isReply, textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ClusterMessage } from '../cluster/cluster.ts'
 import type { Palette } from '../svg/palette.ts'
 import { type Point, path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
@@ -11,7 +12,10 @@ import { FONT_SIZE, LINE_HEIGHT, type PlacedText } from './layout/textBlock.ts'
 import type { Arrow, LifelineBar, Phrase } from './parts/parts.ts'
 
 /** What a click is about: a message, another event, or the timer with this id. */
-export type DiagramTarget = { readonly message: ClusterMessage } | { readonly row: number } | { readonly timer: string }
+export type DiagramTarget =
+  | { readonly message: ClusterMessage }
+  | { readonly event: EventIndex }
+  | { readonly timer: string }
 
 export type DiagramShape = Shape<DiagramTarget>
 
@@ -22,7 +26,7 @@ export type DiagramLook = {
   /** What happens after this time in ms is pale. */
   readonly paleAfter: number
   /** The selected event, if that is in this variant. */
-  readonly selectedRow?: number | undefined
+  readonly selectedEvent?: EventIndex | undefined
 }
 
 export const PALE_OPACITY = 0.35
@@ -72,7 +76,7 @@ function drawRow(
   options: DiagramLook,
 ): DiagramShape[] {
   const { entry, y, line, text: words } = row
-  const { palette, selectedRow } = options
+  const { palette, selectedEvent } = options
   const texts = words ? drawText(key, words, palette) : []
   if ('arrow' in entry)
     return line && words
@@ -81,33 +85,33 @@ function drawRow(
   const node = 'note' in entry ? entry.note.node : entry.bar.node
   const x = frame.lifelines[frame.indexOf(node)]
   const areaFor = (target: DiagramTarget, label: string, isSelected: boolean): DiagramShape[] => {
-    if (!words || ('row' in target && target.row < 0)) return []
+    if (!words || ('event' in target && target.event < 0)) return []
     const outline = isSelected
       ? [rect(`${key} selected`, around(words), { class: 'selected', rx: 4, fill: 'none', stroke: palette.act })]
       : []
     return [...outline, { ...rect(`${key} area`, around(words), { rx: 4, fill: 'transparent' }), target, label }]
   }
-  const eventArea = (eventRow: number, phrases: readonly Phrase[]): DiagramShape[] =>
+  const eventArea = (shownEvent: EventIndex, phrases: readonly Phrase[]): DiagramShape[] =>
     areaFor(
-      { row: eventRow },
+      { event: shownEvent },
       `${formatPreciseDuration(entry.at)}: ${node}, ${plainTextOf(phrases)}`,
-      eventRow === selectedRow,
+      shownEvent === selectedEvent,
     )
   if (entry.kind === 'note') {
-    const { phrases, row: eventRow } = entry.note
+    const { phrases, event: shownEvent } = entry.note
     const hasLifeline = excerpt.nodes.some(({ name }) => name === node)
     const dot = hasLifeline ? [drawDot(`${key} dot`, { x, y }, palette[phrases[0].color], palette)] : []
-    return [...dot, ...texts, ...eventArea(eventRow, phrases)]
+    return [...dot, ...texts, ...eventArea(shownEvent, phrases)]
   }
   const { bar } = entry
   if (entry.kind === 'end') {
     const column = frame.columns.get(bar)
     const mark = column ? drawEnd(`${key} end`, bar, { x: (column.left + column.right) / 2, y }, palette) : []
-    return [...mark, ...texts, ...eventArea(bar.endRow, bar.ending)]
+    return [...mark, ...texts, ...eventArea(bar.endEvent, bar.ending)]
   }
   const isStartSelected =
-    bar.startRow === selectedRow && !excerpt.arrows.some(({ message }) => message.row === selectedRow)
-  if (bar.timer === undefined) return [...texts, ...eventArea(bar.startRow, bar.name)]
+    bar.startEvent === selectedEvent && !excerpt.arrows.some(({ message }) => message.event === selectedEvent)
+  if (bar.timer === undefined) return [...texts, ...eventArea(bar.startEvent, bar.name)]
   return [...texts, ...areaFor({ timer: bar.timer }, `${plainTextOf(bar.name)}, at ${node}`, isStartSelected)]
 }
 
@@ -141,7 +145,7 @@ function drawEnd(key: string, { end, tone, timer, ending }: LifelineBar, center:
 /** Returns the line of a message with a head, or with a cross if it is lost. That of a response is dashed. */
 function drawArrow(key: string, arrow: Arrow, [from, to]: readonly [Point, Point], options: DiagramLook): Shape[] {
   const { message } = arrow
-  const isSelected = message.row === options.selectedRow
+  const isSelected = message.event === options.selectedEvent
   const color = options.palette[isSelected ? 'act' : colorOf(arrow)]
   const length = Math.hypot(to.x - from.x, to.y - from.y)
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length]

@@ -4,11 +4,11 @@ import { isExactIn } from '../../analysis/results/measures.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { remarkOnWholeRun, type Story, storyIn, storyMeasureOf } from '../../analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
-import { askedRowsOf } from '../../analysis/results/values.ts'
+import { askedEventsOf } from '../../analysis/results/values.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
 import type { Range } from '../../base/core/range.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
-import type { Trace } from '../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../base/core/trace/trace.ts'
 import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
 import { bySendTime, type MessageHistory } from './history.ts'
 import { withAbsentTimer } from './parts/absentTimers.ts'
@@ -42,21 +42,21 @@ export type ExcerptOptions = {
   /** The range in which all messages are drawn. Without it, only those of the story are. */
   readonly allWithin?: Range | undefined
   /** An event that is drawn even if the story does not need it. */
-  readonly selectedRow?: number | undefined
+  readonly selectedEvent?: EventIndex | undefined
 }
 
 /** More rows than this would make playback slow, and nobody would read them. */
 const MAX_MESSAGES = 300
 
 export function excerptOf(run: ShownRun, history: MessageHistory, options: ExcerptOptions): Excerpt {
-  const { compared, maxLifelines, allWithin, selectedRow } = options
-  const asked = askedRowsOf(run, history.variant)
+  const { compared, maxLifelines, allWithin, selectedEvent } = options
+  const asked = askedEventsOf(run, history.variant)
   // A claim that names messages is only about those.
-  const isClaim = asked.some((row) => history.messagesByRow.has(row))
+  const isClaim = asked.some((event) => history.messagesByEvent.has(event))
   const told = isClaim
     ? selectEvents(run, history, asked)
     : selectStory(history, storyToDraw(run, compared, history.variant))
-  const selection = withEvent(run, history, withAbsentTimer(history, told), selectedRow)
+  const selection = withEvent(run, history, withAbsentTimer(history, told), selectedEvent)
   const inRange = allWithin ? sentWithin(history, allWithin) : []
   const arrows = allWithin
     ? withExtras(selection.messages, inRange.slice(0, MAX_MESSAGES))
@@ -99,15 +99,16 @@ function withEvent(
   run: ShownRun,
   history: MessageHistory,
   selection: DiagramParts,
-  row: number | undefined,
+  event: EventIndex | undefined,
 ): DiagramParts {
-  if (row === undefined || row >= history.trace.rows) return selection
+  if (event === undefined || event >= history.trace.eventCount) return selection
   const { messages, bars, notes } = selection
-  const rows = [...messages, ...notes].map((each) => each.row)
-  if (rows.includes(row) || bars.some(({ startRow, endRow }) => row === startRow || row === endRow)) return selection
-  const message = history.messagesByRow.get(row)?.[0]
+  const events = [...messages, ...notes].map((each) => each.event)
+  if (events.includes(event) || bars.some(({ startEvent, endEvent }) => event === startEvent || event === endEvent))
+    return selection
+  const message = history.messagesByEvent.get(event)?.[0]
   if (message) return { ...selection, messages: [...messages, message] }
-  return { ...selection, notes: [...notes, eventNote(run, history, row)] }
+  return { ...selection, notes: [...notes, eventNote(run, history, event)] }
 }
 
 function withExtras(told: readonly ClusterMessage[], others: readonly ClusterMessage[]): Arrow[] {

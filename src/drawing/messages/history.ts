@@ -6,13 +6,13 @@ import type { Run } from '../../analysis/results/run.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
-import { subjectAt, type Trace } from '../../base/core/trace/trace.ts'
+import { type EventIndex, subjectAt, type Trace } from '../../base/core/trace/trace.ts'
 import { buildCluster } from '../cluster/build.ts'
 import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
 import type { TimerInRun } from '../cluster/periods.ts'
 
 /** The time for which a node holds a request before it responds. `label` says how long it may: `waits up to 500 ms`. */
-export type Hold = Range & { readonly node: string; readonly label: string; readonly row: number }
+export type Hold = Range & { readonly node: string; readonly label: string; readonly event: EventIndex }
 
 export type MessageHistory = {
   readonly variant: number
@@ -20,12 +20,12 @@ export type MessageHistory = {
   readonly nodes: readonly ClusterNode[]
   /** In the order in which they are sent. */
   readonly messages: readonly ClusterMessage[]
-  readonly messagesByRow: ReadonlyMap<number, readonly ClusterMessage[]>
+  readonly messagesByEvent: ReadonlyMap<EventIndex, readonly ClusterMessage[]>
   readonly timers: readonly TimerInRun[]
   readonly holds: readonly Hold[]
 }
 
-export const bySendTime = (a: ClusterMessage, b: ClusterMessage): number => a.sentAt - b.sentAt || a.row - b.row
+export const bySendTime = (a: ClusterMessage, b: ClusterMessage): number => a.sentAt - b.sentAt || a.event - b.event
 
 /** Returns the history of a variant. `group` has the periods of its timers. */
 export function historyOf(run: Run, variant: number, group: LaneGroup): MessageHistory {
@@ -37,7 +37,7 @@ export function historyOf(run: Run, variant: number, group: LaneGroup): MessageH
     trace,
     nodes,
     messages,
-    messagesByRow: groupBy(messages, ({ row }) => row),
+    messagesByEvent: groupBy(messages, ({ event }) => event),
     timers,
     holds: holds.flatMap(({ over, ...hold }) => {
       const node = participantOf(nodes, trace.subjects[over].name)
@@ -58,8 +58,8 @@ export function participantOf(nodes: readonly ClusterNode[], process: string | u
 }
 
 /** Returns the participant of an event. The parts of a client, such as its connections, belong to the first one. */
-export function participantAt({ trace, nodes }: MessageHistory, row: number): string {
-  const subject = row < 0 ? undefined : subjectAt(trace, row)
+export function participantAt({ trace, nodes }: MessageHistory, event: EventIndex): string {
+  const subject = event < 0 ? undefined : subjectAt(trace, event)
   const process = subject?.kind === 'connection' ? undefined : subject?.name
   return participantOf(nodes, process) ?? nodes[0].name
 }

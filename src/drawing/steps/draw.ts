@@ -2,6 +2,7 @@
 
 import type { LogCell, SpanRow, StepSpan } from '../../analysis/results/steps/stepTable.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Palette } from '../svg/palette.ts'
 import { type Point, path, type Rect, rect, type Shape, type Size, text } from '../svg/shapes.ts'
 import { type Font, type TextStyle, textWidth } from '../svg/text.ts'
@@ -221,6 +222,6 @@ const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
 export const cellOfEvent = (
   layout: StepsLayout,
   { rows, lastStep }: VariantRows,
-  row: number,
+  event: EventIndex,
 ): PlacedCell | undefined =>
-  rows.flatMap((each) => cellsOf(layout, each, lastStep)).find(({ content }) => content.row === row)
+  rows.flatMap((each) => cellsOf(layout, each, lastStep)).find(({ content }) => content.event === event)

@@ -22,10 +22,11 @@ import {
 } from 'react'
 import { assert } from '../../base/core/assert.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Axis, AxisView } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
 import type { TimelineContent, ViewStateSource } from './content.ts'
-import type { SelectedRow } from './overlay/highlight.ts'
+import type { EventSelection } from './overlay/highlight.ts'
 import type { LayerFactory } from './overlay/layer.ts'
 import type { TooltipContent } from './overlay/overlay.ts'
 import { scrollOffsetFor } from './overlay/scrollTo.ts'
@@ -36,7 +37,7 @@ export type PictureHandle = {
   /** The axis of the current view, as needed by `zoomAt`, `pan` and `panToCenter`. */
   readonly axis: () => Axis
   /** Scrolls the page to the mark of an event unless it is already visible. */
-  readonly reveal: (chosen: SelectedRow) => void
+  readonly reveal: (chosen: EventSelection) => void
   readonly focus: () => void
 }
 
@@ -65,11 +66,11 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'resultsF
   readonly live: ViewStateSource
   /** By default, it has one. */
   readonly hasPlayhead?: boolean
-  readonly tooltip: (group: number, row: number) => TooltipContent
+  readonly tooltip: (group: number, event: EventIndex) => TooltipContent
   readonly spoken: (at: number) => string
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
-  readonly onSelect: (group: number, row: number) => void
+  readonly onSelect: (group: number, event: EventIndex) => void
   /** The user has clicked a lane's name, or the lane beside its marks. The lane above the groups has no group. */
   readonly onLane?: ((group: number | undefined, lane: Lane) => void) | undefined
   /** The id of the timer whose lanes are highlighted. */
@@ -217,7 +218,7 @@ function createHandle(
 }
 
 /** Scrolls the page to the selected mark, but only if part of the timeline is visible. */
-function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow): void {
+function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: EventSelection): void {
   const axis = root.firstElementChild
   const body = root.querySelector('.timeline-body')?.getBoundingClientRect()
   if (!axis || !body) return

@@ -1,8 +1,9 @@
 // What a timeline shows, and the elements that it shows it in.
 
 import type { Lane } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { AxisView } from './axis/axis.ts'
-import type { SelectableContent, SelectedRow } from './overlay/highlight.ts'
+import type { EventSelection, SelectableContent } from './overlay/highlight.ts'
 
 /** The state that changes without a React render. It is read in each frame. */
 export type TimelineViewState = {
@@ -14,7 +15,7 @@ export type TimelineViewState = {
   readonly isCursorUnused?: boolean
   /** What happens after this time in ms is pale, because playback has not come that far. By default, nothing is. */
   readonly paleAfter?: number
-  readonly selected: SelectedRow | undefined
+  readonly selected: EventSelection | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: AxisView | undefined
 }
@@ -33,7 +34,7 @@ export type TimelineContent = SelectableContent & {
   readonly spoken: (at: number) => string
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
-  readonly onSelect: (group: number, row: number) => void
+  readonly onSelect: (group: number, event: EventIndex) => void
   readonly onLane?: ((group: number | undefined, lane: Lane) => void) | undefined
   /** Called in the first frame that draws new groups. */
   readonly onDrawn?: (() => void) | undefined

@@ -1,6 +1,7 @@
 // Finds the mark at a point, by binary search in the track columns, and the mark of an event.
 
 import type { Lane, LaneGroup, Track } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Axis } from './axis/axis.ts'
 import type { Box, Layout } from './layout.ts'
 import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
@@ -43,13 +44,13 @@ function nearestMark(
   for (const [track, columns] of tracks.entries()) {
     if (!within(boxes[track], y, columns.mark === 'span' ? 0 : 3)) continue
     for (const index of marksNear(columns, axis, x)) {
-      if (columns.row[index] < 0) continue
+      if (columns.event[index] < 0) continue
       const away = distance(columns, index, axis, x)
       // A dot can lie on a span, which is at distance 0 all around it.
       const score = columns.mark === 'dot' ? away / HIT_TOLERANCE : away * 8 + BAR_PENALTY
       if (away > HIT_TOLERANCE || score >= least) continue
       least = score
-      best = { ...place, track, index, row: columns.row[index] }
+      best = { ...place, track, index, event: columns.event[index] }
     }
   }
   return best
@@ -68,13 +69,13 @@ const isDot = ({ mark }: Track): number => Number(mark === 'dot')
  * The first mark that links to an event, or undefined if there is none. Tracks with `refers` are
  * used only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
  */
-export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
+export function markOfEvent(groups: readonly LaneGroup[], group: number, event: EventIndex): MarkRef | undefined {
   let behind: MarkRef | undefined
   for (const [lane, { tracks }] of (groups[group]?.lanes ?? []).entries()) {
     for (const [track, columns] of [...tracks.entries()].sort(([, a], [, b]) => isDot(b) - isDot(a))) {
-      const index = columns.row.indexOf(row)
+      const index = columns.event.indexOf(event)
       if (index < 0) continue
-      const spot: MarkRef = { group, lane, track, index, row }
+      const spot: MarkRef = { group, lane, track, index, event }
       if (!columns.refers) return spot
       behind ??= spot
     }

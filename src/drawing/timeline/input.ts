@@ -111,7 +111,7 @@ export class TimelineInput {
     const zoom = spot && zoomRangeOf(content.groups[spot.group].lanes[spot.lane].tracks[spot.track], spot.index, axis)
     if (zoom) this.host.content().onView(zoom)
     this.host.redraw()
-    if (spot) this.host.content().onSelect(spot.group, spot.row)
+    if (spot) this.host.content().onSelect(spot.group, spot.event)
     else if (point.x >= 0 && point.x <= axis.width) this.host.content().onCursor(this.wholeInstant(axis.at(point.x)))
     if (!spot) this.selectLaneAt(point.y)
   }

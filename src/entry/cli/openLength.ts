@@ -22,6 +22,6 @@ export function isLengthOpen({ text, scenario }: Opened, values: OptionValues<ty
 /** Returns the same scenario's run to its outcome, or undefined if that shows no more than `run`. */
 export function runToOutcome(run: Run, terminal: Terminal): Run | undefined {
   if (!endsTooEarly(run)) return undefined
-  const longer = simulate(setUntil(run.scenario, 'auto'), limits.rowsHeadless, terminal)
+  const longer = simulate(setUntil(run.scenario, 'auto'), limits.eventsHeadless, terminal)
   return longer.until > run.until && !reachesLimit(longer) ? longer : undefined
 }

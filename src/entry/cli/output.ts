@@ -37,7 +37,7 @@ type Format = {
   /** The options that affect it. */
   readonly options: readonly (keyof OutputOptions)[]
   /** The most events that a variant may have. */
-  readonly rowLimit: number
+  readonly eventLimit: number
   /** It shows a run as the page does, with the question and the changes of its view. */
   readonly showsPage?: true
   /** For a file without a run length, it shows the run that lasts until the outcome is known. */
@@ -46,14 +46,14 @@ type Format = {
   write(run: Run, settings: OutputOptions, screen: TerminalScreen): Iterable<string> | Promise<Iterable<string>>
 }
 
-const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
+const ofTraces = (write: Format['write']): Format => ({ options: ['events'], eventLimit: limits.eventsHeadless, write })
 
 const ofSnapshot = (
   write: (snapshot: Snapshot, settings: OutputOptions) => string,
   options: Format['options'],
 ): Format => ({
   options,
-  rowLimit: limits.rows,
+  eventLimit: limits.events,
   showsPage: true,
   write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
@@ -82,7 +82,7 @@ export const runFormats: ReadonlyMap<string, Format> = new Map([
   ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],
   ['md', ofSnapshot(toMarkdownCard, ['base'])],
   ['mermaid', ofSnapshot(toMermaid, [])],
-  ['html', { options: ['base'], rowLimit: limits.rows, showsPage: true, write: toHtml }],
+  ['html', { options: ['base'], eventLimit: limits.events, showsPage: true, write: toHtml }],
 ])
 
 const themes = choices(['light', 'dark'])

@@ -17,9 +17,9 @@ import { createTrialRunner } from './threads.ts'
 
 const STEPS_PER_REPORT = 20
 
-/** Each variant has at most `rowLimit` events. */
-export function simulate(scenario: Scenario, rowLimit: number, terminal: Terminal): Run {
-  const steps = stepsOf(scenario, { rowLimit })
+/** Each variant has at most `eventLimit` events. */
+export function simulate(scenario: Scenario, eventLimit: number, terminal: Terminal): Run {
+  const steps = stepsOf(scenario, { eventLimit })
   let step = steps.next()
   for (let count = 1; !step.done; count++, step = steps.next()) {
     const { simulation, variant, until } = step.value

@@ -78,7 +78,7 @@ export function parse(input: string | Uint8Array | object, options?: ParseOption
 export function run(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOfInput(input)
   return {
-    ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options),
+    ...reportOf(runScenario(scenario, { eventLimit: limits.eventsHeadless }), options),
     scenario: copyOf(withMovedTargets(scenario)),
   }
 }
@@ -89,7 +89,7 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
  */
 export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOfInput(input)
-  const result = runScenario(scenario, { rowLimit: limits.rowsHeadless })
+  const result = runScenario(scenario, { eventLimit: limits.eventsHeadless })
   const analysis = perform(analysisOf(result, comparedOf(result)))
   return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(withMovedTargets(scenario)) }
 }

@@ -56,15 +56,15 @@ function createClientNode(client: Client): ClusterNode {
     place: 'left',
     cardAt: (at) => clientCard(client, at),
     machineAt: (id, at) => connectionMachineAt(client, id, at),
-    rowAt: (at) => findEventBehindState(client, at),
+    eventAt: (at) => findEventBehindState(client, at),
   }
 }
 
 /** Returns the event that began the client's state: its oldest request in flight, or the last change of its connection or calls. */
 function findEventBehindState(client: Client, at: number): EventIndex {
   const { connection } = client.waitAt(at)
-  if (connection) return connection.requestRow ?? connection.row
-  return client.calls.at(at).row
+  if (connection) return connection.requestEvent ?? connection.event
+  return client.calls.at(at).event
 }
 
 function listMessages(client: Client, brokerCards: readonly Brokers[]): ClusterMessage[] {
@@ -78,7 +78,7 @@ function listMessages(client: Client, brokerCards: readonly Brokers[]): ClusterM
   return messages.map((message) => {
     const { at: sentAt, endsAt = sentAt } = message
     return {
-      ...labelWithSequence(trace, message.row, sequences),
+      ...labelWithSequence(trace, message.event, sequences),
       ...message,
       from: cardNameBySubject[message.from],
       to: cardNameBySubject[message.to],
@@ -98,7 +98,7 @@ function labelWithSequence(
 ): Pick<ClusterMessage, 'label' | 'name'> {
   const isProduce = kindOf(trace, event) === kind.SEND && wordAt(trace, event, 'api') === 'PRODUCE'
   // A failed record restarts the sequence numbers, so they are known only up to that event.
-  if (!isProduce || event >= sequences.lastRow) return {}
+  if (!isProduce || event >= sequences.lastEvent) return {}
   // The remaining fields of the event list the batches in the request. `numbers` has the sequence number of each batch.
   const firstBatch = restFieldsOf(trace, event)[0]
   const sequence = sequences.numbers.at(firstBatch)
@@ -114,13 +114,13 @@ function offerToLose(client: Client, message: SequenceMessage): (() => Action) |
   if (!lossType || message.isLost) return undefined
 
   return () => {
-    const { at, from, to, row: event } = message
+    const { at, from, to, event: event } = message
     // The fault belongs to the broker, which is the sender of a response and the receiver of a request.
     const { host = 0 } = trace.subjects[isReply(message) ? from : to]
     // The fault loses the nth message of its type from this instant on, so count those that leave just before this one.
     const messagesAhead = messages.filter((other) => {
       const leavesTogether = other.at === at && other.from === from && other.to === to
-      return leavesTogether && other.row < event && findLossType(trace, other) === lossType
+      return leavesTogether && other.event < event && findLossType(trace, other) === lossType
     })
     return lossAction({ node: host, message: lossType }, at, messagesAhead.length + 1)
   }
@@ -128,6 +128,6 @@ function offerToLose(client: Client, message: SequenceMessage): (() => Action) |
 
 /** Returns the type by which a fault counts a message, or undefined if no fault can lose it. */
 function findLossType(trace: Trace, message: SequenceMessage): string | undefined {
-  const isRetransmission = kindOf(trace, message.row) === kind.RETRANSMIT
+  const isRetransmission = kindOf(trace, message.event) === kind.RETRANSMIT
   return isRetransmission ? undefined : lossTypeByKind[message.kind]
 }

@@ -63,7 +63,7 @@ function listMessages({ source, run, groups }: Servers, consumersCardName: strin
     if (!receiver) continue
     // WAIT_EXPIRED is a consumer’s timeout. `findMessageEnd` has no card for a consumer, so this comes before the check
     // of the sender.
-    if (hasKind(run.trace, message.row, WAIT_EXPIRED)) {
+    if (hasKind(run.trace, message.event, WAIT_EXPIRED)) {
       const endsAt = message.at + latencyMs
       messages.push({ ...message, from: consumersCardName, to: receiver.cardName, sentAt: message.at, endsAt })
       continue

@@ -2,7 +2,7 @@
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
-import { rowsOfKind, timeOfRow } from '../../base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import { PROCESS } from '../../simulation/cluster/trace/events.ts'
 import { clientPeriods, foldClientPeriods } from '../shared/client/timers/periods.ts'
@@ -22,15 +22,15 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
 
 /** The range of all outages, of the `gaps` in reading, of the first loss and of a whole rolling restart. */
 export function initialViewOf(
-  { trace, lossRow, input, ...run }: FailoverRun,
+  { trace, lossEvent, input, ...run }: FailoverRun,
   gaps: readonly Range[] = [],
 ): InitialView | undefined {
   const outages = [...run.outages, ...gaps]
   const longest = longestOf(outages)
   if (!longest) return undefined
-  const restarts = hasRollingRestart(input) ? rowsOfKind(trace, PROCESS).slice(-1) : []
-  const rows = [lossRow, ...restarts].filter((row) => row >= 0)
-  const times = [...outages.flatMap(({ from, to }) => [from, to]), ...rows.map((row) => timeOfRow(trace, row))]
+  const restarts = hasRollingRestart(input) ? eventsOfKind(trace, PROCESS).slice(-1) : []
+  const events = [lossEvent, ...restarts].filter((event) => event >= 0)
+  const times = [...outages.flatMap(({ from, to }) => [from, to]), ...events.map((event) => timeOf(trace, event))]
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
   const pad = Math.max(Math.round((last - first) * 0.15), input.config.heartbeatInterval)
   const range = { from: Math.max(first - pad, 0), to: Math.min(last + pad, trace.until) }

@@ -67,15 +67,15 @@ function isrTrack(run: FailoverRun, labels: Labels): Track {
   const { trace, input, partition } = run
   const needed = effectiveMinIsr(input, partition, input.assignments[partition].length)
   const spans = new TrackColumns('span', labels)
-  for (const { from, to, isr, row } of isrStatesOf(run, partition)) {
-    if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, row)
+  for (const { from, to, isr, event } of isrStatesOf(run, partition)) {
+    if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, event)
     else
       spans.push(
         from,
         to,
         'failed',
         detailed(`${isr.length} in sync`, `min.insync.replicas=${input.config.minIsr}`),
-        row,
+        event,
       )
   }
   return { ...spans.finish(trace.until), name: 'ISR' }
@@ -89,7 +89,7 @@ function leaderTrack({ trace, periods, partition }: FailoverRun, labels: Labels)
   }
   const spans = new TrackColumns('span', labels)
   for (const period of joinPeriods(periods[partition], (each) => styleOf(each)[1]))
-    spans.push(period.from, period.to, ...styleOf(period), period.startRow)
+    spans.push(period.from, period.to, ...styleOf(period), period.startEvent)
   return spans.finish(trace.until)
 }
 
@@ -103,9 +103,9 @@ function brokerTrack(run: FailoverRun, broker: number, labels: Labels): Track {
 
 function trackOfStates(trace: Trace, states: readonly BrokerState[], labels: Labels): Track {
   const spans = new TrackColumns('span', labels)
-  for (const [n, { at, row, label, tone }] of states.entries()) {
+  for (const [n, { at, event, label, tone }] of states.entries()) {
     const to = states[n + 1]?.at ?? trace.until
-    if (to > at) spans.push(at, to, tone, label, row)
+    if (to > at) spans.push(at, to, tone, label, event)
   }
   return spans.finish(trace.until)
 }

@@ -36,7 +36,7 @@ export const clusterOf: ClusterBuilder = (ofRun) => {
     name: COORDINATOR,
     place: 'left',
     cardAt: (at) => coordinatorCard(source, cards, at),
-    rowAt: (at) => source.history.coordinator.at(at).row,
+    eventAt: (at) => source.history.coordinator.at(at).event,
     site: { subjects: ['coordinator', 'group'] },
   }
   const nodes = [coordinator, ...cards.map((card) => nodeOf(source, card, reads))]
@@ -71,7 +71,7 @@ function nodeOf(source: GroupSource, { name, consumers }: Members, reads: Activi
     place: 'middle',
     ...(members.length > 1 ? { members } : members[0]),
     cardAt: (at) => memberCard(source, consumers, at, reads.stateAt(at).wait?.timer),
-    rowAt: (at) => Math.max(...consumers.map((each) => source.history.consumers[each].at(at).row)),
+    eventAt: (at) => Math.max(...consumers.map((each) => source.history.consumers[each].at(at).event)),
   }
 }
 
@@ -92,13 +92,13 @@ function linkOf(source: GroupSource, { name, consumers }: Members): ClusterLink 
   return { ends: [COORDINATOR, name], stateAt, ...(isOwn && { site: { ...siteOf(source, consumers[0]), link: {} } }) }
 }
 
-/** A request has a row when it is sent. A response and a periodic heartbeat have one when they are handled. */
+/** A request has an event when it is sent. A response and a periodic heartbeat have one when they are handled. */
 function messageOf(trace: Trace, { latency, faults }: GroupWorld, message: SequenceMessage): ClusterMessage {
-  const { at, row, from, to } = message
-  const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
+  const { at, event, from, to } = message
+  const consumer = subjectOf(trace, event) - kind.FIRST_CONSUMER_SUBJECT
   const active = faults.filter((fault) => fault.consumer === consumer && fault.at <= at && at < fault.until)
   const takes = Math.max(latency + Math.max(0, ...active.map(({ slower }) => slower)), 1)
-  const isRequest = kindOf(trace, row) === kind.REQUEST
+  const isRequest = kindOf(trace, event) === kind.REQUEST
   // On a cut link, a request is retransmitted until the fault ends.
   const isLost = isRequest && active.some((fault) => fault.kind === 'cut link')
   const sentAt = isRequest ? at : at - takes

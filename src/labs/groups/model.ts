@@ -19,7 +19,7 @@ import { explain } from './explanations/table.ts'
 import { nodeStatesOf } from './lanes/members.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
-import { keyRow, statements } from './results/reason.ts'
+import { keyEvent, statements } from './results/reason.ts'
 import { notes } from './results/remarks.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
@@ -67,7 +67,7 @@ export const model: LabModel = {
   },
   timers: (scenario, variant) => timersOf(scenario)[variant],
   waits: (trace, scenario, variant) => waitsOf(variantRun(trace, scenario, variant)),
-  keyRow,
+  keyEvent,
   machines: (trace, scenario, variant) =>
     groupMachines(trace, groupWorldOf(scenario, variant).config.protocol, COORDINATOR_SUBJECT),
   events,

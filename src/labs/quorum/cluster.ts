@@ -91,7 +91,7 @@ function buildNode(quorum: PresentQuorum, { name, node, host, site }: Member): C
     site,
     cardAt: (at, chosenTimerIds = []) => nodeCard(quorum, node, at, faultsOfAllLinks.at(at), chosenTimerIds),
     // Returns the event behind the card: the start of the node's pause or stop (HAPPENED), or else of its role.
-    rowAt: (at) => quorum.lastRow(quorum.outageOf(node, at) ? HAPPENED : ROLE, node, at),
+    eventAt: (at) => quorum.lastEvent(quorum.outageOf(node, at) ? HAPPENED : ROLE, node, at),
   }
 }
 
@@ -102,7 +102,7 @@ function buildSharedNode(quorum: PresentQuorum, members: readonly Member[]): Clu
     place: 'around',
     members,
     cardAt: (at) => observersCard(quorum, nodes, at),
-    rowAt: () => NO_EVENT,
+    eventAt: () => NO_EVENT,
   }
 }
 
@@ -183,7 +183,7 @@ function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessa
  */
 function labelVote(
   trace: Trace,
-  { api, kind, row: sendEvent, error }: SequenceMessage,
+  { api, kind, event: sendEvent, error }: SequenceMessage,
 ): Pick<ClusterMessage, 'label' | 'name'> {
   if (api !== 'Vote' && api !== 'PreVote') return {}
   if (kind === 'request') return { label: [`${api}, epoch ${fieldOf(trace, sendEvent, 'epoch')}`, api] }
@@ -197,11 +197,11 @@ function labelVote(
  * the instant at which this message is sent. So n is 1, unless equal messages are sent before it in the same ms.
  */
 function buildLossAction(trace: Trace, message: SequenceMessage, messages: readonly SequenceMessage[]): Action {
-  const { at, from, to, row: sendEvent } = message
+  const { at, from, to, event: sendEvent } = message
   const type = wordAt(trace, sendEvent, 'message')
-  const earlierInSameInstant = messages.filter((other) => other.at === at && other.row < sendEvent)
+  const earlierInSameInstant = messages.filter((other) => other.at === at && other.event < sendEvent)
   const earlierEqualMessages = earlierInSameInstant.filter(
-    (other) => other.from === from && other.to === to && wordAt(trace, other.row, 'message') === type,
+    (other) => other.from === from && other.to === to && wordAt(trace, other.event, 'message') === type,
   )
   const fault = { node: trace.subjects[from].host ?? 0, peer: trace.subjects[to].host ?? 0, message: type }
   return lossAction(fault, at, earlierEqualMessages.length + 1)

@@ -1,9 +1,17 @@
 // Prepares the runs of the `quorum` lab and puts them into words.
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
-import { notableRows } from '../../analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../analysis/results/story/notableEvents.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
-import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  hasRule,
+  kindOf,
+  restFieldsOf,
+  subjectAt,
+  type Trace,
+  timeOf,
+} from '../../base/core/trace/trace.ts'
 import { HAPPENED, SPIN } from '../../simulation/quorum/trace/events.ts'
 import { AT_START, ROLE_AT_START } from '../../simulation/quorum/trace/rules.ts'
 import { checksOf } from './announcements/checks.ts'
@@ -43,14 +51,14 @@ const events: LabEvents = {
   decided,
   milestoneOf,
   symptomOf,
-  ruleText: (trace, row) => textOf(displayedRule(trace, row)),
+  ruleText: (trace, event) => textOf(displayedRule(trace, event)),
   comparison: {
     // A busy loop does not affect other nodes, so it is not a difference.
     ignores: (kind) => kind === SPIN,
     restOf: comparedFetchFields,
-    given(trace, row) {
-      if (kindOf(trace, row) === HAPPENED) return 'faults'
-      return hasRule(trace, row, AT_START) || hasRule(trace, row, ROLE_AT_START) ? 'starts' : undefined
+    given(trace, event) {
+      if (kindOf(trace, event) === HAPPENED) return 'faults'
+      return hasRule(trace, event, AT_START) || hasRule(trace, event, ROLE_AT_START) ? 'starts' : undefined
     },
   },
   isMet: faultHadEffect,
@@ -59,18 +67,19 @@ const events: LabEvents = {
   topicOf,
   sequence: (trace, scenario, variant) => sequenceOf(trace, quorumWorldOf(scenario, variant)),
   notable: [['fault starts', 'faults start']],
-  notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault starts' : undefined),
+  notableOf: (trace, event) => (kindOf(trace, event) === FAULT ? 'fault starts' : undefined),
   snapText,
   transcript(trace, line) {
-    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+    for (const event of notableEvents(trace))
+      line(timeOf(trace, event), subjectAt(trace, event).name, fullText(trace, event))
   },
 }
 
 /**
  * The fields of a Fetch to compare. Omits the high watermark: only newer releases send it, so every Fetch would differ.
  */
-function comparedFetchFields(trace: Trace, row: number): readonly number[] | undefined {
-  return isSent(trace, row, 'Fetch') ? restFieldsOf(trace, row).slice(0, 2) : undefined
+function comparedFetchFields(trace: Trace, event: EventIndex): readonly number[] | undefined {
+  return isSent(trace, event, 'Fetch') ? restFieldsOf(trace, event).slice(0, 2) : undefined
 }
 
 export const model: LabModel = {
@@ -91,9 +100,9 @@ export const model: LabModel = {
   checksOf: (trace, scenario, variant) => checksOf(trace, quorumWorldOf(scenario, variant)),
   exchangeOf: quorumExchangeOf,
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
-  keyRow: (trace, scenario, variant, measure) =>
+  keyEvent: (trace, scenario, variant, measure) =>
     measure === 'elections' || measure === 'leaderless'
-      ? openingViewOf(trace, quorumWorldOf(scenario, variant)).row
+      ? openingViewOf(trace, quorumWorldOf(scenario, variant)).event
       : undefined,
   outlineOf: (trace, scenario, variant, measure) => outlineOf(trace, quorumWorldOf(scenario, variant), measure),
   nodeStates: (trace, scenario, variant) => nodeStatesOf(trace, quorumWorldOf(scenario, variant)),

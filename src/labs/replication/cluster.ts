@@ -57,7 +57,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
   }
   const node = (name: string, place: ClusterNode['place'], cardAfter: (step: number) => Card): ClusterNode => {
     const cardOf = memoizeByValue(cardAfter)
-    return { name, place, cardAt: (at) => cardOf(stepAt(at)), rowAt: () => -1 }
+    return { name, place, cardAt: (at) => cardOf(stepAt(at)), eventAt: () => -1 }
   }
   const producer: ClusterNode = {
     ...node('producer', 'left', (step) => producerCard(outcomesAt(trace, step), question.config.acks)),

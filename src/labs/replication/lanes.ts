@@ -4,9 +4,9 @@
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { detailed, type LabelSource, labelText } from '../../base/core/lanes/label.ts'
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
-import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../base/core/lanes/laneBuilder.ts'
+import { createLaneBuilder, type EventPass, type LaneBuilder } from '../../base/core/lanes/laneBuilder.ts'
 import { FOREVER } from '../../base/core/time.ts'
-import { fieldOf, restFieldsOf, ruleOf, type Trace } from '../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, restFieldsOf, ruleOf, type Trace } from '../../base/core/trace/trace.ts'
 import { STEP_MS } from '../../simulation/replication/input/world.ts'
 import * as kind from '../../simulation/replication/trace/events.ts'
 import { recordLabel } from '../../simulation/replication/trace/names.ts'
@@ -19,7 +19,7 @@ type RecordStatus = 'waiting' | 'sent' | 'acknowledged' | 'failed' | 'unknown'
  * The producer's view of a record. `taken` means that the producer considers it written. With acks=0 that needs no
  * response.
  */
-type ProducerRecord = { status: RecordStatus; taken: boolean; lost: boolean; row: number }
+type ProducerRecord = { status: RecordStatus; taken: boolean; lost: boolean; event: EventIndex }
 
 const tones: { readonly [status in RecordStatus]: Tone } = {
   sent: 'pending',
@@ -29,50 +29,53 @@ const tones: { readonly [status in RecordStatus]: Tone } = {
   waiting: 'pending',
 }
 
-class ProducerLanePass implements RowPass {
+class ProducerLanePass implements EventPass {
   private readonly records: ProducerRecord[] = []
   private readonly labels = new Labels()
   private readonly track = new TrackColumns('span', this.labels)
   private lastLabel = ''
-  /** The first row of the current step. */
-  private stepRow = 0
+  /** The first event of the current step. */
+  private stepEvent = 0
   private now = 0
 
   constructor(private readonly trace: Trace) {}
 
-  row(row: number, at: number, _subject: number, what: number): void {
+  readEvent(event: EventIndex, at: number, _subject: number, what: number): void {
     const { trace } = this
     if (at > this.now) {
       this.showChanges()
-      this.stepRow = row
+      this.stepEvent = event
     }
     this.now = at
     switch (what) {
       case kind.SENT_TO_NOBODY:
       case kind.RECORD_APPENDED:
-        this.records[fieldOf(trace, row, 'record')] = { status: 'waiting', taken: false, lost: false, row }
+        this.records[fieldOf(trace, event, 'record')] = { status: 'waiting', taken: false, lost: false, event }
         break
       case kind.ACKNOWLEDGED:
-        this.change(row, { status: ruleOf(trace, row).id === 'sent-blindly' ? 'sent' : 'acknowledged', taken: true })
+        this.change(event, {
+          status: ruleOf(trace, event).id === 'sent-blindly' ? 'sent' : 'acknowledged',
+          taken: true,
+        })
         break
       case kind.FAILED_AFTER_APPEND:
-        this.change(row, { status: 'failed', taken: false })
+        this.change(event, { status: 'failed', taken: false })
         break
       case kind.UNANSWERED:
-        this.change(row, { status: 'unknown', taken: false })
+        this.change(event, { status: 'unknown', taken: false })
         break
       case kind.ACKED_LOST:
       case kind.VISIBLE_LOST:
-        this.change(row, { lost: true })
+        this.change(event, { lost: true })
         break
       case kind.LOST_NO_MORE:
-        this.change(row, { lost: false })
+        this.change(event, { lost: false })
         break
       case kind.SKIPPED:
-        if (ruleOf(trace, row).id === 'no-leader-found') this.begin('collateral', 'no leader', row, at + STEP_MS)
+        if (ruleOf(trace, event).id === 'no-leader-found') this.begin('collateral', 'no leader', event, at + STEP_MS)
         break
       case kind.WRITE_REFUSED:
-        this.begin('collateral', 'rejected', row, at + STEP_MS)
+        this.begin('collateral', 'rejected', event, at + STEP_MS)
         break
     }
   }
@@ -87,26 +90,26 @@ class ProducerLanePass implements RowPass {
   }
 
   /** Changes the records that an event lists. */
-  private change(row: number, change: Partial<ProducerRecord>): void {
-    for (const id of restFieldsOf(this.trace, row))
-      if (this.records[id]) Object.assign(this.records[id], change, { row })
+  private change(event: EventIndex, change: Partial<ProducerRecord>): void {
+    for (const id of restFieldsOf(this.trace, event))
+      if (this.records[id]) Object.assign(this.records[id], change, { event })
   }
 
   /** Shows the most important change of the current step. */
   private showChanges(): void {
-    const changed = this.records.filter(({ row }) => row >= this.stepRow)
+    const changed = this.records.filter(({ event }) => event >= this.stepEvent)
     const main = changed.find(({ lost, taken }) => lost && taken) ?? changed.find(({ lost }) => lost) ?? changed.at(-1)
     if (!main) return
-    const ids = this.records.flatMap(({ row }, id) => (row === main.row ? [id] : []))
+    const ids = this.records.flatMap(({ event }, id) => (event === main.event ? [id] : []))
     const [tone, label] = lookOf(main, ids)
-    if (labelText(label) !== this.lastLabel) this.begin(tone, label, main.row)
+    if (labelText(label) !== this.lastLabel) this.begin(tone, label, main.event)
   }
 
   /** Starts a span at the current step, and ends the one before it. */
-  private begin(tone: Tone, label: LabelSource, row: number, until: number = FOREVER): void {
+  private begin(tone: Tone, label: LabelSource, event: EventIndex, until: number = FOREVER): void {
     const { track, now } = this
     if (track.length > 0) track.shortenTo(track.length - 1, now)
-    track.push(now, until, tone, label, row)
+    track.push(now, until, tone, label, event)
     this.lastLabel = labelText(label)
   }
 }

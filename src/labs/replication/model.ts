@@ -4,7 +4,7 @@ import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { withSetting } from '../../analysis/results/result.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
 import { RUN } from '../../base/core/trace/eventKinds.ts'
-import { kindOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
+import { kindOf, subjectAt, timeOf } from '../../base/core/trace/trace.ts'
 import { stepOfInstant } from '../../simulation/replication/input/world.ts'
 import { ELECTED, STAYS_OUT } from '../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../simulation/replication/trace/rules.ts'
@@ -13,12 +13,12 @@ import { explain } from './explanations/table.ts'
 import { statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
-import { effectiveRule, lastRowOfKind } from './results/history.ts'
+import { effectiveRule, lastEventOfKind } from './results/history.ts'
 import { replicaMachines } from './results/machines.ts'
 import { mainEventOfStep } from './results/mainEvent.ts'
 import { notes } from './results/notes.ts'
 import { partitionResult } from './results/result.ts'
-import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
+import { describeEvent, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
 import { sequence } from './results/sequence.ts'
 import { topicOf, topics } from './results/topics.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
@@ -31,24 +31,24 @@ import { milestoneOf } from './trace/milestones.ts'
 const events: LabEvents = {
   sentence,
   causes: partitionCauses,
-  decided(trace, row, scenario, variant) {
-    const rule = decidingRule(trace, row)
+  decided(trace, event, scenario, variant) {
+    const rule = decidingRule(trace, event)
     // The panel shows the text of the event's own rule, which is not always the deciding one.
     const details =
-      rule === effectiveRule(trace, row) ? describeRow(trace, row)[1] : partitionRuleText(rule).description
+      rule === effectiveRule(trace, event) ? describeEvent(trace, event)[1] : partitionRuleText(rule).description
     return withSetting({ owner: rule.owner, rule, ...(details && { description: [details] }) }, (key) =>
       settingValue(scenario, variant, key),
     )
   },
   milestoneOf,
-  ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
+  ruleText: (trace, event) => partitionRuleText(effectiveRule(trace, event)),
   eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at)),
   topics,
   topicOf,
   sequence,
   transcript(trace, line) {
-    for (let row = 0; row < trace.rows; row++)
-      if (kindOf(trace, row) !== RUN) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+    for (let event = 0; event < trace.eventCount; event++)
+      if (kindOf(trace, event) !== RUN) line(timeOf(trace, event), subjectAt(trace, event).name, fullText(trace, event))
   },
 }
 
@@ -70,9 +70,9 @@ export const model: LabModel = {
   notes,
   machines: replicaMachines,
   // Without a failure, it is the event that put the records at risk.
-  keyRow: (trace, _, __, measure) =>
+  keyEvent: (trace, _, __, measure) =>
     measure === 'acked'
-      ? [STAYS_OUT, ELECTED].map((kind) => lastRowOfKind(trace, kind)).find((row) => row >= 0)
+      ? [STAYS_OUT, ELECTED].map((kind) => lastEventOfKind(trace, kind)).find((event) => event >= 0)
       : undefined,
   events,
   steps,

@@ -3,6 +3,7 @@
 
 import { JavaHashMap } from '../../base/core/javaHashMap.ts'
 import { FOREVER, type Ms, ms } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Connection, ConnectionEvent } from './connection.ts'
 import { type Api, canSendMore, type InFlightRequest } from './inFlightRequests.ts'
@@ -14,10 +15,10 @@ import { API_VERSIONS_LIMITED } from './trace/sparseRules.ts'
 /** What the exchange needs from its network client. */
 interface NegotiatingClient extends PollingClient {
   readonly behavior: ClientBehavior
-  readonly cause: number
+  readonly cause: EventIndex
   connection(node: number): Connection
-  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void
-  send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: number, version: number): number
+  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: EventIndex): void
+  send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: EventIndex, version: number): number
 }
 
 export class ApiVersions {
@@ -51,7 +52,7 @@ export class ApiVersions {
         !canSendMore(this.client.inFlight.get(node), this.client.config.maxInFlight)
       )
         continue
-      const cause = this.client.network.channelTo(node)?.row ?? this.client.cause
+      const cause = this.client.network.channelTo(node)?.event ?? this.client.cause
       const c = this.client.connection(node)
       this.client.applyEvent(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
       const newest = this.versionsToFetch.get(node) ?? this.newestVersion()
@@ -59,7 +60,7 @@ export class ApiVersions {
       const { requestTimeout, apiVersionsTimeout = FOREVER } = this.client.config
       const timeout = ms(Math.min(requestTimeout, apiVersionsTimeout))
       const why = timeout < FOREVER && timeout === apiVersionsTimeout ? API_VERSIONS_LIMITED : rule.API_VERSIONS_QUEUED
-      this.client.send(node, 'API_VERSIONS', undefined, timeout, why, c.row, version)
+      this.client.send(node, 'API_VERSIONS', undefined, timeout, why, c.event, version)
       this.versionsToFetch.delete(node)
     }
   }
@@ -71,6 +72,6 @@ export class ApiVersions {
       return
     }
     this.versions.set(node, Math.min(answer.newestVersion, this.newestVersion()))
-    this.client.applyEvent(this.client.connection(node), 'ready', rule.NOW_READY, answer.row)
+    this.client.applyEvent(this.client.connection(node), 'ready', rule.NOW_READY, answer.event)
   }
 }

@@ -6,6 +6,7 @@
 import { type Engine, RANK_CALLER } from '../../base/core/engine/engine.ts'
 import { type Instant, type Ms, NEVER, plus } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Call, ClientWorld } from './input/world.ts'
 import type { PollingClient, PollWait } from './pollingClient.ts'
@@ -30,7 +31,7 @@ export class Application {
   private hasMetadata = false
   private nextCall = 0
   private outbox: QueuedRequest[] = []
-  protected blockedRow = -1
+  protected blockedEvent = -1
   private blockedAt = 0 as Instant
   private readonly awaitedNodes = new Set<number>()
 
@@ -42,22 +43,22 @@ export class Application {
   ) {}
 
   /** Calls send() at the current time. It blocks until metadata arrives or it times out. */
-  start(cause: number): void {
+  start(cause: EventIndex): void {
     const { maxBlock } = this.world.caller
     if (maxBlock === undefined) return
     const { engine, tracing } = this
     this.blockedAt = engine.now
     const { blocks, timedOut } = metadataWaitRulesOf(this.world)
-    this.blockedRow = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
+    this.blockedEvent = tracing.writer.startEvent(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
     tracing.writer.field(word('send()'))
     tracing.writer.field(plus(engine.now, maxBlock))
     const error = word(timedOut === RECORD_TIMED_OUT ? '_MSG_TIMED_OUT' : 'TimeoutException')
-    const giveUp = engine.on(() => this.unblock(error, timedOut, this.blockedRow, this.blockedRow))
-    engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedRow)
+    const giveUp = engine.on(() => this.unblock(error, timedOut, this.blockedEvent, this.blockedEvent))
+    engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedEvent)
   }
 
   /** Unblocks send(). */
-  metadataArrived(cause: number): void {
+  metadataArrived(cause: EventIndex): void {
     this.unblock(word('metadata'), rule.SEND_CONTINUES, cause, -1)
     this.hasMetadata = true
     this.maybeEndRun()
@@ -78,7 +79,7 @@ export class Application {
     if (this.outbox.length > 0) this.sendQueued()
     const { leader } = this.world.caller
     if (leader !== undefined) {
-      this.client.ready(leader, Math.max(this.client.connection(leader).row, 0))
+      this.client.ready(leader, Math.max(this.client.connection(leader).event, 0))
       this.awaitedNodes.add(leader)
     }
     return this.wait()
@@ -103,19 +104,19 @@ export class Application {
       return
     }
     if (call.what === 'disconnect' && client.connection(call.node).state === 'ABSENT') return
-    const row = this.recordCall(call)
-    if (call.what === 'update') client.askForUpdate(true, rule.UPDATE_REQUESTED, row)
-    else if (call.what === 'ready') client.ready(call.node, row)
-    else if (call.what === 'disconnect') client.disconnect(call.node, row)
-    else client.close(call.node, row)
+    const event = this.recordCall(call)
+    if (call.what === 'update') client.askForUpdate(true, rule.UPDATE_REQUESTED, event)
+    else if (call.what === 'ready') client.ready(call.node, event)
+    else if (call.what === 'disconnect') client.disconnect(call.node, event)
+    else client.close(call.node, event)
   }
 
   private recordCall(call: Call): number {
     const { writer } = this.tracing
-    const row = writer.row(this.engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
+    const event = writer.startEvent(this.engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
     writer.field(word(call.what))
     writer.field(call.what === 'update' ? NONE : call.node)
-    return row
+    return event
   }
 
   /** Sends queued requests, oldest first. A node that is not ready is skipped for the rest of the iteration. */
@@ -141,13 +142,13 @@ export class Application {
     return least
   }
 
-  private unblock(outcome: number, why: number, cause: number, armedBy: number): void {
-    if (this.blockedRow < 0) return
+  private unblock(outcome: number, why: number, cause: EventIndex, armedBy: EventIndex): void {
+    if (this.blockedEvent < 0) return
     const { engine, tracing } = this
-    tracing.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
+    tracing.writer.startEvent(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
     tracing.writer.field(word('send()'))
     tracing.writer.field(outcome)
     tracing.writer.field(engine.now - this.blockedAt)
-    this.blockedRow = -1
+    this.blockedEvent = -1
   }
 }

@@ -4,6 +4,7 @@
 
 import type { Rules } from '../../base/core/engine/stateMachine.ts'
 import { elapsed, type Instant, type Ms, ms, remaining, START } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Backoff } from './backoff.ts'
 import type { ClientBehavior } from './input/behavior.ts'
 
@@ -42,8 +43,8 @@ export type Connection = {
   addressTriedLast: number
   /** When DNS gave these addresses. */
   resolvedAt: Instant
-  /** The row of the last state change. */
-  row: number
+  /** The event of the last state change. */
+  event: EventIndex
 }
 
 /** The data and callbacks available to connection transitions. */
@@ -75,7 +76,7 @@ export const absentConnection = (node: number, names: number): Connection => ({
   address: 0,
   addressTriedLast: -1,
   resolvedAt: START,
-  row: -1,
+  event: -1,
 })
 
 export const rules: Rules<ConnectionState, ConnectionEvent, Connection, ConnectionContext> = {

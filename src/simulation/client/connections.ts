@@ -5,6 +5,7 @@
 import { happen } from '../../base/core/engine/stateMachine.ts'
 import { JavaHashMap } from '../../base/core/javaHashMap.ts'
 import type { Instant } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { createBackoff } from './backoff.ts'
 import type { Connection, ConnectionContext, ConnectionEvent, ConnectionState } from './connection.ts'
@@ -24,9 +25,9 @@ const stateWords: { readonly [state in ConnectionState]: number } = {
 }
 
 /**
- * The reason for a transition: the rule of its STATE row, the event that caused it, and the event that armed the timer.
+ * The reason for a transition: the rule of its STATE event, the event that caused it, and the event that armed the timer.
  */
-type TransitionReason = { readonly rule: number; readonly cause: number; readonly armedBy: number }
+type TransitionReason = { readonly rule: number; readonly cause: EventIndex; readonly armedBy: EventIndex }
 
 const NO_REASON: TransitionReason = { rule: 0, cause: -1, armedBy: -1 }
 
@@ -70,7 +71,7 @@ export class Connections {
   }
 
   /** Applies an event to a connection's state machine. */
-  applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
+  applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: EventIndex, armedBy = -1): void {
     this.reason = { rule, cause, armedBy }
     this.context.now = this.client.engine.now
     happen(this.rules, c, event, this.context)
@@ -116,7 +117,7 @@ export class Connections {
     const { engine, tracing } = this.client
     const { rule, cause, armedBy } = this.reason
     if (from === 'CONNECTING' && c.state !== 'ABSENT') this.connecting.delete(c.node)
-    c.row = tracing.writer.row(engine.now, tracing.connection(c.node), STATE, rule, cause, armedBy)
+    c.event = tracing.writer.startEvent(engine.now, tracing.connection(c.node), STATE, rule, cause, armedBy)
     tracing.writer.field(stateWords[from])
     tracing.writer.field(stateWords[c.state])
     tracing.writer.field(this.stateDeadline(c))

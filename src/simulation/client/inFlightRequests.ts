@@ -3,6 +3,7 @@
 // Leaves out  nothing.
 
 import { elapsed, type Instant, type Ms, plus } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { BatchSequence } from '../producer/batch.ts'
 
 export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE' | 'INIT_PRODUCER_ID'
@@ -35,10 +36,10 @@ export type InFlightRequest = {
   throttle: Ms
   /** The request has been written to the network completely. */
   written: boolean
-  /** The request's latest row, such as SEND, REACHED or LOST. */
-  row: number
-  /** Its SEND row. */
-  readonly sentRow: number
+  /** The request's latest event, such as SEND, REACHED or LOST. */
+  event: EventIndex
+  /** Its SEND event. */
+  readonly sentEvent: EventIndex
 }
 
 /** canSendMore: nothing is in flight, or the newest request is written and fewer than `most` are in flight. */

@@ -4,6 +4,7 @@
 
 import { ignored, type Rules } from '../../base/core/engine/stateMachine.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms, remaining } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { LegacyBehavior } from './input/behavior.ts'
 
 export type LegacyState = 'ABSENT' | 'DISCONNECTED' | 'CONNECTING' | 'CONNECTED'
@@ -14,7 +15,7 @@ export type LegacyConnection = {
   state: LegacyState
   /** When the last attempt started. Since 0.9, a disconnect also updates it. */
   attemptAt: Instant
-  row: number
+  event: EventIndex
 }
 
 export type LegacyConnectionContext = {

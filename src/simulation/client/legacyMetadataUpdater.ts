@@ -3,6 +3,7 @@
 
 import { uniformIntBelow } from '../../base/core/engine/randomSource.ts'
 import { type Instant, ms, remaining } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { LegacyBehavior } from './input/behavior.ts'
@@ -20,15 +21,15 @@ interface LegacyUpdatingClient extends PollingClient {
   readonly behavior: LegacyBehavior
   connection(node: number): LegacyConnection
   sendable(node: number): boolean
-  send(node: number, api: 'METADATA', request: undefined, why: number, cause: number): number
-  connect(c: LegacyConnection, why: number, cause: number, armedBy: number): void
-  elapsedPollRow(): number
+  send(node: number, api: 'METADATA', request: undefined, why: number, cause: EventIndex): number
+  connect(c: LegacyConnection, why: number, cause: EventIndex, armedBy: EventIndex): void
+  elapsedPollEvent(): EventIndex
 }
 
 export class LegacyMetadataUpdater {
   fetchInProgress = false
-  metadataRow = 0
-  fetchRow = -1
+  metadataEvent = 0
+  fetchEvent = -1
   private order: readonly number[] = []
   private requested = false
   private lastRefreshAt = 0 as Instant
@@ -55,7 +56,7 @@ export class LegacyMetadataUpdater {
   handleMetadata(answer: BrokerResponse): void {
     this.fetchInProgress = false
     if (answer.brokers.length === 0) {
-      if (this.client.behavior.emptyAnswer !== 'ignored') this.fail(answer.row)
+      if (this.client.behavior.emptyAnswer !== 'ignored') this.fail(answer.event)
       return
     }
     this.lastRefreshAt = this.client.callbackClock()
@@ -63,14 +64,14 @@ export class LegacyMetadataUpdater {
     this.requested = false
     this.order = this.client.shuffled(answer.brokers)
     this.client.topic?.applyLeaders(answer.leaders)
-    this.metadataRow = this.client.recordMetadata(
+    this.metadataEvent = this.client.recordMetadata(
       'updated',
       this.client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
-      answer.row,
+      answer.event,
       this.client.callbackClock() + this.client.config.metadataMaxAge,
       this.order,
     )
-    this.client.onMetadataUpdate(this.metadataRow)
+    this.client.onMetadataUpdate(this.metadataEvent)
   }
 
   /** Metadata.timeToNextUpdate: 0 if an update is due. */
@@ -96,12 +97,12 @@ export class LegacyMetadataUpdater {
     const wait = Math.max(toNext, toNode, this.fetchInProgress ? INT_MAX : 0)
     if (wait === 0) {
       this.update(now)
-      return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataRow }
+      return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataEvent }
     }
-    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_RESPONSE, armedBy: this.fetchRow }
-    if (toNode > toNext) return { wait: ms(wait), rule: rule.WAIT_NO_NODE, armedBy: this.metadataRow }
+    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_RESPONSE, armedBy: this.fetchEvent }
+    if (toNode > toNext) return { wait: ms(wait), rule: rule.WAIT_NO_NODE, armedBy: this.metadataEvent }
     const why = this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
-    return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
+    return { wait: ms(wait), rule: why, armedBy: this.metadataEvent }
   }
 
   /** Whether the next update is waiting for the retry backoff rather than for the metadata to expire. */
@@ -156,21 +157,21 @@ export class LegacyMetadataUpdater {
     return found
   }
 
-  /** Writes a CHOSEN row. It is armed by the last select if that select used its full timeout. */
+  /** Writes a CHOSEN event. It is armed by the last select if that select used its full timeout. */
   private recordChoice(node: number): number {
     const { writer } = this.client.tracing
     const why = this.client.behavior.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
-    const row = writer.row(
+    const event = writer.startEvent(
       this.client.engine.now,
       CLIENT_SUBJECT,
       CHOSEN,
       why,
-      this.metadataRow,
-      this.client.elapsedPollRow(),
+      this.metadataEvent,
+      this.client.elapsedPollEvent(),
     )
     writer.field(node)
     writer.field(this.scanOffset)
-    return row
+    return event
   }
 
   private drawOffset(bound: number): number {
@@ -178,16 +179,16 @@ export class LegacyMetadataUpdater {
   }
 
   /** Metadata.requestUpdate. It is recorded only if no update was requested yet. */
-  request(why: number, cause: number): void {
+  request(why: number, cause: EventIndex): void {
     if (this.requested) return
     this.requested = true
-    this.metadataRow = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+    this.metadataEvent = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
   }
 
-  private fail(cause: number): void {
+  private fail(cause: EventIndex): void {
     if (this.lastRefreshAt === this.client.callbackClock()) return
     this.lastRefreshAt = this.client.callbackClock()
-    this.metadataRow = this.client.recordMetadata(
+    this.metadataEvent = this.client.recordMetadata(
       'failed',
       rule.UPDATE_FAILED,
       cause,
@@ -197,10 +198,10 @@ export class LegacyMetadataUpdater {
   }
 
   /** The METADATA request in flight timed out (draft of KIP-19). */
-  handleExpiry(row: number): void {
+  handleExpiry(event: EventIndex): void {
     this.fetchInProgress = false
     this.requested = true
-    this.fail(row)
+    this.fail(event)
   }
 
   metadataEnd(): FinalMetadataState {

@@ -9,6 +9,7 @@ import type { RandomSource } from '../../base/core/engine/randomSource.ts'
 import { happen } from '../../base/core/engine/stateMachine.ts'
 import { FOREVER, type Instant, plus, remaining } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import { apiWord } from '../network/requestName.ts'
@@ -75,30 +76,30 @@ export class LegacyNetworkClient extends PollingClient {
     this.context = { now: engine.now, behavior, became: (c, from) => this.onStateChange(c, from) }
   }
 
-  protected begin(cause: number): void {
+  protected begin(cause: EventIndex): void {
     this.cause = cause
     this.updater.start()
   }
 
-  ready(node: number, cause: number): boolean {
+  ready(node: number, cause: EventIndex): boolean {
     const { now } = this.engine
     if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
     const c = this.connection(node)
     if (canConnect(c, now, this.config.reconnectBackoff))
-      this.connect(c, rule.CONNECT_CALLER, cause, this.lastWait?.rule === rule.WAIT_RECONNECT ? c.row : -1)
+      this.connect(c, rule.CONNECT_CALLER, cause, this.lastWait?.rule === rule.WAIT_RECONNECT ? c.event : -1)
     return false
   }
 
   sendUser(node: number, request: number): void {
-    this.send(node, 'USER', request, rule.USER_SENT, this.connection(node).row)
+    this.send(node, 'USER', request, rule.USER_SENT, this.connection(node).event)
   }
 
-  askForUpdate(_byCaller: boolean, why: number, cause: number): void {
+  askForUpdate(_byCaller: boolean, why: number, cause: EventIndex): void {
     this.updater.request(why, cause)
   }
 
-  lastMetadataRow(): number {
-    return this.updater.metadataRow
+  lastMetadataEvent(): EventIndex {
+    return this.updater.metadataEvent
   }
 
   override callbackClock(): Instant {
@@ -106,25 +107,25 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   sendProduce(node: number, produce: ProducePayload, why: number): number {
-    return this.send(node, 'PRODUCE', undefined, why, this.connection(node).row, produce)
+    return this.send(node, 'PRODUCE', undefined, why, this.connection(node).event, produce)
   }
 
   disconnect(): void {
     // This method does not exist before 0.11.
   }
 
-  close(node: number, cause: number): void {
-    const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
+  close(node: number, cause: EventIndex): void {
+    const event = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
     for (const { api } of this.inFlight.get(node) ?? []) if (api === 'METADATA') this.updater.fetchInProgress = false
     this.inFlight.delete(node)
-    this.applyEvent(this.connection(node), 'removed', rule.CALLER_CLOSED, row)
+    this.applyEvent(this.connection(node), 'removed', rule.CALLER_CLOSED, event)
     this.connections.delete(node)
   }
 
   pollDelay(node: number): PollWait {
     const c = this.connection(node)
     const wait = connectionDelay(c, this.engine.now, this.config.reconnectBackoff)
-    return { wait, rule: rule.WAIT_RECONNECT, armedBy: c.row }
+    return { wait, rule: rule.WAIT_RECONNECT, armedBy: c.event }
   }
 
   protected turn(caller: Caller): boolean {
@@ -158,7 +159,7 @@ export class LegacyNetworkClient extends PollingClient {
       const [oldest] = requests
       const wait = oldest ? remaining(deadlineOf(oldest), this.clock) : FOREVER
       if (!oldest || wait >= first.wait) continue
-      first = { wait, rule: wait > 0 ? rule.WAIT_DEADLINE : rule.WAIT_NOTHING, armedBy: oldest.sentRow }
+      first = { wait, rule: wait > 0 ? rule.WAIT_DEADLINE : rule.WAIT_NOTHING, armedBy: oldest.sentEvent }
     }
     return first
   }
@@ -170,11 +171,11 @@ export class LegacyNetworkClient extends PollingClient {
 
   protected selectReturned(): void {
     if (!this.behavior.requestsGoWithPoll) this.clock = this.engine.now
-    this.cause = this.pollRow
+    this.cause = this.pollEvent
     for (const answer of this.network.received) this.handleResponse(answer)
     this.handleDisconnections()
-    for (const { node, row, open } of this.network.connected) {
-      if (open) this.applyEvent(this.connection(node), 'connected', rule.TCP_UP, row)
+    for (const { node, event, open } of this.network.connected) {
+      if (open) this.applyEvent(this.connection(node), 'connected', rule.TCP_UP, event)
     }
     if (this.behavior.requestExpiry === 'oldest') this.handleTimedOutRequests()
     if (this.behavior.requestExpiry === 'each, at its deadline') this.expireRequests()
@@ -187,14 +188,14 @@ export class LegacyNetworkClient extends PollingClient {
     // The request has already timed out, so its response is read and discarded.
     if (requests?.[0] !== answer.request) return
     const request = requests.shift()
-    this.cause = answer.row
+    this.cause = answer.event
     if (answer.request.api === 'METADATA') this.updater.handleMetadata(answer)
     else if (request) this.completions.push(responseCompletion(request, answer))
   }
 
   private handleDisconnections(): void {
     const why = this.behavior.backoffFrom === 'disconnect' ? rule.DISCONNECT_SEEN : rule.BACKOFF_FROM_START
-    for (const { node, row } of this.network.disconnected) this.processDisconnection(node, row, why)
+    for (const { node, event } of this.network.disconnected) this.processDisconnection(node, event, why)
     if (this.network.disconnected.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
 
@@ -207,8 +208,13 @@ export class LegacyNetworkClient extends PollingClient {
     })
     for (const node of late) {
       const oldest = this.inFlight.get(node)?.[0]
-      const row = this.closeChannel(node, rule.REQUEST_TIMED_OUT, oldest?.row ?? this.cause, oldest?.sentRow ?? -1)
-      this.processDisconnection(node, row, rule.RECONNECT_BACKOFF)
+      const event = this.closeChannel(
+        node,
+        rule.REQUEST_TIMED_OUT,
+        oldest?.event ?? this.cause,
+        oldest?.sentEvent ?? -1,
+      )
+      this.processDisconnection(node, event, rule.RECONNECT_BACKOFF)
     }
     if (late.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
@@ -225,35 +231,42 @@ export class LegacyNetworkClient extends PollingClient {
     }
   }
 
-  private expire(node: number, { api, correlation, request, row: last, sentRow }: InFlightRequest): void {
+  private expire(node: number, { api, correlation, request, event: last, sentEvent }: InFlightRequest): void {
     const { engine, tracing } = this
-    const row = tracing.writer.row(engine.now, tracing.connection(node), EXPIRED, rule.REQUEST_EXPIRED, last, sentRow)
+    const event = tracing.writer.startEvent(
+      engine.now,
+      tracing.connection(node),
+      EXPIRED,
+      rule.REQUEST_EXPIRED,
+      last,
+      sentEvent,
+    )
     tracing.writer.field(apiWord(api))
     tracing.writer.field(correlation)
     if (api !== 'METADATA') {
       const outcome = 'timedOut'
-      this.completions.push({ request: request ?? NONE, node, outcome, row, rule: rule.REQUEST_EXPIRED })
+      this.completions.push({ request: request ?? NONE, node, outcome, event, rule: rule.REQUEST_EXPIRED })
       return
     }
-    this.updater.handleExpiry(row)
+    this.updater.handleExpiry(event)
   }
 
   /** Cancels in-flight requests, newest first. */
-  private processDisconnection(node: number, cause: number, why: number): void {
+  private processDisconnection(node: number, cause: EventIndex, why: number): void {
     const c = this.connection(node)
     this.applyEvent(c, 'disconnected', why, cause)
     const requests = this.inFlight.get(node) ?? []
     this.inFlight.delete(node)
     for (const { api, request } of requests.toReversed()) {
       if (api === 'METADATA') this.updater.fetchInProgress = false
-      else this.completions.push({ request: request ?? NONE, node, outcome: 'disconnected', row: c.row })
+      else this.completions.push({ request: request ?? NONE, node, outcome: 'disconnected', event: c.event })
     }
   }
 
   connection(node: number): LegacyConnection {
     const known = this.connections.get(node)
     if (known) return known
-    const fresh: LegacyConnection = { node, state: 'ABSENT', attemptAt: 0 as Instant, row: -1 }
+    const fresh: LegacyConnection = { node, state: 'ABSENT', attemptAt: 0 as Instant, event: -1 }
     this.connections.set(node, fresh)
     return fresh
   }
@@ -272,7 +285,7 @@ export class LegacyNetworkClient extends PollingClient {
     api: 'METADATA' | 'USER' | 'PRODUCE',
     request: number | undefined,
     why: number,
-    cause: number,
+    cause: EventIndex,
     produce?: ProducePayload,
   ): number {
     const timeout = this.behavior.requestExpiry === 'none' ? FOREVER : this.config.requestTimeout
@@ -295,25 +308,25 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   private doSend(sending: OutgoingRequest, correlation: number): void {
-    const row = this.dispatch(sending, correlation)
-    if (sending.api === 'METADATA') this.updater.fetchRow = row
+    const event = this.dispatch(sending, correlation)
+    if (sending.api === 'METADATA') this.updater.fetchEvent = event
   }
 
-  connect(c: LegacyConnection, why: number, cause: number, armedBy: number): void {
+  connect(c: LegacyConnection, why: number, cause: EventIndex, armedBy: EventIndex): void {
     this.applyEvent(c, 'connecting', why, cause, armedBy)
-    this.network.connect(c.node, 0, FOREVER, c.row)
+    this.network.connect(c.node, 0, FOREVER, c.event)
   }
 
   leastLoaded(): number | undefined {
     return this.updater.leastLoadedNode()
   }
 
-  /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */
-  elapsedPollRow(): number {
-    return this.lastWait ? this.pollRow : -1
+  /** The POLL event of the last select if it waited for its full timeout, otherwise -1. */
+  elapsedPollEvent(): EventIndex {
+    return this.lastWait ? this.pollEvent : -1
   }
 
-  private applyEvent(c: LegacyConnection, event: LegacyEvent, why: number, cause: number, armedBy = -1): void {
+  private applyEvent(c: LegacyConnection, event: LegacyEvent, why: number, cause: EventIndex, armedBy = -1): void {
     this.transitionRule = why
     this.cause = cause
     this.armedBy = armedBy
@@ -325,7 +338,7 @@ export class LegacyNetworkClient extends PollingClient {
 
   private onStateChange(c: LegacyConnection, from: LegacyState): void {
     const { engine, tracing } = this
-    c.row = tracing.writer.row(
+    c.event = tracing.writer.startEvent(
       engine.now,
       tracing.connection(c.node),
       STATE,

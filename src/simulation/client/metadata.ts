@@ -3,6 +3,7 @@
 // Leaves out  topic metadata (see producer/topicMetadata.ts).
 
 import { elapsed, type Instant, type Ms, ms } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { type Backoff, nominalBackoff } from './backoff.ts'
 import type { ClientConfig } from './input/world.ts'
 
@@ -18,7 +19,7 @@ export type Metadata = {
   attempts: number
   equivalent: number
   /** The latest metadata event. */
-  row: number
+  event: EventIndex
 }
 
 export type MetadataContext = {

@@ -5,6 +5,7 @@
 import { uniformIntBelow } from '../../base/core/engine/randomSource.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import { type Backoff, createBackoff } from './backoff.ts'
@@ -40,19 +41,19 @@ export type UpdatingClient = Omit<PollingClient, 'connection'> &
   NodeSelectionContext & {
     readonly connections: Connections
     /** initiateConnect. */
-    connect(node: number, why: number, cause: number, armedBy: number): void
-    send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: number): number
-    /** Closes a connection whose setup timed out. Returns the CLOSE row. */
+    connect(node: number, why: number, cause: EventIndex, armedBy: EventIndex): void
+    send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: EventIndex): number
+    /** Closes a connection whose setup timed out. Returns the CLOSE event. */
     closeLateConnection(node: number, why: number): number
   }
 
 export class MetadataUpdater implements Updater {
   readonly metadata: Metadata
   /** The disconnect callback of an updater that replaces this one (AdminMetadataManager.AdminMetadataUpdater). */
-  externalUpdater: ((cause: number) => void) | undefined
+  externalUpdater: ((cause: EventIndex) => void) | undefined
   private fetchInProgress = false
-  private fetchRow = -1
-  /** The row of the failed update that delays the next one, or -1. */
+  private fetchEvent = -1
+  /** The event of the failed update that delays the next one, or -1. */
   private delayedBy = -1
   /** How many scans have led to a connect or a send. */
   private choices = 0
@@ -90,7 +91,7 @@ export class MetadataUpdater implements Updater {
       attempts: 0,
       // The response that listed the brokers counts as the first equivalent response.
       equivalent: metadata.known === 'brokers' ? 1 : 0,
-      row: 0,
+      event: 0,
     }
   }
 
@@ -120,7 +121,7 @@ export class MetadataUpdater implements Updater {
     if (client.behavior.rebootstrap === 'trigger') this.attemptsSince ??= now
     let { choice, offset } = this.choose(now)
     if (this.isRebootstrapEnabled() && choice.node === undefined && !choice.connectionReady) {
-      this.rebootstrap(rule.REBOOTSTRAPPED, metadata.row)
+      this.rebootstrap(rule.REBOOTSTRAPPED, metadata.event)
       ;({ choice, offset } = this.choose(now))
     }
     if (choice.node === undefined) return this.reconnectBackoffWait()
@@ -129,12 +130,12 @@ export class MetadataUpdater implements Updater {
 
   private waitUntilDue(inProgress: Ms): PollWait {
     const { wait, owner } = this.nextUpdate
-    if (inProgress > wait) return { wait: inProgress, rule: rule.WAIT_METADATA, armedBy: this.fetchRow }
-    return { wait, rule: owner === 'age' ? rule.WAIT_AGE : rule.WAIT_RETRY, armedBy: this.metadata.row }
+    if (inProgress > wait) return { wait: inProgress, rule: rule.WAIT_METADATA, armedBy: this.fetchEvent }
+    return { wait, rule: owner === 'age' ? rule.WAIT_AGE : rule.WAIT_RETRY, armedBy: this.metadata.event }
   }
 
   private reconnectBackoffWait(): PollWait {
-    return { wait: this.client.config.reconnectBackoff, rule: rule.WAIT_BACKOFF, armedBy: this.metadata.row }
+    return { wait: this.client.config.reconnectBackoff, rule: rule.WAIT_BACKOFF, armedBy: this.metadata.event }
   }
 
   private update(node: number, offset: number, now: Instant): PollWait {
@@ -142,7 +143,7 @@ export class MetadataUpdater implements Updater {
     const { requestTimeout } = client.config
     if (client.sendable(node)) {
       client.topic?.onRequestSent(now)
-      this.fetchRow = client.send(
+      this.fetchEvent = client.send(
         node,
         'METADATA',
         undefined,
@@ -152,7 +153,7 @@ export class MetadataUpdater implements Updater {
       )
       this.fetchInProgress = true
       this.delayedBy = -1
-      return { wait: requestTimeout, rule: rule.WAIT_METADATA, armedBy: this.fetchRow }
+      return { wait: requestTimeout, rule: rule.WAIT_METADATA, armedBy: this.fetchEvent }
     }
     // Do not connect while any node is connecting (KAFKA-4024).
     if (metadata.order.some((id) => client.connection(id).state === 'CONNECTING')) return this.reconnectBackoffWait()
@@ -180,11 +181,11 @@ export class MetadataUpdater implements Updater {
   }
 
   /** Sets the node list from a response that the external updater requested. */
-  setNodes(nodes: readonly number[], cause: number): void {
+  setNodes(nodes: readonly number[], cause: EventIndex): void {
     const { client, metadata } = this
     metadata.order = client.shuffled(nodes)
     const age = client.engine.now + client.config.metadataMaxAge
-    metadata.row = client.recordMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
+    metadata.event = client.recordMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
   }
 
   private choose(now: Instant, mayBeFirst = true): { choice: NodeSelection; offset: number } {
@@ -204,21 +205,28 @@ export class MetadataUpdater implements Updater {
   private closeLateConnections(): void {
     const { client } = this
     for (const node of client.connections.nodesWithSetupTimeout()) {
-      const row = client.closeLateConnection(node, rule.SETUP_TIMED_OUT_LAZY)
-      client.connections.applyEvent(client.connection(node), 'disconnected', rule.RECONNECT_BACKOFF, row)
+      const event = client.closeLateConnection(node, rule.SETUP_TIMED_OUT_LAZY)
+      client.connections.applyEvent(client.connection(node), 'disconnected', rule.RECONNECT_BACKOFF, event)
     }
   }
 
   private recordChoice(node: number, offset: number, why: number): number {
     const { writer } = this.client.tracing
     this.choices++
-    const row = writer.row(this.client.engine.now, CLIENT_SUBJECT, CHOSEN, why, this.metadata.row, this.delayedBy)
+    const event = writer.startEvent(
+      this.client.engine.now,
+      CLIENT_SUBJECT,
+      CHOSEN,
+      why,
+      this.metadata.event,
+      this.delayedBy,
+    )
     writer.field(node)
     writer.field(offset)
-    return row
+    return event
   }
 
-  /** The row of the failed update that delayed a METADATA request, or -1. */
+  /** The event of the failed update that delayed a METADATA request, or -1. */
   armedBy(api: Api): number {
     return api === 'METADATA' ? this.delayedBy : -1
   }
@@ -230,42 +238,42 @@ export class MetadataUpdater implements Updater {
     if (answer.rebootstrapRequired && this.hasRebootstrapTrigger()) {
       this.attemptsSince = LONG_AGO
     } else if (answer.brokers.length === 0) {
-      this.failUpdate(rule.UPDATE_FAILED, answer.row)
+      this.failUpdate(rule.UPDATE_FAILED, answer.event)
     } else if (!this.fetchInProgress) {
-      client.throw('NullPointerException', rule.METADATA_FORGOTTEN_BUG, answer.row)
+      client.throw('NullPointerException', rule.METADATA_FORGOTTEN_BUG, answer.event)
       return
     } else {
       machine.applyUpdate(metadata, now, client.shuffled(answer.brokers), client.topic?.isPartialUpdate ?? false)
       if (client.topic?.applyLeaders(answer.leaders)) metadata.equivalent = 0
       this.attemptsSince = undefined
-      metadata.row = client.recordMetadata(
+      metadata.event = client.recordMetadata(
         'updated',
         client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
-        answer.row,
+        answer.event,
         now + client.config.metadataMaxAge,
         metadata.order,
       )
       client.topic?.onResponseHandled()
-      client.onMetadataUpdate(metadata.row)
+      client.onMetadataUpdate(metadata.event)
     }
     this.fetchInProgress = false
   }
 
   /** handleFailedRequest: the request was lost. */
-  handleFailedRequest(why: number, cause: number): void {
+  handleFailedRequest(why: number, cause: EventIndex): void {
     this.fetchInProgress = false
     if (this.disconnectFailsUpdate()) this.failUpdate(why, cause)
   }
 
   /** handleFatalException, up to 2.4.0: a rejected handshake fails the requested update. */
-  handleRejection(cause: number): void {
+  handleRejection(cause: EventIndex): void {
     if (this.disconnectFailsUpdate()) return
     this.fetchInProgress = false
     if (this.metadata.requested) this.failUpdate(rule.AUTHENTICATION, cause)
   }
 
   /** handleServerDisconnect. */
-  handleServerDisconnect(cause: number, rejected: boolean): void {
+  handleServerDisconnect(cause: EventIndex, rejected: boolean): void {
     const { client } = this
     if (!this.disconnectFailsUpdate()) return
     if (this.externalUpdater) {
@@ -279,7 +287,7 @@ export class MetadataUpdater implements Updater {
   }
 
   /** Up to 2.4.0: requests one update for all disconnects in a poll. */
-  afterDisconnects(cause: number): void {
+  afterDisconnects(cause: EventIndex): void {
     if (!this.disconnectFailsUpdate() && !this.externalUpdater)
       this.requestUpdate(false, rule.UPDATE_ON_DISCONNECT, cause)
   }
@@ -289,18 +297,18 @@ export class MetadataUpdater implements Updater {
   }
 
   /** Metadata.requestUpdate. */
-  requestUpdate(byCaller: boolean, why: number, cause: number): void {
+  requestUpdate(byCaller: boolean, why: number, cause: EventIndex): void {
     machine.requestUpdate(this.metadata, byCaller)
-    const row = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+    const event = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
     // A failed update remains the reason for the wait.
-    if (this.delayedBy < 0) this.metadata.row = row
+    if (this.delayedBy < 0) this.metadata.event = event
   }
 
-  private failUpdate(why: number, cause: number): void {
+  private failUpdate(why: number, cause: EventIndex): void {
     const { client, metadata } = this
     machine.failedUpdate(metadata, client.engine.now)
-    metadata.row = client.recordMetadata('failed', why, cause, machine.retryAt(metadata, this.context), [])
-    this.delayedBy = metadata.row
+    metadata.event = client.recordMetadata('failed', why, cause, machine.retryAt(metadata, this.context), [])
+    this.delayedBy = metadata.event
   }
 
   /** needsRebootstrap: the time without metadata is strictly greater than the trigger. */
@@ -309,12 +317,12 @@ export class MetadataUpdater implements Updater {
     return elapsed(this.attemptsSince, this.client.engine.now) > this.client.config.rebootstrapTrigger
   }
 
-  rebootstrap(why: number, cause: number): void {
+  rebootstrap(why: number, cause: EventIndex): void {
     const { client, metadata } = this
     machine.applyRebootstrap(metadata, client.shuffled(this.bootstrapNodes))
     client.topic?.clear()
     if (client.behavior.rebootstrap === 'trigger') this.attemptsSince = client.engine.now
-    metadata.row = client.recordMetadata('rebootstrap', why, cause, Number.POSITIVE_INFINITY, metadata.order)
+    metadata.event = client.recordMetadata('rebootstrap', why, cause, Number.POSITIVE_INFINITY, metadata.order)
   }
 
   private isRebootstrapEnabled(): boolean {

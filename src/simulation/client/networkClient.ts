@@ -8,6 +8,7 @@ import type { Engine } from '../../base/core/engine/engine.ts'
 import type { RandomSource } from '../../base/core/engine/randomSource.ts'
 import { JavaHashMap } from '../../base/core/javaHashMap.ts'
 import { FOREVER, later, type Ms, ms, plus, remaining } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { NO_LIMIT, SparseUpdater } from '../librdkafka/sparseUpdater.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Disconnect } from '../network/selector.ts'
@@ -79,7 +80,7 @@ export class NetworkClient extends PollingClient {
     this.connections = new Connections(this, behavior, this.sparse?.states.rules)
   }
 
-  protected begin(cause: number): void {
+  protected begin(cause: EventIndex): void {
     this.cause = cause
     this.updater.start()
   }
@@ -92,12 +93,12 @@ export class NetworkClient extends PollingClient {
     return this.inFlight.get(node)?.length ?? 0
   }
 
-  ready(node: number, cause: number): boolean {
+  ready(node: number, cause: EventIndex): boolean {
     const { now } = this.engine
     if (this.isReady(node)) return true
     const c = this.connection(node)
     if (this.sparse) this.sparse.want(node, cause)
-    else if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
+    else if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.event)
     return false
   }
 
@@ -116,14 +117,14 @@ export class NetworkClient extends PollingClient {
   }
 
   /** initiateConnect. */
-  connect(node: number, why: number, cause: number, armedBy: number): void {
+  connect(node: number, why: number, cause: EventIndex, armedBy: EventIndex): void {
     const c = this.connection(node)
     this.connections.applyEvent(c, 'connecting', why, cause, armedBy)
     this.network.connect(
       node,
       c.address,
       this.behavior.setupTimeout === 'none' ? FOREVER : c.setupTimeout,
-      c.row,
+      c.event,
       c.resolvedAt,
     )
   }
@@ -132,28 +133,28 @@ export class NetworkClient extends PollingClient {
     return this.updater.leastLoaded()
   }
 
-  override keepNoMetadata(lost: (cause: number) => void): void {
+  override keepNoMetadata(lost: (cause: EventIndex) => void): void {
     if (this.java) this.java.externalUpdater = lost
   }
 
-  override learn(nodes: readonly number[], cause: number): void {
+  override learn(nodes: readonly number[], cause: EventIndex): void {
     this.java?.setNodes(nodes, cause)
   }
 
   sendUser(node: number, request: number, timeout: Ms): void {
-    this.send(node, 'USER', request, timeout, rule.USER_SENT, this.connection(node).row)
+    this.send(node, 'USER', request, timeout, rule.USER_SENT, this.connection(node).event)
   }
 
-  askForUpdate(byCaller: boolean, why: number, cause: number): void {
+  askForUpdate(byCaller: boolean, why: number, cause: EventIndex): void {
     this.updater.requestUpdate(byCaller, why, cause)
   }
 
   sendProduce(node: number, produce: ProducePayload, why: number): number {
-    return this.sendForProducer(node, 'PRODUCE', why, this.connection(node).row, produce)
+    return this.sendForProducer(node, 'PRODUCE', why, this.connection(node).event, produce)
   }
 
   /** Sends a request of the Sender and returns its correlation id. */
-  sendForProducer(node: number, api: Api, why: number, cause: number, produce?: ProducePayload): number {
+  sendForProducer(node: number, api: Api, why: number, cause: EventIndex, produce?: ProducePayload): number {
     const request = this.nextCorrelation()
     const timeout = produce?.limit?.timeout ?? this.config.requestTimeout
     this.dispatch({ node, api, request, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }, request)
@@ -164,18 +165,18 @@ export class NetworkClient extends PollingClient {
     return this.updater.metadata
   }
 
-  lastMetadataRow(): number {
-    return this.updater.metadata.row
+  lastMetadataEvent(): EventIndex {
+    return this.updater.metadata.event
   }
 
-  /** Sends a request and returns its SEND row. */
+  /** Sends a request and returns its SEND event. */
   send(
     node: number,
     api: Api,
     request: number | undefined,
     timeout: Ms,
     why: number,
-    cause: number,
+    cause: EventIndex,
     version = 0,
   ): number {
     const armedBy = this.updater.armedBy(api)
@@ -186,32 +187,32 @@ export class NetworkClient extends PollingClient {
   }
 
   /** NetworkClient.disconnect: in-flight requests complete as disconnected at the next poll. */
-  disconnect(node: number, cause: number): void {
+  disconnect(node: number, cause: EventIndex): void {
     const c = this.connection(node)
     if (c.state === 'ABSENT' || isDisconnected(c)) return
-    const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
-    this.cancelInFlight(node, 'disconnected', row, this.abortedSends)
-    this.applyEvent(c, 'disconnected', rule.RECONNECT_BACKOFF, row)
+    const event = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
+    this.cancelInFlight(node, 'disconnected', event, this.abortedSends)
+    this.applyEvent(c, 'disconnected', rule.RECONNECT_BACKOFF, event)
   }
 
   /** NetworkClient.close: removes the node's state and discards its in-flight requests. */
-  close(node: number, cause: number): void {
-    const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
-    this.cancelInFlight(node, 'disconnected', row, undefined)
+  close(node: number, cause: EventIndex): void {
+    const event = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
+    this.cancelInFlight(node, 'disconnected', event, undefined)
     const c = this.connection(node)
-    if (c.state !== 'ABSENT') this.connections.applyEvent(c, 'removed', rule.CALLER_CLOSED, row)
+    if (c.state !== 'ABSENT') this.connections.applyEvent(c, 'removed', rule.CALLER_CLOSED, event)
     if (this.behavior.closeForgetsVersions) this.apiVersions.remove(node)
   }
 
   /** Removes a node's state. Its in-flight requests complete as disconnected, with the rule `why`. */
-  drop(node: number, why: number, cause: number): void {
+  drop(node: number, why: number, cause: EventIndex): void {
     const c = this.connection(node)
     if (c.state === 'ABSENT') return
-    const row = this.closeChannel(node, why, cause, -1)
-    this.connections.applyEvent(c, 'removed', why, row)
+    const event = this.closeChannel(node, why, cause, -1)
+    this.connections.applyEvent(c, 'removed', why, event)
     this.apiVersions.remove(node)
     const ended: Completion[] = []
-    this.cancelInFlight(node, 'disconnected', c.row, ended)
+    this.cancelInFlight(node, 'disconnected', c.event, ended)
     for (const completion of ended) this.completions.push({ ...completion, rule: why })
     this.onDisconnect(node)
   }
@@ -222,9 +223,9 @@ export class NetworkClient extends PollingClient {
     const { now } = this.engine
     const c = this.connection(node)
     const throttled = remaining(c.throttledUntil, now)
-    if (isConnected(c) && throttled > 0) return { wait: throttled, rule: rule.WAIT_THROTTLE, armedBy: c.row }
+    if (isConnected(c) && throttled > 0) return { wait: throttled, rule: rule.WAIT_THROTTLE, armedBy: c.event }
     const wait = connectionDelay(c, now, this.behavior)
-    return { wait, rule: c.state === 'CONNECTING' ? rule.WAIT_SETUP : rule.WAIT_RECONNECT, armedBy: c.row }
+    return { wait, rule: c.state === 'CONNECTING' ? rule.WAIT_SETUP : rule.WAIT_RECONNECT, armedBy: c.event }
   }
 
   override quietUntil(): number {
@@ -237,7 +238,7 @@ export class NetworkClient extends PollingClient {
   // The poll loop.
 
   protected selectReturned(): void {
-    this.cause = this.pollRow
+    this.cause = this.pollEvent
     this.handleCompletedReceives()
     if (this.thrown) return
     this.handleDisconnections()
@@ -279,7 +280,7 @@ export class NetworkClient extends PollingClient {
       const { node } = answer.channel
       const request = this.inFlight.get(node)?.shift()
       if (request !== answer.request) continue
-      this.cause = answer.row
+      this.cause = answer.event
       this.throttle(answer, request)
       if (request.api === 'API_VERSIONS') this.apiVersions.handleApiVersions(answer, request)
       else if (request.api === 'METADATA') this.updater.handleResponse(answer)
@@ -301,8 +302,8 @@ export class NetworkClient extends PollingClient {
     const byHash = this.behavior.disconnectOrder === 'hash order'
     const lost = byHash ? new JavaHashMap<Disconnect>() : new Map<number, Disconnect>()
     for (const loss of this.network.disconnected) lost.set(loss.node, loss)
-    for (const { node, rejected, row } of lost.values()) {
-      this.processDisconnection(node, rule.DISCONNECT_SEEN, row, { outcome: 'disconnected', rejected })
+    for (const { node, rejected, event } of lost.values()) {
+      this.processDisconnection(node, rule.DISCONNECT_SEEN, event, { outcome: 'disconnected', rejected })
     }
     this.java?.afterDisconnects(this.cause)
   }
@@ -312,10 +313,10 @@ export class NetworkClient extends PollingClient {
       if (!channel.open) continue
       const c = this.connection(channel.node)
       if (this.world.asksApiVersions) {
-        this.applyEvent(c, 'tcpUp', rule.TCP_UP, channel.row)
+        this.applyEvent(c, 'tcpUp', rule.TCP_UP, channel.event)
         this.apiVersions.queueRequest(c.node)
       } else {
-        this.applyEvent(c, 'ready', rule.NOW_READY, channel.row)
+        this.applyEvent(c, 'ready', rule.NOW_READY, channel.event)
       }
     }
   }
@@ -331,21 +332,21 @@ export class NetworkClient extends PollingClient {
     }
   }
 
-  /** Closes a connection whose setup timed out. Returns the CLOSE row. */
+  /** Closes a connection whose setup timed out. Returns the CLOSE event. */
   closeLateConnection(node: number, why: number): number {
     const channel = this.network.channelTo(node)
-    return this.closeChannel(node, why, channel?.row ?? this.cause, channel?.connectRow ?? -1)
+    return this.closeChannel(node, why, channel?.event ?? this.cause, channel?.connectEvent ?? -1)
   }
 
-  /** Closes a connection whose request timed out. Returns the CLOSE row. */
+  /** Closes a connection whose request timed out. Returns the CLOSE event. */
   closeLateRequest(node: number, why: number, request: InFlightRequest | undefined): number {
-    return this.closeChannel(node, why, request?.row ?? this.cause, request?.sentRow ?? -1)
+    return this.closeChannel(node, why, request?.event ?? this.cause, request?.sentEvent ?? -1)
   }
 
   /** Handles a connection that the client has closed after a timeout. */
-  timeOut(node: number, closeRow: number): void {
+  timeOut(node: number, closeEvent: EventIndex): void {
     const outcome = this.behavior.timedOutFlag ? 'timedOut' : 'disconnected'
-    this.processDisconnection(node, rule.RECONNECT_BACKOFF, closeRow, { outcome, rejected: false })
+    this.processDisconnection(node, rule.RECONNECT_BACKOFF, closeEvent, { outcome, rejected: false })
   }
 
   private handleTimedOutRequests(): void {
@@ -369,42 +370,47 @@ export class NetworkClient extends PollingClient {
   /** KIP-1102: rebootstraps if there has been no metadata for longer than the trigger. */
   private handleRebootstrap(): void {
     if (!this.java?.needsRebootstrap()) return
-    const cause = this.updater.metadata.row
+    const cause = this.updater.metadata.event
     for (const node of [...this.updater.metadata.order]) {
-      const row = this.closeChannel(node, rule.REBOOTSTRAP_TRIGGERED, cause, -1)
+      const event = this.closeChannel(node, rule.REBOOTSTRAP_TRIGGERED, cause, -1)
       const c = this.connection(node)
-      if (c.state === 'CONNECTING' || isConnected(c)) this.processDisconnection(node, rule.REBOOTSTRAP_TRIGGERED, row)
+      if (c.state === 'CONNECTING' || isConnected(c)) this.processDisconnection(node, rule.REBOOTSTRAP_TRIGGERED, event)
     }
     this.java.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, cause)
   }
 
   /** processDisconnection, with the steps in Kafka's order. */
-  private processDisconnection(node: number, why: number, cause: number, how: Disconnection = CONNECTION_LOST): void {
+  private processDisconnection(
+    node: number,
+    why: number,
+    cause: EventIndex,
+    how: Disconnection = CONNECTION_LOST,
+  ): void {
     const c = this.connection(node)
     this.applyEvent(c, 'disconnected', why, cause)
     this.apiVersions.remove(node)
     if (how.rejected) {
-      this.applyEvent(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
-      this.java?.handleRejection(c.row)
+      this.applyEvent(c, 'authenticationFailed', rule.AUTHENTICATION, c.event)
+      this.java?.handleRejection(c.event)
     }
-    this.cancelInFlight(node, how.outcome, c.row, this.completions)
-    this.java?.handleServerDisconnect(c.row, how.rejected)
+    this.cancelInFlight(node, how.outcome, c.event, this.completions)
+    this.java?.handleServerDisconnect(c.event, how.rejected)
     this.onDisconnect(node)
   }
 
   /** cancelInFlightRequests, in the release's order. If `into` is undefined, callers are not notified. */
-  private cancelInFlight(node: number, outcome: RequestEnd, row: number, into: Completion[] | undefined): void {
+  private cancelInFlight(node: number, outcome: RequestEnd, event: EventIndex, into: Completion[] | undefined): void {
     const requests = this.inFlight.get(node)
     if (!requests) return
     this.inFlight.delete(node)
     for (const request of this.behavior.cancels === 'newest first' ? requests.toReversed() : requests) {
-      if (request.api === 'METADATA') this.java?.handleFailedRequest(rule.UPDATE_FAILED, row)
-      else if (request.request !== undefined) into?.push({ request: request.request, node, outcome, row })
+      if (request.api === 'METADATA') this.java?.handleFailedRequest(rule.UPDATE_FAILED, event)
+      else if (request.request !== undefined) into?.push({ request: request.request, node, outcome, event })
     }
   }
 
   /** Applies an event to a connection and keeps its cause for the following events. */
-  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
+  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: EventIndex): void {
     this.cause = cause
     this.connections.applyEvent(c, event, why, cause)
   }

@@ -9,7 +9,7 @@ import { jittered, type RandomSource } from '../../base/core/engine/randomSource
 import { JavaHashMap } from '../../base/core/javaHashMap.ts'
 import { type Instant, type Ms, ms, NEVER, plus } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
-import { RUN_SUBJECT } from '../../base/core/trace/trace.ts'
+import { type EventIndex, RUN_SUBJECT } from '../../base/core/trace/trace.ts'
 import { type Word, word } from '../../base/core/trace/words.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import { apiWord } from '../network/requestName.ts'
@@ -30,7 +30,7 @@ export type Completion = {
   readonly request: number
   readonly node: number
   readonly outcome: RequestEnd
-  readonly row: number
+  readonly event: EventIndex
   /** The rule that ended the request, if it was neither a response nor a disconnect. */
   readonly rule?: number
   /** The error code of each batch, if there was a PRODUCE response. */
@@ -42,10 +42,10 @@ export type Completion = {
 }
 
 /**
- * A candidate poll timeout, with its rule and the trace row that started it. A timeout of 0 usually counts as a busy loop,
+ * A candidate poll timeout, with its rule and the event that started it. A timeout of 0 usually counts as a busy loop,
  * and takes 1 ms. `once` marks a single poll(0), which takes no time.
  */
-export type PollWait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number; readonly once?: true }
+export type PollWait = { readonly wait: Ms; readonly rule: number; readonly armedBy: EventIndex; readonly once?: true }
 
 /** The first of the shortest candidates. */
 export const shortestOf = (waits: readonly PollWait[]): PollWait =>
@@ -61,13 +61,13 @@ export type Caller = {
   /** The caller sleeps until this time and does not poll (Time.sleep). */
   sleepsUntil?(): Instant
   /** Called when the client starts. Calls made here precede the first poll and cause no wakeup. */
-  begins?(cause: number): void
+  begins?(cause: EventIndex): void
   /** Called after a select with the completed writes that expect no response (handleCompletedSends). */
   written?(writes: readonly ChannelWrite[]): void
   /** The names of the errors in a response. */
   errors?(completion: Completion): readonly Word[]
-  /** Called when one of the caller's requests completes, with its COMPLETED row. */
-  completed?(completion: Completion, row: number): void
+  /** Called when one of the caller's requests completes, with its COMPLETED event. */
+  completed?(completion: Completion, event: EventIndex): void
 }
 
 /** A request to send. `request` is the caller's id for it, or undefined for an internal request. */
@@ -79,8 +79,8 @@ export type OutgoingRequest = {
   readonly version: number
   readonly produce?: ProducePayload | undefined
   readonly rule: number
-  readonly cause: number
-  readonly armedBy: number
+  readonly cause: EventIndex
+  readonly armedBy: EventIndex
 }
 
 /** Finds the node that leastLoadedNode would return for an offset. */
@@ -120,10 +120,10 @@ export abstract class PollingClient {
   thrown = false
   /** The metadata of the producer's topic. */
   topic: TopicMetadata | undefined
-  /** Called after each metadata update, with its row. */
-  onMetadataUpdate: (row: number) => void = () => {}
+  /** Called after each metadata update, with its event. */
+  onMetadataUpdate: (event: EventIndex) => void = () => {}
 
-  protected pollRow = -1
+  protected pollEvent = -1
   /** The requests completed in this poll, in order. */
   readonly completions: Completion[] = []
   /** No request in flight expires before this, so most polls need not check them. */
@@ -161,7 +161,7 @@ export abstract class PollingClient {
   }
 
   /** Runs the client's first iteration at the current time. */
-  start(caller: Caller, cause: number): void {
+  start(caller: Caller, cause: EventIndex): void {
     this.caller = caller
     this.begin(cause)
     caller.begins?.(cause)
@@ -182,7 +182,7 @@ export abstract class PollingClient {
     if (sleepsUntil <= engine.now) return false
     this.network.suspend()
     this.sleeping = true
-    engine.schedule(sleepsUntil, RANK_PROCESS, this.onSleepEnd, 0, 0, this.pollRow)
+    engine.schedule(sleepsUntil, RANK_PROCESS, this.onSleepEnd, 0, 0, this.pollEvent)
     return true
   }
 
@@ -198,14 +198,14 @@ export abstract class PollingClient {
    * NetworkClient.ready: returns true if the node can take a request now. Otherwise starts connecting, if that is
    * allowed.
    */
-  abstract ready(node: number, cause: number): boolean
+  abstract ready(node: number, cause: EventIndex): boolean
   /** The metadata state. Undefined before 0.10.2. */
   metadata(): Metadata | undefined {
     return undefined
   }
 
   /** The latest metadata event. */
-  abstract lastMetadataRow(): number
+  abstract lastMetadataEvent(): EventIndex
   /** The timestamp that callbacks use. In 0.8.2, it is the one passed to poll. */
   callbackClock(): Instant {
     return this.engine.now
@@ -217,7 +217,7 @@ export abstract class PollingClient {
    * Disables metadata updates, because an admin client manages its own (AdminMetadataManager). The callback is notified
    * of disconnects.
    */
-  keepNoMetadata(_lost: (cause: number) => void): void {}
+  keepNoMetadata(_lost: (cause: EventIndex) => void): void {}
   /** Sets the known nodes of a client whose metadata is managed externally. */
   learn(_nodes: readonly number[], _cause: number): void {}
   /** Sends a request for the caller. */
@@ -225,13 +225,13 @@ export abstract class PollingClient {
   /** Sends a PRODUCE request and returns its correlation id. */
   abstract sendProduce(node: number, produce: ProducePayload, why: number): number
   /** Metadata.requestUpdate. `byCaller` means that the application requested it, not a connection or batch failure. */
-  abstract askForUpdate(byCaller: boolean, why: number, cause: number): void
-  abstract disconnect(node: number, cause: number): void
-  abstract close(node: number, cause: number): void
+  abstract askForUpdate(byCaller: boolean, why: number, cause: EventIndex): void
+  abstract disconnect(node: number, cause: EventIndex): void
+  abstract close(node: number, cause: EventIndex): void
   /** The poll timeout of a caller that waits for this node. */
   abstract pollDelay(node: number): PollWait
-  /** A node's connection state, or ABSENT if there is none. `row` is the last state change, or -1. */
-  abstract connection(node: number): { readonly state: string; readonly row: number }
+  /** A node's connection state, or ABSENT if there is none. `event` is the last state change, or -1. */
+  abstract connection(node: number): { readonly state: string; readonly event: EventIndex }
 
   abstract connectionEnds(): FinalConnectionState[]
   abstract metadataEnd(): FinalMetadataState
@@ -243,7 +243,7 @@ export abstract class PollingClient {
 
   // Release-specific steps.
 
-  protected abstract begin(cause: number): void
+  protected abstract begin(cause: EventIndex): void
   /** Whether a zero timeout would repeat the same iteration forever unless time advances. */
   protected wouldSpin(): boolean {
     return true
@@ -262,7 +262,7 @@ export abstract class PollingClient {
   }
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
-  protected select(caller: PollWait, winner: PollWait, cause: number): void {
+  protected select(caller: PollWait, winner: PollWait, cause: EventIndex): void {
     const { engine, tracing, world } = this
     const { now } = engine
     // A negative setup timeout is treated as 0. Kafka's selector would reject it.
@@ -282,7 +282,7 @@ export abstract class PollingClient {
       wakesAt = nextCallAt
       why = rule.WAIT_CALL
     }
-    this.pollRow = tracing.writer.row(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
+    this.pollEvent = tracing.writer.startEvent(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
     tracing.writer.threeFields(caller.wait, timeout, wakesAt)
     this.selectAt = now
     this.wokenAt = -1
@@ -295,12 +295,12 @@ export abstract class PollingClient {
     return this.correlation++
   }
 
-  /** doSend: adds the request to the in-flight requests and passes it to the selector. Returns the SEND row. */
+  /** doSend: adds the request to the in-flight requests and passes it to the selector. Returns the SEND event. */
   protected dispatch(sending: OutgoingRequest, correlation: number): number {
     const { engine, tracing } = this
     const { node, api, request, timeout, version, produce } = sending
     const topic = api === 'METADATA' && (this.topic?.isInRequest ?? false)
-    const row = tracing.writer.row(
+    const event = tracing.writer.startEvent(
       engine.now,
       tracing.connection(node),
       SEND,
@@ -326,26 +326,26 @@ export abstract class PollingClient {
       timeout,
       throttle,
       written: false,
-      row,
-      sentRow: row,
+      event,
+      sentEvent: event,
     }
     const queue = this.inFlight.get(node)
     if (queue) queue.push(sent)
     else this.inFlight.set(node, [sent])
     this.noteDeadline(sent)
     this.network.send(node, sent)
-    return row
+    return event
   }
 
   protected noteDeadline(request: InFlightRequest): void {
     this.earliestDeadline = Math.min(this.earliestDeadline, deadlineOf(request))
   }
 
-  /** Selector.close. Writes and returns a CLOSE row if there was a channel. Otherwise returns `cause`. */
-  protected closeChannel(node: number, why: number, cause: number, armedBy: number): number {
+  /** Selector.close. Writes and returns a CLOSE event if there was a channel. Otherwise returns `cause`. */
+  protected closeChannel(node: number, why: number, cause: EventIndex, armedBy: EventIndex): number {
     const { engine, tracing } = this
     if (!this.network.close(node)) return cause
-    return tracing.writer.row(engine.now, tracing.connection(node), CLOSE, why, cause, armedBy)
+    return tracing.writer.startEvent(engine.now, tracing.connection(node), CLOSE, why, cause, armedBy)
   }
 
   /** Reports the completed requests to the caller and clears the list. */
@@ -353,25 +353,25 @@ export abstract class PollingClient {
     if (completions.length === 0) return
     const { engine, tracing } = this
     for (const completion of completions) {
-      const { request, node, outcome, row } = completion
+      const { request, node, outcome, event } = completion
       const why = completion.rule ?? (outcome === 'response' ? rule.RESPONSE_HANDLED : rule.CANCELLED)
-      const completedRow = tracing.writer.row(engine.now, tracing.connection(node), COMPLETED, why, row, -1)
+      const completedEvent = tracing.writer.startEvent(engine.now, tracing.connection(node), COMPLETED, why, event, -1)
       tracing.writer.field(request)
       tracing.writer.field(word(outcome))
       for (const error of this.caller?.errors?.(completion) ?? []) tracing.writer.field(word(error))
-      this.caller?.completed?.(completion, completedRow)
+      this.caller?.completed?.(completion, completedEvent)
     }
     clear(completions)
   }
 
-  /** Writes a METADATA row. `order` is the node list of a new cluster. */
-  recordMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number {
+  /** Writes a METADATA event. `order` is the node list of a new cluster. */
+  recordMetadata(what: Word, why: number, cause: EventIndex, retryAt: number, order: readonly number[]): number {
     const { writer } = this.tracing
-    const row = writer.row(this.engine.now, CLIENT_SUBJECT, METADATA, why, cause, -1)
+    const event = writer.startEvent(this.engine.now, CLIENT_SUBJECT, METADATA, why, cause, -1)
     writer.field(word(what))
     writer.field(retryAt)
     for (const node of order) writer.field(node)
-    return row
+    return event
   }
 
   /**
@@ -393,11 +393,11 @@ export abstract class PollingClient {
     return ms(value)
   }
 
-  /** Writes a DRAW row. `node` is NONE if the draw is not for a specific node. */
+  /** Writes a DRAW event. `node` is NONE if the draw is not for a specific node. */
   private recordDraw(name: Word, node: number, k: number, argument: number, value: number): void {
     const { writer } = this.tracing
     const subject = node === NONE ? CLIENT_SUBJECT : this.tracing.connection(node)
-    writer.row(this.engine.now, subject, DRAW, rule.NO_RULE, this.pollRow, -1)
+    writer.startEvent(this.engine.now, subject, DRAW, rule.NO_RULE, this.pollEvent, -1)
     writer.field(word(name))
     writer.field(node)
     writer.field(k)
@@ -431,9 +431,9 @@ export abstract class PollingClient {
   }
 
   /** Records an exception from poll and ends the run. */
-  throw(what: Word, why: number, cause: number): void {
+  throw(what: Word, why: number, cause: EventIndex): void {
     const { writer } = this.tracing
-    writer.row(this.engine.now, RUN_SUBJECT, THROWN, why, cause, -1)
+    writer.startEvent(this.engine.now, RUN_SUBJECT, THROWN, why, cause, -1)
     writer.field(word(what))
     this.thrown = true
     this.selectAt = this.engine.now
@@ -444,12 +444,12 @@ export abstract class PollingClient {
 /** The completion of a caller's request that got a response. */
 export const responseCompletion = (
   { request }: InFlightRequest,
-  { channel, row, codes, brokers, leaders }: BrokerResponse,
+  { channel, event, codes, brokers, leaders }: BrokerResponse,
 ): Completion => ({
   request: request ?? NONE,
   node: channel.node,
   outcome: 'response',
-  row,
+  event,
   codes,
   brokers,
   leaders,

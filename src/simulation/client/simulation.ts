@@ -50,7 +50,7 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
   const client = createClient(world, engine, tracing, random)
   const application = create?.(world, engine, tracing, client) ?? createCaller(client)
   const producer = 'lastActivityAt' in application ? application : undefined
-  client.onMetadataUpdate = (row) => application.metadataArrived(row)
+  client.onMetadataUpdate = (event) => application.metadataArrived(event)
   start(engine, tracing, client, application)
   let ended: RunEndReason | undefined
   const findEndReason = (isJammed: boolean): RunEndReason => {
@@ -78,7 +78,7 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
       if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, how)
       const trace = tracing.writer.finish(how === 'until' ? engine.until : engine.now, how)
       const { arpDeadlines: arp, firstNodeList = [] } = tracing
-      const ofArp = arp?.size ? { arpRows: [...arp.keys()], arpDeadlines: [...arp.values()] } : {}
+      const ofArp = arp?.size ? { arpEvents: [...arp.keys()], arpDeadlines: [...arp.values()] } : {}
       Object.assign(trace, { series: { firstNodeList, ...ofArp } })
       return { end: finalStateOf(client, producer), trace }
     },
@@ -103,18 +103,18 @@ function createCaller(client: PollingClient): Application {
 
 type ClientCaller = Application | Producer | ConsumerCaller | AdminCall
 
-/** The first row is RUN. Faults at time 0 take effect before the client's first poll. */
+/** The first event is RUN. Faults at time 0 take effect before the client's first poll. */
 function start(engine: Engine, tracing: TraceContext, client: PollingClient, application: ClientCaller): void {
-  const row = tracing.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
+  const event = tracing.writer.startEvent(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
   const first = engine.on(() => {
-    if (application instanceof Application) application.start(row)
-    client.start(application, row)
+    if (application instanceof Application) application.start(event)
+    client.start(application, event)
   })
-  engine.schedule(START, RANK_PROCESS, first, 0, 0, row)
+  engine.schedule(START, RANK_PROCESS, first, 0, 0, event)
 }
 
 function recordLimit(engine: Engine, tracing: TraceContext, what: 'rows' | 'events an instant'): void {
-  tracing.writer.row(engine.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
+  tracing.writer.startEvent(engine.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
   tracing.writer.field(word(what))
   tracing.writer.field(what === 'rows' ? tracing.writer.limit : MAX_EVENTS_PER_INSTANT)
 }

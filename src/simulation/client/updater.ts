@@ -2,6 +2,7 @@
 // that of the Java clients, and librdkafka/sparseUpdater.ts that of librdkafka.
 
 import type { Instant } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Api } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
@@ -16,8 +17,8 @@ export type Updater = {
   maybeUpdate(): PollWait
   /** The node for a request that any broker can take. */
   leastLoaded(): number | undefined
-  requestUpdate(byCaller: boolean, why: number, cause: number): void
+  requestUpdate(byCaller: boolean, why: number, cause: EventIndex): void
   handleResponse(answer: BrokerResponse): void
-  /** The row of the failed update that delayed a request, or -1. */
+  /** The event of the failed update that delayed a request, or -1. */
   armedBy(api: Api): number
 }

@@ -5,6 +5,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import { instant, START } from '../../base/core/time.ts'
 import { NO_RULE } from '../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Leaders } from '../client/input/world.ts'
 import { serviceTimeOf } from '../network/broker.ts'
@@ -47,7 +48,7 @@ export class Cluster implements Brokers {
   /** By broker, the replica that it has locked last. */
   private readonly lastLocked = new Map<BrokerProcess, Replica>()
   /** The latest change that `writes` reflects. */
-  private reviewedRow = 0
+  private reviewedEvent = 0
   /** Called after anything that can have changed what blocks writes. */
   onReview: () => void = () => {}
 
@@ -59,7 +60,7 @@ export class Cluster implements Brokers {
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
     this.controller = new Controller(context, {
       published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
-      faultRowOf: (broker) => this.processes[broker].silenceRow,
+      faultEventOf: (broker) => this.processes[broker].silenceEvent,
     })
     this.processes = brokers.map(
       (id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),
@@ -76,7 +77,7 @@ export class Cluster implements Brokers {
     this.quorum =
       controllers &&
       new ControllerQuorum(context, controllers, this.controller, this.processes, (fault) =>
-        network.hosts.faultRow(fault, 0),
+        network.hosts.faultEvent(fault, 0),
       )
     context.afterTimer = () => this.review()
     context.at(0, () => {})
@@ -142,7 +143,7 @@ export class Cluster implements Brokers {
   }
 
   produce(answer: BrokerResponse, respond: Respond): void {
-    const { channel, request, row } = answer
+    const { channel, request, event } = answer
     const process = this.processes[channel.host]
     if (!process.isListening || !request.produce) return
     const { batches, partitions, sizes, sequences } = request.produce
@@ -152,7 +153,7 @@ export class Cluster implements Brokers {
       return locked.afterUnlock(() => this.produce(answer, respond))
     const codes: number[] = partitions.map(() => errorCodes.REQUEST_TIMED_OUT)
     let open = partitions.length
-    const finish = (cause?: number): void => {
+    const finish = (cause?: EventIndex): void => {
       open = 0
       const hasMoved = (partition: number, leader: number): boolean =>
         leader !== NO_LEADER && codes[partitions.indexOf(partition)] === errorCodes.NOT_LEADER_OR_FOLLOWER
@@ -163,7 +164,7 @@ export class Cluster implements Brokers {
       else respond(codes, cause)
     }
     partitions.forEach((partition, i) => {
-      const complete = (code: number, cause?: number): void => {
+      const complete = (code: number, cause?: EventIndex): void => {
         if (open === 0) return
         codes[i] = code
         if (--open === 0) finish(cause)
@@ -174,7 +175,7 @@ export class Cluster implements Brokers {
         replica.produce(
           { batch: batches[i], queue: partition, sequence: sequences[i] },
           sizes[i] * workload.producers,
-          row,
+          event,
           complete,
         )
       else complete(errorCodes.NOT_LEADER_OR_FOLLOWER)
@@ -243,7 +244,7 @@ export class Cluster implements Brokers {
     for (const partition of this.replicas.keys()) {
       const replica = this.replicaOf(partition, process.id)
       const isOfTopic = partition < this.context.input.assignments.length
-      if (process.isWorking) replica?.removeLaggingFollowers((broker) => this.processes[broker].faultRow)
+      if (process.isWorking) replica?.removeLaggingFollowers((broker) => this.processes[broker].faultEvent)
       else if (process.blocksOnShrink && isOfTopic) replica?.lockForShrink()
       if (!replica?.isLocked) continue
       this.lastLocked.set(process, replica)
@@ -268,13 +269,13 @@ export class Cluster implements Brokers {
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
       if (before?.state === 'writable') this.sends.noteChange(partition)
-      const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]
-      const cause = ofPartition.find((row) => row > this.reviewedRow) ?? context.lastChange
+      const ofPartition = [state.event, this.replicaOf(partition, state.leader)?.roleEvent ?? 0]
+      const cause = ofPartition.find((event) => event > this.reviewedEvent) ?? context.lastChange
       const fields = [partition, word(after.state), after.leader, after.broker]
       context.record(context.controllerSubject, WRITES, NO_RULE, cause, fields)
     })
     if (context.periods) this.watchLags()
-    this.reviewedRow = context.lastChange
+    this.reviewedEvent = context.lastChange
     this.onReview()
   }
 }

@@ -4,6 +4,7 @@ import { type Engine, RANK_WORLD } from '../../base/core/engine/engine.ts'
 import { scaleToInt, uniform } from '../../base/core/random.ts'
 import { instant } from '../../base/core/time.ts'
 import type { PeriodLog } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
 import { seededPhases } from './input/phases.ts'
 import { allAssignmentsOf, type FailoverInput, type Phases, type Timing } from './input/world.ts'
@@ -16,7 +17,7 @@ export class Context {
   readonly controllerSubject: number
   /** Undefined in a trial. */
   readonly knownLeaders: KnownLeaders | undefined
-  /** The latest row that changed a process, a session or a role. */
+  /** The latest event that changed a process, a session or a role. */
   lastChange = 0
   /** Called after each timer. */
   afterTimer: () => void = () => {}
@@ -69,16 +70,23 @@ export class Context {
     )
   }
 
-  record(subject: number, kind: number, rule: number, cause: number, fields: readonly number[], armedBy = -1): number {
+  record(
+    subject: number,
+    kind: number,
+    rule: number,
+    cause: EventIndex,
+    fields: readonly number[],
+    armedBy = -1,
+  ): number {
     const { writer } = this.tracing
-    const row = writer.row(this.now, subject, kind, rule, cause, armedBy)
+    const event = writer.startEvent(this.now, subject, kind, rule, cause, armedBy)
     for (let n = 0; n < fields.length; n++) writer.field(fields[n])
-    return row
+    return event
   }
 
   /** Like `record`, for a change of a process, a session or a role. */
-  recordChange(...row: Parameters<Context['record']>): number {
-    this.lastChange = this.record(...row)
+  recordChange(...event: Parameters<Context['record']>): number {
+    this.lastChange = this.record(...event)
     return this.lastChange
   }
 }

@@ -4,6 +4,7 @@
 // Leaves out  failures of ZooKeeper. Requests take no time.
 
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Context } from './context.ts'
 import { elect, type PartitionState } from './election.ts'
@@ -21,11 +22,11 @@ export type ClusterMetadata = {
 
 type Session = {
   state: Exclude<SessionState, 'refused'>
-  /** The last heartbeat, and its row. */
+  /** The last heartbeat, and its event. */
   contactAt: number
-  contactRow: number
+  contactEvent: EventIndex
   /** The last election at which it was fenced. */
-  renewedRow?: number
+  renewedEvent?: EventIndex
   stoppingSince: number
   isCheckScheduled: boolean
   readonly stopwatch: Stopwatch | undefined
@@ -34,7 +35,7 @@ type Session = {
 export type ControllerListener = {
   published(metadata: ClusterMetadata): void
   /** The event that keeps a broker's heartbeats from arriving. */
-  faultRowOf(broker: number): number
+  faultEventOf(broker: number): EventIndex
 }
 
 /** The indexes of the quorum's leader, or NO_LEADER, and of the controllers that are paused or drop all packets. */
@@ -46,8 +47,8 @@ export class Controller {
   isAvailable = true
   readonly waiting: (() => void)[] = []
   voters: Voters
-  /** The row at which it last stopped being available. */
-  lossRow = 0
+  /** The event at which it last stopped being available. */
+  lossEvent = 0
   /** After an election, an instant at which it checks the sessions. */
   private checkPhase: number | undefined
   /**
@@ -72,12 +73,12 @@ export class Controller {
       leaderEpoch: 1,
       isr,
       elr: [],
-      row: 0,
+      event: 0,
     }))
     this.sessions = context.phases.map(({ heartbeat }, broker) => ({
       state: 'unfenced',
       contactAt: nextTick(-1, heartbeat, config.heartbeatInterval) - config.heartbeatInterval,
-      contactRow: -1,
+      contactEvent: -1,
       stoppingSince: 0,
       isCheckScheduled: false,
       stopwatch: context.periods?.watch({
@@ -103,14 +104,14 @@ export class Controller {
   }
 
   /** No session expires without an active controller. */
-  deactivate(row: number): void {
-    if (this.isAvailable) this.lossRow = row
+  deactivate(event: EventIndex): void {
+    if (this.isAvailable) this.lossEvent = event
     this.isAvailable = false
-    for (const { stopwatch } of this.sessions) stopwatch?.stop(row)
+    for (const { stopwatch } of this.sessions) stopwatch?.stop(event)
   }
 
   /**
-   * Continues after a time without an active controller. After the row of an `election`, the sessions and their check
+   * Continues after a time without an active controller. After the event of an `election`, the sessions and their check
    * start again (ClusterControlManager.activate, PeriodicTaskControlManager.activate).
    */
   activate(election?: number): void {
@@ -125,8 +126,8 @@ export class Controller {
       for (const [broker, session] of this.sessions.entries()) {
         const isRenewed = !this.isFenced(broker) || behavior.electionRenewsFenced
         session.contactAt = isRenewed ? now : now - config.sessionTimeout - 1
-        session.contactRow = election
-        if (this.isFenced(broker)) session.renewedRow = election
+        session.contactEvent = election
+        if (this.isFenced(broker)) session.renewedEvent = election
       }
     }
     for (const broker of brokers) if (!this.isFenced(broker)) this.watchSession(broker)
@@ -156,7 +157,7 @@ export class Controller {
     session.contactAt = context.now
     const why = this.isKRaft ? rule.HEARTBEAT_SENT : rule.PING_SENT
     const expiresAt = context.now + context.input.config.sessionTimeout
-    session.contactRow = context.record(context.tracing.broker(broker), HEARTBEAT, why, -1, [expiresAt])
+    session.contactEvent = context.record(context.tracing.broker(broker), HEARTBEAT, why, -1, [expiresAt])
     this.watchSession(broker)
     this.scheduleCheck(broker)
     if (this.awaitsFirstContact) for (const each of context.input.brokers) this.scheduleCheck(each)
@@ -164,13 +165,15 @@ export class Controller {
   }
 
   /** Registers a new process. Returns false if the session of its predecessor is in the way. */
-  register(broker: number, wasClean: boolean, cause: number): boolean {
+  register(broker: number, wasClean: boolean, cause: EventIndex): boolean {
     const { behavior, config } = this.context.input
     const isRecent = this.silenceOf(broker) <= config.sessionTimeout
     const isFenced = this.isFenced(broker)
     if (this.isKRaft ? isRecent && (!isFenced || behavior.sessionOutlivesFencing) : !isFenced) {
       const ofKRaft =
-        this.sessions[broker].contactRow === this.sessions[broker].renewedRow ? rule.RENEWED_SESSION : rule.OLD_SESSION
+        this.sessions[broker].contactEvent === this.sessions[broker].renewedEvent
+          ? rule.RENEWED_SESSION
+          : rule.OLD_SESSION
       this.recordSession(broker, 'refused', this.isKRaft ? ofKRaft : rule.OLD_NODE, cause)
       this.watchSession(broker)
       return false
@@ -183,12 +186,12 @@ export class Controller {
     return true
   }
 
-  unfence(broker: number, cause: number): void {
+  unfence(broker: number, cause: EventIndex): void {
     this.enter(broker, 'unfenced', rule.REGISTRATION, cause)
   }
 
   /** Starts a controlled shutdown, or tries again to move the broker's leaders. */
-  startShutdown(broker: number, cause: number): void {
+  startShutdown(broker: number, cause: EventIndex): void {
     this.sessions[broker].stoppingSince = this.context.now
     this.enter(broker, 'stopping', rule.CONTROLLED_SHUTDOWN, cause)
   }
@@ -206,7 +209,7 @@ export class Controller {
     return this.partitions.some(({ leader }, partition) => leader === broker && assignments[partition].length > 1)
   }
 
-  endShutdown(broker: number, cause: number): void {
+  endShutdown(broker: number, cause: EventIndex): void {
     if (!this.isFenced(broker)) this.enter(broker, 'fenced', rule.CONTROLLED_SHUTDOWN, cause)
   }
 
@@ -216,7 +219,7 @@ export class Controller {
     known: PartitionState,
     isr: readonly number[],
     why: number,
-    cause: number,
+    cause: EventIndex,
   ): PartitionState | undefined {
     if (!this.isAvailable || known !== this.partitions[partition]) return undefined
     const { config } = this.context.input
@@ -233,8 +236,8 @@ export class Controller {
   }
 
   private watchSession(broker: number): void {
-    const { stopwatch, contactRow } = this.sessions[broker]
-    stopwatch?.start(this.context.input.config.sessionTimeout, this.silenceOf(broker), contactRow)
+    const { stopwatch, contactEvent } = this.sessions[broker]
+    stopwatch?.start(this.context.input.config.sessionTimeout, this.silenceOf(broker), contactEvent)
   }
 
   private expiresAt(broker: number): number {
@@ -259,19 +262,19 @@ export class Controller {
 
   private expire(broker: number): void {
     const why = this.isKRaft ? rule.SESSION_EXPIRED : rule.ZOOKEEPER_SESSION_EXPIRED
-    this.enter(broker, 'fenced', why, this.brokers.faultRowOf(broker))
+    this.enter(broker, 'fenced', why, this.brokers.faultEventOf(broker))
   }
 
-  private enter(broker: number, state: Session['state'], why: number, cause: number, unclean?: number): void {
+  private enter(broker: number, state: Session['state'], why: number, cause: EventIndex, unclean?: number): void {
     this.sessions[broker].state = state
-    const row = this.recordSession(broker, state, why, cause)
-    if (state === 'fenced') this.sessions[broker].stopwatch?.expire(row)
-    for (const partition of this.partitions.keys()) this.update(partition, broker, unclean, row)
+    const event = this.recordSession(broker, state, why, cause)
+    if (state === 'fenced') this.sessions[broker].stopwatch?.expire(event)
+    for (const partition of this.partitions.keys()) this.update(partition, broker, unclean, event)
     this.publish()
   }
 
   /** generateLeaderAndIsrUpdates, after a broker's state has changed. */
-  private update(partition: number, broker: number, unclean: number | undefined, cause: number): void {
+  private update(partition: number, broker: number, unclean: number | undefined, cause: EventIndex): void {
     const { config, behavior } = this.context.input
     const before = this.partitions[partition]
     const isr = before.isr.filter((each) => each !== broker || this.isActive(broker))
@@ -298,7 +301,7 @@ export class Controller {
     )
   }
 
-  private change(partition: number, after: PartitionState, why: number, cause: number): void {
+  private change(partition: number, after: PartitionState, why: number, cause: EventIndex): void {
     const { leader, lastLeader, leaderEpoch, elr } = after
     const isr = toBits(after.isr)
     const before = this.partitions[partition].isr
@@ -306,8 +309,8 @@ export class Controller {
       [...before, ...after.isr].filter((each) => before.includes(each) !== after.isr.includes(each)),
     )
     const fields = [partition, leader, leaderEpoch, isr, toBits(elr), changed]
-    const row = this.context.recordChange(this.context.controllerSubject, PARTITION, why, cause, fields)
-    this.partitions[partition] = { leader, lastLeader, leaderEpoch, isr: after.isr, elr, row }
+    const event = this.context.recordChange(this.context.controllerSubject, PARTITION, why, cause, fields)
+    this.partitions[partition] = { leader, lastLeader, leaderEpoch, isr: after.isr, elr, event }
   }
 
   private publish(): void {
@@ -316,9 +319,9 @@ export class Controller {
     this.brokers.published(this.metadata)
   }
 
-  private recordSession(broker: number, state: SessionState, why: number, cause: number): number {
+  private recordSession(broker: number, state: SessionState, why: number, cause: EventIndex): number {
     const { context } = this
-    const armedBy = state === 'fenced' || state === 'refused' ? this.sessions[broker].contactRow : -1
+    const armedBy = state === 'fenced' || state === 'refused' ? this.sessions[broker].contactEvent : -1
     return context.recordChange(context.controllerSubject, SESSION, why, cause, [broker, word(state)], armedBy)
   }
 }

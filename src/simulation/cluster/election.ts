@@ -2,6 +2,7 @@
 // Kafka       controller/PartitionChangeBuilder: electAnyLeader, maybePopulateTargetElr. With ZooKeeper: Election.
 // Leaves out  preferred leader elections, reassignments.
 
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ClusterConfig } from './input/world.ts'
 import { NO_LEADER } from './trace/events.ts'
 import * as rule from './trace/rules.ts'
@@ -14,8 +15,8 @@ export type PartitionState = {
   readonly elr: readonly number[]
   /** The latest leader, even if there is none now. */
   readonly lastLeader: number
-  /** Its PARTITION row. It also serves as the partition epoch. */
-  readonly row: number
+  /** Its PARTITION event. It also serves as the partition epoch. */
+  readonly event: EventIndex
 }
 
 export type LeaderChange = {

@@ -1,13 +1,14 @@
 // Applies the faults of a scenario to the processes of the brokers.
 
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Context } from './context.ts'
 import type { Fetchers } from './fetchers.ts'
 import { effectOnBroker, type FaultState } from './input/faultEffects.ts'
 import type { ClusterFault } from './input/world.ts'
 import type { BrokerProcess } from './process.ts'
 
-/** `broker` is restarting. It had this PROCESS row before. The first `count` brokers restart. */
-type RollingRestart = { readonly fault: number; readonly count: number; broker: number; row: number }
+/** `broker` is restarting. It had this PROCESS event before. The first `count` brokers restart. */
+type RollingRestart = { readonly fault: number; readonly count: number; broker: number; event: EventIndex }
 
 export class Faults {
   private rolling: RollingRestart[] = []
@@ -36,12 +37,12 @@ export class Faults {
     if (!this.isRolling) return
     const { assignments, input } = this.context
     for (const restart of this.rolling) {
-      const { id, state, row, controller, isListening } = this.processes[restart.broker]
+      const { id, state, event, controller, isListening } = this.processes[restart.broker]
       const isInSync = controller.metadata.partitions.every(
         ({ isr }, n) => isr.includes(id) || !assignments[n].includes(id),
       )
       const isBack = input.workload.restartWaitsFor === 'port' ? isListening : isInSync
-      if (row > restart.row && state === 'running' && isBack) this.restart(restart, id + 1)
+      if (event > restart.event && state === 'running' && isBack) this.restart(restart, id + 1)
     }
     this.rolling = this.rolling.filter(({ broker, count }) => broker < count)
   }
@@ -50,7 +51,7 @@ export class Faults {
     const process = this.processes[broker]
     restart.broker = broker
     if (broker >= restart.count) return
-    restart.row = process.row
+    restart.event = process.event
     process.fault = restart.fault
     process.shutDown()
   }
@@ -59,12 +60,12 @@ export class Faults {
     const process = this.processes[broker]
     const { state, ends, hitsAllBrokers } = effectOnBroker(kind)
     if (hitsAllBrokers) {
-      const restart = { fault: index, count: Math.min(brokers, this.processes.length), broker: 0, row: 0 }
+      const restart = { fault: index, count: Math.min(brokers, this.processes.length), broker: 0, event: 0 }
       this.rolling.push(restart)
       return this.restart(restart, 0)
     }
     process.fault = index
-    this.context.lastChange = process.faultRow
+    this.context.lastChange = process.faultEvent
     if (state) {
       process.faults[state]++
       const restarts = this.restarts[broker]
@@ -78,13 +79,13 @@ export class Faults {
   private startAgain(process: BrokerProcess): void {
     this.restarts[process.id] = (this.restarts[process.id] ?? 0) + 1
     process.faults.down = 0
-    process.start(process.faultRow)
+    process.start(process.faultEvent)
   }
 
   private end(process: BrokerProcess, state: FaultState): void {
     if (--process.faults[state] > 0) return
-    if (state === 'down') return process.start(process.faultRow)
+    if (state === 'down') return process.start(process.faultEvent)
     if (state === 'silent' || state === 'isolated') process.resume()
-    this.fetchers.retry(process.id, process.faultRow)
+    this.fetchers.retry(process.id, process.faultEvent)
   }
 }

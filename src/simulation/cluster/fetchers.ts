@@ -6,6 +6,7 @@
 import { RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { instant } from '../../base/core/time.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Context } from './context.ts'
 import type { LogEntry, Replica } from './replica.ts'
@@ -27,8 +28,8 @@ type Fetcher = {
   /** Undefined until it fetches outside the ISR. */
   caughtUpAt: number | undefined
   readonly backoff: Stopwatch | undefined
-  /** The row of what it did last. */
-  row: number
+  /** The event of what it did last. */
+  event: EventIndex
 }
 
 export class Fetchers {
@@ -64,7 +65,7 @@ export class Fetchers {
   }
 
   /** Sends the fetches from and to a broker again, after a fault has ended. */
-  retry(broker: number, cause: number): void {
+  retry(broker: number, cause: EventIndex): void {
     for (const fetcher of this.all)
       if (fetcher.replica.process.id === broker || fetcher.replica.state?.leader === broker)
         this.restart(fetcher, cause)
@@ -88,7 +89,7 @@ export class Fetchers {
         isInterval: true,
         usual: this.context.input.config.fetchBackoff + 2 * this.context.input.latency + 1,
       }),
-      row: 0,
+      event: 0,
     }
     this.all.push(fetcher)
     replica.onAppend = () => {
@@ -110,9 +111,9 @@ export class Fetchers {
     return fetcher
   }
 
-  private restart(fetcher: Fetcher, cause: number): void {
+  private restart(fetcher: Fetcher, cause: EventIndex): void {
     if ((fetcher.caughtUpAt ?? 0) <= this.context.now) fetcher.caughtUpAt = undefined
-    fetcher.row = cause
+    fetcher.event = cause
     fetcher.backoff?.expire()
     fetcher.replica.isBackingOff = false
     this.next(fetcher, this.onFetch, this.context.input.latency)
@@ -161,7 +162,7 @@ export class Fetchers {
       if ((fetcher.caughtUpAt ?? 0) > now) return this.next(fetcher, this.onFetch, (fetcher.caughtUpAt ?? 0) - now)
       const isEligible = process.controller.isActive(process.id) || !input.behavior.joinNeedsSession
       const mayJoin = !isInIsr && process.state === 'running' && isEligible
-      leader.recordFetch(process.id, offset, mayJoin, fetcher.row)
+      leader.recordFetch(process.id, offset, mayJoin, fetcher.event)
       if (mayJoin) this.context.afterTimer()
     }
     if (offset < Math.max(log.length, leader.log.length)) return this.respond(fetcher, leader)
@@ -170,9 +171,9 @@ export class Fetchers {
   }
 
   /** A leader reads the fetch when it resumes, even if the follower has a new leader by then. */
-  private hold({ replica: { log, process }, row }: Fetcher, leader: Replica): void {
+  private hold({ replica: { log, process }, event }: Fetcher, leader: Replica): void {
     const offset = commonLength(log, leader.log)
-    leader.process.at(this.context.now, () => leader.isLeader && leader.recordFetch(process.id, offset, false, row))
+    leader.process.at(this.context.now, () => leader.isLeader && leader.recordFetch(process.id, offset, false, event))
   }
 
   /** A response that tells the follower to truncate has no entries. */
@@ -190,7 +191,7 @@ export class Fetchers {
     const { log, partition, subject } = replica
     if (offset < log.length) {
       const removed = log.splice(offset).map(({ batch }) => batch)
-      fetcher.row = context.recordChange(subject, TRUNCATED, rule.TRUNCATION, fetcher.row, [
+      fetcher.event = context.recordChange(subject, TRUNCATED, rule.TRUNCATION, fetcher.event, [
         partition,
         offset,
         ...removed,
@@ -198,7 +199,7 @@ export class Fetchers {
     }
     for (const entry of entries) log.push(entry)
     if (entries.length > 0)
-      fetcher.row = context.record(subject, COPIED, rule.REPLICATION, -1, [partition, leader.process.id, log.length])
+      fetcher.event = context.record(subject, COPIED, rule.REPLICATION, -1, [partition, leader.process.id, log.length])
     replica.highWatermark = Math.min(log.length, leader.highWatermark)
     this.next(fetcher, this.onFetch, context.input.latency)
   }

@@ -9,16 +9,17 @@
 // healthy broker until 36 s. With a session timeout of 9 s, it can fence the broker from 17 s.
 
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { BrokerProcess } from './process.ts'
 import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS, NO_LEADER } from './trace/events.ts'
 import { HEARTBEAT_TIMEOUT, QUORUM_STATE } from './trace/rules.ts'
 
-/** `row` is its HEARTBEAT_WAITS row, once its timeout runs. */
-type Heartbeat = { onResponse(): void; onTimeout(): void; row?: number }
+/** `event` is its HEARTBEAT_WAITS event, once its timeout runs. */
+type Heartbeat = { onResponse(): void; onTimeout(): void; event?: EventIndex }
 
 export class HeartbeatChannel {
   /** The latest event in which a heartbeat waits or times out. A response clears it. */
-  failureRow: number | undefined
+  failureEvent: EventIndex | undefined
   /** The index of the controller that the broker takes to be active. */
   private target: number
   private inFlight: Heartbeat | undefined
@@ -42,11 +43,11 @@ export class HeartbeatChannel {
     this.attempt(heartbeat)
   }
 
-  /** Called when the broker's process ends. `row` is the event that ends it. */
-  close(row: number): void {
-    this.stopwatch?.stop(row)
+  /** Called when the broker's process ends. `event` is the one that ends it. */
+  close(event: EventIndex): void {
+    this.stopwatch?.stop(event)
     this.inFlight = undefined
-    this.failureRow = undefined
+    this.failureEvent = undefined
     this.target = NO_LEADER
   }
 
@@ -60,11 +61,11 @@ export class HeartbeatChannel {
       this.inFlight = undefined
       this.stopwatch?.stop(-1, 'response')
       heartbeat.onResponse()
-      this.failureRow = undefined
+      this.failureEvent = undefined
       return
     }
     // A leader without a majority still receives heartbeats until it resigns, so they do not time out here.
-    if (isUnreachable && heartbeat.row === undefined) this.startTimeout(heartbeat)
+    if (isUnreachable && heartbeat.event === undefined) this.startTimeout(heartbeat)
     this.process.afterQuorumChange(() => this.attempt(heartbeat))
   }
 
@@ -72,15 +73,15 @@ export class HeartbeatChannel {
     const { context, controller, id } = this.process
     const { length } = context.input.heartbeatTimeout
     const [subject, expiresAt] = [context.tracing.broker(id), context.now + length]
-    const row = context.record(subject, HEARTBEAT_WAITS, QUORUM_STATE, controller.lossRow, [this.target, expiresAt])
-    heartbeat.row = row
-    this.failureRow = row
-    this.stopwatch?.start(length, 0, row)
+    const event = context.record(subject, HEARTBEAT_WAITS, QUORUM_STATE, controller.lossEvent, [this.target, expiresAt])
+    heartbeat.event = event
+    this.failureEvent = event
+    this.stopwatch?.start(length, 0, event)
     this.process.at(expiresAt, () => {
       if (heartbeat !== this.inFlight) return
       this.inFlight = undefined
-      this.failureRow = context.record(subject, HEARTBEAT_EXPIRED, HEARTBEAT_TIMEOUT, row, [], row)
-      this.stopwatch?.expire(this.failureRow)
+      this.failureEvent = context.record(subject, HEARTBEAT_EXPIRED, HEARTBEAT_TIMEOUT, event, [], event)
+      this.stopwatch?.expire(this.failureEvent)
       // The broker looks up the controller before its backoff, so it can choose the silent one again.
       this.target = controller.voters.leader
       heartbeat.onTimeout()

@@ -4,6 +4,7 @@
 //             A broker is assumed to lead partitions of other topics too.
 
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { HeartbeatChannel } from './heartbeatChannel.ts'
 import { nextTick } from './input/phases.ts'
 import { SHUTDOWN_TIMEOUT_MS } from './input/world.ts'
@@ -34,8 +35,8 @@ export class KRaftLifecycle implements Lifecycle {
     this.shutdown = watch('controlled-shutdown', 'approval')
   }
 
-  get failureRow(): number | undefined {
-    return this.channel.failureRow
+  get failureEvent(): EventIndex | undefined {
+    return this.channel.failureEvent
   }
 
   begin(): void {
@@ -52,7 +53,7 @@ export class KRaftLifecycle implements Lifecycle {
     let isRegistered = false
     const watch = (): void => this.registration?.start(context.input.config.registrationTimeout, context.now - asksAt)
     const request = (backoff: number): void => {
-      isRegistered = controller.register(process.id, process.wasClean, process.row)
+      isRegistered = controller.register(process.id, process.wasClean, process.event)
       if (!isRegistered) return attempt(context.now + this.retryDelay(backoff), 2 * backoff)
       this.registration?.stop()
       this.scheduleHeartbeat(context.now + unfenceDelay)
@@ -65,24 +66,26 @@ export class KRaftLifecycle implements Lifecycle {
     attempt(asksAt, FIRST_BACKOFF_MS)
     // RegistrationTimeoutEvent. The process has written nothing, so its logs are as clean as at its start.
     process.at(asksAt + context.input.config.registrationTimeout, () => {
-      if (!isRegistered) process.exit(process.wasClean, rule.REGISTRATION_TIMEOUT, process.row)
+      if (!isRegistered) process.exit(process.wasClean, rule.REGISTRATION_TIMEOUT, process.event)
     })
   }
 
   shutDown(): void {
     const { process } = this
-    this.shutdown?.start(SHUTDOWN_TIMEOUT_MS, 0, process.row)
-    process.at(process.context.now + SHUTDOWN_TIMEOUT_MS, () => process.exit(true, rule.SHUTDOWN_TIMEOUT, process.row))
+    this.shutdown?.start(SHUTDOWN_TIMEOUT_MS, 0, process.event)
+    process.at(process.context.now + SHUTDOWN_TIMEOUT_MS, () =>
+      process.exit(true, rule.SHUTDOWN_TIMEOUT, process.event),
+    )
     this.sendHeartbeat(FIRST_BACKOFF_MS)
   }
 
   end(why: number): void {
-    const { row } = this.process
-    if (why === rule.REGISTRATION_TIMEOUT) this.registration?.expire(row)
-    if (why === rule.SHUTDOWN_TIMEOUT) this.shutdown?.expire(row)
-    this.registration?.stop(row)
-    this.shutdown?.stop(row)
-    this.channel.close(row)
+    const { event } = this.process
+    if (why === rule.REGISTRATION_TIMEOUT) this.registration?.expire(event)
+    if (why === rule.SHUTDOWN_TIMEOUT) this.shutdown?.expire(event)
+    this.registration?.stop(event)
+    this.shutdown?.stop(event)
+    this.channel.close(event)
   }
 
   private sendHeartbeat(backoff: number): void {
@@ -114,11 +117,11 @@ export class KRaftLifecycle implements Lifecycle {
     const { process } = this
     const { id, controller, context } = process
     controller.touch(id)
-    if (process.state === 'stopping' && controller.isActive(id)) controller.startShutdown(id, process.row)
+    if (process.state === 'stopping' && controller.isActive(id)) controller.startShutdown(id, process.event)
     else if (process.state === 'stopping' && this.mayExit()) return this.exit()
     if (controller.isFenced(id)) {
-      controller.unfence(id, process.state === 'starting' ? process.row : process.silenceRow)
-      process.admittedRow = context.lastChange
+      controller.unfence(id, process.state === 'starting' ? process.event : process.silenceEvent)
+      process.admittedEvent = context.lastChange
     }
     this.scheduleNextHeartbeat()
   }
@@ -132,7 +135,7 @@ export class KRaftLifecycle implements Lifecycle {
 
   private exit(): void {
     const { process } = this
-    process.controller.endShutdown(process.id, process.row)
-    process.exit(true, rule.CONTROLLED_SHUTDOWN, process.row)
+    process.controller.endShutdown(process.id, process.event)
+    process.exit(true, rule.CONTROLLED_SHUTDOWN, process.event)
   }
 }

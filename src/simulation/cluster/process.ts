@@ -9,6 +9,7 @@
 // Up to Kafka 2.6, its attempt to shrink the ISR ends those acknowledgments (`lockForShrink` in replica.ts).
 
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Selector } from '../network/selector.ts'
 import type { Context } from './context.ts'
@@ -28,8 +29,8 @@ export type Lifecycle = {
   end?(why: number): void
   /** Runs an action when an isolated broker is connected to ZooKeeper again, unless the process has ended. */
   afterReconnect?(action: () => void): void
-  /** The latest row of a heartbeat without a response, until one arrives. */
-  readonly failureRow?: number | undefined
+  /** The latest event of a heartbeat without a response, until one arrives. */
+  readonly failureEvent?: EventIndex | undefined
 }
 
 export type ReplicaListener = {
@@ -45,10 +46,10 @@ export class BrokerProcess {
   /** Its last end was a controlled shutdown. */
   wasClean = false
   metadata: ClusterMetadata
-  /** Its latest PROCESS row. */
-  row = 0
-  /** The row at which the controller last unfenced it. With KRaft, a new process opens its port when it learns of that. */
-  admittedRow = -1
+  /** Its latest PROCESS event. */
+  event = 0
+  /** The event at which the controller last unfenced it. With KRaft, a new process opens its port when it learns of that. */
+  admittedEvent = -1
   /** The index of its latest fault, or -1. */
   fault = -1
   /** The number of active faults, by the state in which they keep the broker. */
@@ -94,13 +95,13 @@ export class BrokerProcess {
     return mode === 'ZooKeeper' && shrinkBlocksAppends
   }
 
-  get faultRow(): number {
-    return this.network.hosts.faultRow(this.fault, 0)
+  get faultEvent(): EventIndex {
+    return this.network.hosts.faultEvent(this.fault, 0)
   }
 
   /** The event that keeps its heartbeats from arriving. */
-  get silenceRow(): number {
-    return (this.isWorking ? this.lifecycle.failureRow : undefined) ?? this.faultRow
+  get silenceEvent(): EventIndex {
+    return (this.isWorking ? this.lifecycle.failureEvent : undefined) ?? this.faultEvent
   }
 
   /** Runs an action at an instant, unless the process has ended. It waits while the broker is paused or cut off. */
@@ -168,17 +169,17 @@ export class BrokerProcess {
   }
 
   kill(): void {
-    if (this.state !== 'down') this.exit(false, INJECTED_FAULT, this.faultRow)
+    if (this.state !== 'down') this.exit(false, INJECTED_FAULT, this.faultEvent)
   }
 
   /** Ends the process. It starts again unless a fault keeps it down. */
-  exit(isClean: boolean, why: number, cause: number): void {
+  exit(isClean: boolean, why: number, cause: EventIndex): void {
     this.closePort()
     this.wasClean = isClean
     this.incarnation++
     this.enter('down', why, cause)
     this.lifecycle.end?.(why)
-    this.start(this.row)
+    this.start(this.event)
   }
 
   /** Lets a starting process accept clients. It gives them this metadata until it has applied its own. */
@@ -187,7 +188,7 @@ export class BrokerProcess {
     this.metadata = metadata
     this.isListening = true
     for (const { hosts } of this.clients) hosts.setClosedBy(this.id, undefined)
-    this.enter('running', rule.STARTUP, this.admittedRow)
+    this.enter('running', rule.STARTUP, this.admittedEvent)
   }
 
   /** Stops serving clients and replicas. */
@@ -199,7 +200,7 @@ export class BrokerProcess {
   }
 
   /** Does nothing unless it is down and no fault keeps it so. */
-  start(cause: number): void {
+  start(cause: EventIndex): void {
     if (this.state !== 'down' || this.faults.down > 0) return
     const { asksAt, readyAt, unfenceDelay } = this.context.timing.startup(this.id, this.context.now)
     this.enter('starting', rule.STARTUP, cause)
@@ -212,19 +213,19 @@ export class BrokerProcess {
 
   private beginShutdown(): void {
     if (this.state !== 'running') return
-    this.enter('stopping', rule.CONTROLLED_SHUTDOWN, this.faultRow)
+    this.enter('stopping', rule.CONTROLLED_SHUTDOWN, this.faultEvent)
     this.lifecycle.shutDown()
   }
 
   private apply(metadata: ClusterMetadata): void {
     this.metadata = metadata
-    if (this.admittedRow > this.row) this.openPort(metadata)
+    if (this.admittedEvent > this.event) this.openPort(metadata)
     for (const replica of this.replicas) replica.apply(metadata)
   }
 
-  private enter(state: ProcessState, why: number, cause: number): void {
+  private enter(state: ProcessState, why: number, cause: EventIndex): void {
     const { context } = this
     this.state = state
-    this.row = context.recordChange(context.tracing.broker(this.id), PROCESS, why, cause, [word(state)])
+    this.event = context.recordChange(context.tracing.broker(this.id), PROCESS, why, cause, [word(state)])
   }
 }

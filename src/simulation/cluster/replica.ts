@@ -5,6 +5,7 @@
 
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
 import { NO_RULE } from '../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import { APPENDED, KNOWN_AGAIN } from '../client/trace/producerEvents.ts'
 import { BATCH_DEDUPLICATED } from '../client/trace/producerRules.ts'
@@ -26,8 +27,8 @@ export type LogEntry = {
   readonly end: number
 }
 
-/** Completes the write of one batch. `cause` is the row that ends its wait. */
-export type Complete = (code: number, cause?: number) => void
+/** Completes the write of one batch. `cause` is the event that ends its wait. */
+export type Complete = (code: number, cause?: EventIndex) => void
 
 /** What the leader knows of a follower. */
 type Follower = { logEnd: number; caughtUpAt: number; fetchedAt: number; leaderEndAtFetch: number }
@@ -49,8 +50,8 @@ export class Replica {
   /** Called when its role or, as the leader, its high watermark has changed. */
   onChange: () => void = () => {}
   readonly subject: number
-  /** Its latest ROLE row. */
-  roleRow = 0
+  /** Its latest ROLE event. */
+  roleEvent = 0
   private epochStart = 0
   private newestBatch = -1
   private followers: Follower[] = []
@@ -85,16 +86,16 @@ export class Replica {
   /** Takes the role that the controller has assigned, unless the replica knows a newer state. */
   apply(state: PartitionState): void {
     const before = this.state
-    if (before && state.row <= before.row) return
+    if (before && state.event <= before.event) return
     this.state = state
     const fields = [this.partition, state.leader, state.leaderEpoch, toBits(state.isr)]
-    this.roleRow = this.process.context.recordChange(this.subject, ROLE, rule.METADATA_APPLIED, state.row, fields)
+    this.roleEvent = this.process.context.recordChange(this.subject, ROLE, rule.METADATA_APPLIED, state.event, fields)
     if (!this.isLeader) {
-      for (const { complete } of this.waiting.splice(0)) complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
+      for (const { complete } of this.waiting.splice(0)) complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleEvent)
       return this.onChange()
     }
     if (state.leaderEpoch !== before?.leaderEpoch) this.resetFollowers(state)
-    this.advanceHighWatermark(this.roleRow)
+    this.advanceHighWatermark(this.roleEvent)
     this.onChange()
   }
 
@@ -110,12 +111,12 @@ export class Replica {
     this.blocked?.push(request)
   }
 
-  produce(entry: Omit<LogEntry, 'end'>, size: number, cause: number, complete: Complete): void {
+  produce(entry: Omit<LogEntry, 'end'>, size: number, cause: EventIndex, complete: Complete): void {
     const { sequence, queue } = entry
     const { waitsForIsr } = this.process.context.input.config
-    if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
+    if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleEvent)
     if (waitsForIsr && this.state.isr.length < this.minIsr)
-      return complete(errorCodes.NOT_ENOUGH_REPLICAS, this.state.row)
+      return complete(errorCodes.NOT_ENOUGH_REPLICAS, this.state.event)
     const last = this.log.findLast((each) => each.queue === queue)
     if (sequence && sequence.epoch < (last?.sequence?.epoch ?? 0)) return complete(errorCodes.INVALID_PRODUCER_EPOCH)
     const offset = this.findCopy(entry, last, cause) ?? this.append(entry, size, last, cause)
@@ -127,7 +128,7 @@ export class Replica {
   /** Appends a write of the broker itself. Its id is negative, unlike that of a producer's batch. */
   appendOwn(id: number): void {
     this.log.push({ batch: id, queue: this.partition, sequence: undefined, end: this.log.length + 1 })
-    this.advanceHighWatermark(this.roleRow)
+    this.advanceHighWatermark(this.roleEvent)
     this.onAppend()
   }
 
@@ -138,7 +139,7 @@ export class Replica {
   }
 
   /** A fetch at `offset` proves that the follower has everything before it. `mayJoin`: it could enter the ISR. */
-  recordFetch(broker: number, offset: number, mayJoin: boolean, cause: number): void {
+  recordFetch(broker: number, offset: number, mayJoin: boolean, cause: EventIndex): void {
     const { now } = this.process.context
     const follower = this.followers[broker]
     const hasAdvanced = offset !== follower.logEnd
@@ -154,14 +155,14 @@ export class Replica {
     if (hasAdvanced) this.advanceHighWatermark(cause)
   }
 
-  /** maybeShrinkIsr. `causeOf` gives the row of a broker's fault. */
+  /** maybeShrinkIsr. `causeOf` gives the event of a broker's fault. */
   removeLaggingFollowers(causeOf: (broker: number) => number): void {
     const lagging = this.findLaggingFollowers()
     if (!this.state || lagging.length === 0) return
     const isr = this.state.isr.filter((broker) => !lagging.includes(broker))
     this.alterIsr(isr, rule.FOLLOWER_LAGS, causeOf(lagging[0]))
     for (const broker of lagging)
-      if (!this.state.isr.includes(broker)) this.lagStopwatches[broker]?.expire(this.state.row)
+      if (!this.state.isr.includes(broker)) this.lagStopwatches[broker]?.expire(this.state.event)
   }
 
   /**
@@ -175,19 +176,19 @@ export class Replica {
     const lagging = this.findLaggingFollowers()
     if (!state || lagging.length === 0) return
     const { context } = process
-    const row = context.recordChange(subject, LOCKED, rule.SHRINK_BLOCKS, process.faultRow, [
+    const event = context.recordChange(subject, LOCKED, rule.SHRINK_BLOCKS, process.faultEvent, [
       partition,
       toBits(lagging),
     ])
-    for (const broker of lagging) this.lagStopwatches[broker]?.expire(row)
+    for (const broker of lagging) this.lagStopwatches[broker]?.expire(event)
     const blocked: (() => void)[] = []
     this.blocked = blocked
     process.lifecycle.afterReconnect?.(() => {
       if (this.blocked !== blocked) return
       this.blocked = undefined
-      const unlockRow = context.recordChange(subject, UNLOCKED, rule.SHRINK_RESUMES, row, [partition])
+      const unlockEvent = context.recordChange(subject, UNLOCKED, rule.SHRINK_RESUMES, event, [partition])
       const isr = state.isr.filter((broker) => !lagging.includes(broker))
-      if (this.state === state) this.alterIsr(isr, rule.SHRINK_RESUMES, unlockRow)
+      if (this.state === state) this.alterIsr(isr, rule.SHRINK_RESUMES, unlockEvent)
       for (const request of blocked) request()
     })
   }
@@ -219,7 +220,7 @@ export class Replica {
     })
   }
 
-  private alterIsr(isr: readonly number[], why: number, cause: number): void {
+  private alterIsr(isr: readonly number[], why: number, cause: EventIndex): void {
     const { controller, context, isListening } = this.process
     const state = isListening && this.state && controller.alterIsr(this.partition, this.state, isr, why, cause)
     if (!state) return
@@ -243,7 +244,7 @@ export class Replica {
   private findCopy(
     { batch, queue, sequence }: Omit<LogEntry, 'end'>,
     last: LogEntry | undefined,
-    cause: number,
+    cause: EventIndex,
   ): number | undefined {
     const { log } = this
     if (!sequence || last?.sequence?.epoch !== sequence.epoch) return undefined
@@ -263,7 +264,7 @@ export class Replica {
     { batch, queue, sequence }: Omit<LogEntry, 'end'>,
     size: number,
     last: LogEntry | undefined,
-    cause: number,
+    cause: EventIndex,
   ): number | undefined {
     const { log } = this
     if (sequence && last && !followsSequence(last.sequence, sequence)) return undefined
@@ -283,7 +284,7 @@ export class Replica {
     return isNew ? 1 : this.log.filter((entry) => entry.batch === batch).length
   }
 
-  private advanceHighWatermark(cause: number): void {
+  private advanceHighWatermark(cause: EventIndex): void {
     const { id, context } = this.process
     const isr = this.state?.isr ?? []
     this.isStuck = false
@@ -292,12 +293,12 @@ export class Replica {
     for (const broker of isr) if (broker !== id) offset = Math.min(offset, this.followers[broker].logEnd)
     if (offset <= this.highWatermark) return
     this.highWatermark = offset
-    const row = context.record(this.subject, HIGH_WATERMARK, rule.ALL_IN_SYNC, cause, [this.partition, offset])
+    const event = context.record(this.subject, HIGH_WATERMARK, rule.ALL_IN_SYNC, cause, [this.partition, offset])
     const code = isr.length < this.minIsr ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NONE
     this.onChange()
     const { waiting } = this
     if (waiting.length === 0) return
     this.waiting = waiting.filter(({ end }) => end > offset)
-    for (const { end, complete } of waiting) if (end <= offset) complete(code, row)
+    for (const { end, complete } of waiting) if (end <= offset) complete(code, event)
   }
 }

@@ -21,7 +21,7 @@ type Consumers = {
   readonly isChanging: boolean
   /** Whether the group reads all partitions, and can commit. */
   readonly isReading: boolean
-  /** The DELIVERED rows that have no new record. */
+  /** The DELIVERED events that have no new record. */
   readonly repeatedDeliveries: readonly number[]
 }
 

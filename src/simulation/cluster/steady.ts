@@ -46,7 +46,7 @@ export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: 
   const check = engine.on(() => {
     scheduleCheckAfter(engine.now)
     const fingerprint = takeFingerprintIfQuiet(failover)
-    const eventCount = tracing.writer.rows
+    const eventCount = tracing.writer.eventCount
     if (fingerprint !== undefined && fingerprint === previousFingerprint) {
       const eventsPerInterval = eventCount - previousEventCount
       const remainingMs = engine.until - engine.now
@@ -69,7 +69,7 @@ function takeFingerprintIfQuiet({ context, cluster, client, producer }: RunningF
   // The client has no timeout or metadata update due before the run ends, and all replicas have caught up.
   const isQuiet = client.quietUntil() > context.engine.until && cluster.isSteady
   if (!isQuiet) return undefined
-  return [failedRecords, context.lastChange, client.lastMetadataRow()].join()
+  return [failedRecords, context.lastChange, client.lastMetadataEvent()].join()
 }
 
 /** Returns whether two quiet checks are enough to show that nothing more will happen in this scenario. */

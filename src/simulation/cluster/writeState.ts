@@ -65,7 +65,7 @@ function explainMissingLeader(elected: Replica | undefined): Writes {
   const { process } = elected
   // A new process opens its port when it learns that the controller has admitted it. Both fields are indexes of events,
   // so this asks whether it has been admitted since the process last changed its state.
-  const willOpenPort = process.admittedRow > process.row
+  const willOpenPort = process.admittedEvent > process.event
   const isAboutToLead = process.reachesCluster && (process.isListening || willOpenPort)
   return { state: isAboutToLead ? 'election' : 'leader failed', leader: NO_LEADER, broker: process.id }
 }

@@ -32,9 +32,9 @@ export class ZooKeeperLifecycle implements Lifecycle {
   register(asksAt: number): void {
     const { process } = this
     process.connectedAt(asksAt, () => {
-      if (!process.controller.register(process.id, process.wasClean, process.row))
+      if (!process.controller.register(process.id, process.wasClean, process.event))
         return process.exit(false, rule.OLD_NODE, process.context.lastChange)
-      process.admittedRow = process.context.lastChange
+      process.admittedEvent = process.context.lastChange
       process.openPort(process.controller.metadata)
       this.schedulePing()
     })
@@ -45,14 +45,14 @@ export class ZooKeeperLifecycle implements Lifecycle {
     const { id, controller, context } = process
     if (process.isIsolated) return process.afterIsolation(() => this.shutDown(attempt))
     const canTry = attempt <= SHUTDOWN_ATTEMPTS && !controller.isFenced(id)
-    if (canTry) controller.startShutdown(id, process.row)
+    if (canTry) controller.startShutdown(id, process.event)
     if (canTry && controller.stillLeads(id))
       return process.connectedAt(context.now + SHUTDOWN_BACKOFF_MS, () => this.shutDown(attempt + 1))
     process.connectedAt(context.now + context.timing.metadataDelay(id, false), () => {
       process.closePort()
       process.connectedAt(context.timing.shutdownEndsAt ?? context.now, () => {
-        controller.endShutdown(id, process.row)
-        process.exit(true, rule.CONTROLLED_SHUTDOWN, process.row)
+        controller.endShutdown(id, process.event)
+        process.exit(true, rule.CONTROLLED_SHUTDOWN, process.event)
       })
     })
   }
@@ -88,10 +88,10 @@ export class ZooKeeperLifecycle implements Lifecycle {
   }
 
   private renew(): void {
-    const { id, controller, faultRow, state } = this.process
+    const { id, controller, faultEvent, state } = this.process
     for (const action of this.waiting.splice(0)) action()
     if (!controller.isFenced(id)) controller.touch(id)
-    else if (state !== 'stopping') controller.register(id, true, faultRow)
+    else if (state !== 'stopping') controller.register(id, true, faultEvent)
     this.schedulePing()
   }
 }

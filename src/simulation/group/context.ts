@@ -1,6 +1,6 @@
-// What the coordinator and the consumers of a run share, and how the run drives them. `cause` is a trace row.
+// What the coordinator and the consumers of a run share, and how the run drives them. `cause` is an event.
 
-import type { Trace } from '../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../base/core/trace/trace.ts'
 import type { GroupWorld } from './input/world.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
 import type { ProgressLog } from './progressLog.ts'
@@ -29,10 +29,10 @@ export type UnfinishedRecord = {
   readonly consumer: number
   readonly partition: number
   readonly offset: number
-  /** The LONG_BATCH row, if the consumer hangs in this record without an end. */
-  readonly hangRow: number | undefined
-  /** The row that ended the consumer's process. */
-  crashRow?: number
+  /** The LONG_BATCH event, if the consumer hangs in this record without an end. */
+  readonly hangEvent: EventIndex | undefined
+  /** The event that ended the consumer's process. */
+  crashEvent?: EventIndex
   /** A new owner has started after it. */
   isPassed?: boolean
 }
@@ -42,8 +42,8 @@ export type GroupContext = {
   /** In ms, without skipped time. It cannot be compared with the times in `world`. */
   readonly now: number
   readonly offsets: Offsets
-  /** By consumer: its latest FAULT, LONG_BATCH, POLL_TIMEOUT or CLOSED row, at first the RUN row. The cause of a session timeout. */
-  readonly troubleRows: Int32Array
+  /** By consumer: its latest FAULT, LONG_BATCH, POLL_TIMEOUT or CLOSED event, at first the RUN event. The cause of a session timeout. */
+  readonly troubleEvents: Int32Array
   /** Undefined in a trial. */
   readonly stopwatches: GroupStopwatches | undefined
   /** Only a shown run of a group without a cluster has it. */
@@ -52,16 +52,16 @@ export type GroupContext = {
   timer(expire: () => void): GroupTimer
   /** The next integer in [0, bound) of the seeded stream for this consumer and name. */
   draw(consumer: number, name: string, bound: number): number
-  /** Writes a row and returns its index. */
+  /** Writes an event and returns its index. */
   write(
     subject: number,
     kind: number,
     rule: number,
-    cause: number,
+    cause: EventIndex,
     fields?: readonly number[],
-    armedBy?: number,
+    armedBy?: EventIndex,
   ): number
-  /** Writes a row that is only drawn, unless the run has too many of them. Returns its index, or -1. */
+  /** Writes an event that is only drawn, unless the run has too many of them. Returns its index, or -1. */
   routine(subject: number, kind: number, rule: number, first: number, second: number): number
   send(request: GroupRequest): void
   /** Absent in a cluster, where each process has a `ClusterClient`. */
@@ -85,7 +85,7 @@ export type SimpleNetwork = {
 
 export type CoordinatorContext = Pick<
   GroupContext,
-  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine' | 'stopwatches'
+  'world' | 'now' | 'offsets' | 'troubleEvents' | 'timer' | 'draw' | 'write' | 'routine' | 'stopwatches'
 > & { respond(response: GroupResponse): void }
 
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
@@ -93,20 +93,20 @@ export type Membership = { readonly member: number; readonly generation: number;
 /** The run merges overlapping faults, so starts and stops alternate, as does each flag. Only `crash` can follow `close`. */
 export type Consumer = {
   /** Starts a process, and ends one that is still closing. With `membership`, it is already in the stable group. */
-  start(cause: number, membership?: Membership): void
-  crash(cause: number): void
+  start(cause: EventIndex, membership?: Membership): void
+  crash(cause: EventIndex): void
   isRunning(): boolean
   /** Takes effect after the current batch or pause. A dynamic member that `remains` does not leave the group. */
-  close(cause: number, options: { readonly remains: boolean }): void
+  close(cause: EventIndex, options: { readonly remains: boolean }): void
   /** These 2 flags outlast a restart. A pause does not extend a batch that ends after it. */
-  setPaused(paused: boolean, cause: number): void
-  setCutOff(cutOff: boolean, cause: number): void
+  setPaused(paused: boolean, cause: EventIndex): void
+  setCutOff(cutOff: boolean, cause: EventIndex): void
   /** The coordinator starts or ends a move. */
-  noteCoordinatorMove(cause: number): void
-  /** Its link is slow since the row `cause`, or is no longer slow if that is -1. */
-  noteSlowLink(cause: number): void
+  noteCoordinatorMove(cause: EventIndex): void
+  /** Its link is slow since the event `cause`, or is no longer slow if that is -1. */
+  noteSlowLink(cause: EventIndex): void
   /** The next batch takes this many ms, which may be Infinity. */
-  slowNextBatch(takes: number, cause: number): void
+  slowNextBatch(takes: number, cause: EventIndex): void
   receive(response: GroupResponse): void
   isReading(): boolean
   /** How many records of its unfinished batch the application has processed for the first time. */
@@ -126,11 +126,11 @@ export type Consumer = {
 
 export type Coordinator = {
   /** Forms the stable group at the start. Returns a membership for each of `consumers`. */
-  start(consumers: readonly number[], cause: number): readonly Membership[]
+  start(consumers: readonly number[], cause: EventIndex): readonly Membership[]
   receive(request: GroupRequest): void
   /** The process of a consumer ends. */
   disconnect?(consumer: number): void
-  setLoading(loading: boolean, cause: number): void
+  setLoading(loading: boolean, cause: EventIndex): void
   /** True if it is Stable and waits for nobody. */
   isSteady(): boolean
   /** When the session timer of a member last restarted. Undefined unless it is in the current generation. */

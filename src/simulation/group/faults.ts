@@ -3,6 +3,7 @@
 import { NEVER } from '../../base/core/time.ts'
 import { FAULT, HEALED } from '../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Consumer, Coordinator, GroupContext, GroupTimer } from './context.ts'
 import { endsProcess, type GroupFault, type GroupFaultKind } from './input/world.ts'
@@ -34,13 +35,13 @@ const subjectOf = ({ kind, consumer }: GroupFault): number =>
 const lasts = ({ kind }: GroupFault): boolean => kind !== 'start' && kind !== 'slow batch'
 
 export class GroupFaults {
-  /** The FAULT row of each active fault. */
+  /** The FAULT event of each active fault. */
   private readonly active = new Map<GroupFault, number>()
   private readonly notStarted: Set<number>
 
   constructor(
     private readonly group: FaultTargets,
-    private readonly runRow: number,
+    private readonly runEvent: EventIndex,
   ) {
     const { faults } = group.world
     this.notStarted = new Set(faults.filter(({ kind }) => kind === 'start').map(({ consumer }) => consumer))
@@ -64,30 +65,30 @@ export class GroupFaults {
     const { coordinator, consumers } = this.group
     const consumer = consumers[fault.consumer]
     const before = this.effectOn(fault.consumer)
-    const faultRow = this.active.get(fault)
-    const row = faultRow === undefined ? this.begin(fault, before) : this.end(fault, faultRow)
+    const faultEvent = this.active.get(fault)
+    const event = faultEvent === undefined ? this.begin(fault, before) : this.end(fault, faultEvent)
     const after = this.effectOn(fault.consumer)
     for (const each of consumers.keys()) this.group.updateConnection?.(each, this.effectOn(each))
     if (after.isLoading !== before.isLoading) {
-      coordinator.setLoading(after.isLoading, row)
-      for (const each of consumers) each.noteCoordinatorMove(row)
+      coordinator.setLoading(after.isLoading, event)
+      for (const each of consumers) each.noteCoordinatorMove(event)
     }
-    if (after.slower !== before.slower) consumer.noteSlowLink(after.slower > 0 ? row : -1)
-    if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, row)
-    if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, row)
-    if (before.isDown && !after.isDown) consumer.start(row)
-    if ((after.isDown && !before.isDown) || (faultRow === undefined && this.kills(fault)))
-      this.stop(consumer, fault, row)
-    if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, row)
+    if (after.slower !== before.slower) consumer.noteSlowLink(after.slower > 0 ? event : -1)
+    if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, event)
+    if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, event)
+    if (before.isDown && !after.isDown) consumer.start(event)
+    if ((after.isDown && !before.isDown) || (faultEvent === undefined && this.kills(fault)))
+      this.stop(consumer, fault, event)
+    if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, event)
   }
 
   private begin(fault: GroupFault, { isDown }: FaultEffect): number {
     const { index, kind, consumer, until } = fault
-    const row = this.group.write(subjectOf(fault), FAULT, INJECTED_FAULT, this.runRow, [index, word(kind), until])
-    if (lasts(fault)) this.active.set(fault, row)
+    const event = this.group.write(subjectOf(fault), FAULT, INJECTED_FAULT, this.runEvent, [index, word(kind), until])
+    if (lasts(fault)) this.active.set(fault, event)
     if (kind === 'start') this.notStarted.delete(consumer)
-    else if (kind !== 'move coordinator' && (!isDown || this.kills(fault))) this.group.troubleRows[consumer] = row
-    return row
+    else if (kind !== 'move coordinator' && (!isDown || this.kills(fault))) this.group.troubleEvents[consumer] = event
+    return event
   }
 
   /** A crash also ends a process that is still closing. */
@@ -95,16 +96,16 @@ export class GroupFaults {
     return kind === 'crash' && this.group.consumers[consumer].isRunning()
   }
 
-  private end(fault: GroupFault, row: number): number {
+  private end(fault: GroupFault, event: EventIndex): number {
     this.active.delete(fault)
-    return this.group.write(subjectOf(fault), HEALED, INJECTED_FAULT, row, [fault.index, word(fault.kind)], row)
+    return this.group.write(subjectOf(fault), HEALED, INJECTED_FAULT, event, [fault.index, word(fault.kind)], event)
   }
 
-  private stop(consumer: Consumer, fault: GroupFault, row: number): void {
+  private stop(consumer: Consumer, fault: GroupFault, event: EventIndex): void {
     this.group.coordinator.disconnect?.(fault.consumer)
-    if (fault.kind.startsWith('close')) return consumer.close(row, { remains: fault.kind !== 'close' })
+    if (fault.kind.startsWith('close')) return consumer.close(event, { remains: fault.kind !== 'close' })
     this.group.dropHeldRequests?.(fault.consumer)
-    consumer.crash(row)
+    consumer.crash(event)
   }
 
   private effectOn(consumer: number): FaultEffect {

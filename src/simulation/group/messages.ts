@@ -1,5 +1,7 @@
 // The messages between consumers and their coordinator.
 
+import type { EventIndex } from '../../base/core/trace/trace.ts'
+
 export type GroupApi =
   | 'JoinGroup'
   | 'SyncGroup'
@@ -49,8 +51,8 @@ export type GroupRequest = {
   readonly offsets?: readonly number[] | number | undefined
   /** A ConsumerGroupHeartbeat after a failed one. Its response has the assignment in any case. */
   readonly isFull?: true
-  /** Its REQUEST row, or -1. */
-  readonly row: number
+  /** Its REQUEST event, or -1. */
+  readonly event: EventIndex
 }
 
 /** The offset that an OffsetCommit has for the nth of its partitions. */
@@ -65,6 +67,6 @@ export type GroupResponse = {
   readonly generation: number
   /** All partitions that the member may hold. In a SyncGroup, and in a ConsumerGroupHeartbeat on a join or a change. */
   readonly assignment?: readonly number[]
-  /** The row that it reports: STATE, TARGET, ADDED, REMOVED, or the REQUEST that freed a partition. Otherwise -1. */
-  readonly cause: number
+  /** The event that it reports: STATE, TARGET, ADDED, REMOVED, or the REQUEST that freed a partition. Otherwise -1. */
+  readonly cause: EventIndex
 }

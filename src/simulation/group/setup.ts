@@ -1,6 +1,7 @@
 // What each lab does to set up a group.
 
 import { scaleToInt, uniform } from '../../base/core/random.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Coordinator, CoordinatorContext, GroupContext, Offsets } from './context.ts'
 import { ClassicCoordinator } from './coordinator/classic.ts'
 import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
@@ -34,10 +35,10 @@ export const createCoordinator = (context: CoordinatorContext): Coordinator =>
     : new ClassicCoordinator(context)
 
 /** Schedules the faults, and forms a stable group of the consumers that run at the start. */
-export function startGroup(group: FaultTargets, runRow: number): void {
-  const faults = new GroupFaults(group, runRow)
+export function startGroup(group: FaultTargets, runEvent: EventIndex): void {
+  const faults = new GroupFaults(group, runEvent)
   const running = [...group.consumers.keys()].filter((index) => faults.hasStarted(index))
   const { rejectsSession, lacksOffsetsTopic } = group.world
-  const memberships = group.coordinator.start(rejectsSession || lacksOffsetsTopic ? [] : running, runRow)
-  for (const [n, index] of running.entries()) group.consumers[index].start(runRow, memberships[n])
+  const memberships = group.coordinator.start(rejectsSession || lacksOffsetsTopic ? [] : running, runEvent)
+  for (const [n, index] of running.entries()) group.consumers[index].start(runEvent, memberships[n])
 }

@@ -2,6 +2,7 @@
 // Consumers are identified by their index.
 
 import type { PeriodLog, Stopwatch, WatchedTimer } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { GroupWorld } from './input/world.ts'
 
 const COORDINATOR = 'coordinator'
@@ -44,14 +45,14 @@ export class GroupStopwatches {
   }
 
   /** A consumer gives up a coordinator that has not responded for `elapsed` ms. */
-  expireOwnSession(consumer: number, elapsed: number, row: number): void {
+  expireOwnSession(consumer: number, elapsed: number, event: EventIndex): void {
     const timer = { timer: 'session', node: this.names[consumer], peer: COORDINATOR, waitsFor: 'a heartbeat response' }
-    this.log.addExpired(timer, this.world.config.sessionTimeout, elapsed, row)
+    this.log.addExpired(timer, this.world.config.sessionTimeout, elapsed, event)
   }
 
   /** The process or the membership of a consumer ends. */
-  stopAll(consumer: number, row: number): void {
-    for (const stopwatch of Object.values(this.consumers[consumer])) stopwatch.stop(row)
+  stopAll(consumer: number, event: EventIndex): void {
+    for (const stopwatch of Object.values(this.consumers[consumer])) stopwatch.stop(event)
   }
 
   private ofConsumer(node: string): ConsumerStopwatches {

@@ -3,6 +3,7 @@
 // Leaves out  enable.sparse.connections=false. A connection whose fetch waits for 1 s or more is not avoided.
 
 import { uniformIntBelow } from '../../base/core/engine/randomSource.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { canConnect, isDisconnected } from '../client/connection.ts'
 import type { Metadata } from '../client/metadata.ts'
@@ -19,7 +20,7 @@ const LONGEST_INTERVAL_MS = 1000
 
 export class BrokerChoice {
   /** The brokers that get an attempt when their backoff ends (the state TRY_CONNECT), with its rule and cause. */
-  readonly wanted = new Map<number, { readonly why: number; readonly cause: number }>()
+  readonly wanted = new Map<number, { readonly why: number; readonly cause: EventIndex }>()
   /** When a call of `connectAny` that came too early is repeated, in ms. */
   retryAt = Infinity
   private allowedAt = -Infinity
@@ -37,12 +38,12 @@ export class BrokerChoice {
   }
 
   /** Connects to a broker now, or when its backoff ends. */
-  want(node: number, why: number, cause: number): void {
+  want(node: number, why: number, cause: EventIndex): void {
     const { client } = this
     const connection = client.connection(node)
     if (canConnect(connection, client.engine.now)) {
       this.wanted.delete(node)
-      client.connect(node, why, cause, connection.row)
+      client.connect(node, why, cause, connection.event)
     } else if (isDisconnected(connection) && !this.wanted.has(node)) this.wanted.set(node, { why, cause })
   }
 
@@ -51,11 +52,11 @@ export class BrokerChoice {
     for (const [node, { why, cause }] of this.wanted) this.want(node, why, cause)
     if (this.client.engine.now < this.retryAt) return
     this.retryAt = Infinity
-    this.connectAny(this.metadata.row)
+    this.connectAny(this.metadata.event)
   }
 
   /** Unless a connection is ready, starts 1 more attempt. `except` is a broker that is just failing. */
-  connectAny(cause: number, except?: number): void {
+  connectAny(cause: EventIndex, except?: number): void {
     const { client, metadata } = this
     const { now } = client.engine
     if (this.hasReady) return
@@ -78,7 +79,7 @@ export class BrokerChoice {
   }
 
   /** The ready connection with the shortest idle time in whole seconds. If none is ready, it calls `connectAny`. */
-  anyUsable(cause: number, except?: number): number | undefined {
+  anyUsable(cause: EventIndex, except?: number): number | undefined {
     const { client, metadata } = this
     const ready = metadata.order.filter((node) => client.connection(node).state === 'READY')
     if (ready.length === 0) return void this.connectAny(cause, except)
@@ -87,13 +88,13 @@ export class BrokerChoice {
     return this.oneOf(ready.filter((_, n) => idle[n] === least))
   }
 
-  /** Writes a CHOSEN row. */
-  record(node: number, why: number, cause: number): number {
+  /** Writes a CHOSEN event. */
+  record(node: number, why: number, cause: EventIndex): number {
     const { writer } = this.client.tracing
-    const row = writer.row(this.client.engine.now, CLIENT_SUBJECT, CHOSEN, why, cause, -1)
+    const event = writer.startEvent(this.client.engine.now, CLIENT_SUBJECT, CHOSEN, why, cause, -1)
     writer.field(node)
     writer.field(this.metadata.order.indexOf(node))
-    return row
+    return event
   }
 
   private oneOf(nodes: readonly number[]): number {

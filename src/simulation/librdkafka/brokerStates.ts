@@ -8,6 +8,7 @@
 import type { ComputeDraw } from '../../base/core/engine/randomSource.ts'
 import type { Rules } from '../../base/core/engine/stateMachine.ts'
 import { instant, remaining } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import {
   type Connection,
@@ -32,7 +33,11 @@ export class BrokerStates {
   /** The connections between the start of an attempt and READY. */
   readonly settingUp = new Set<Connection>()
   /** The changes that the updater has not handled yet. A connection is `lost` if it had got as far as ApiVersions. */
-  readonly changes: { readonly node: number; readonly what: 'ready' | 'failed' | 'lost'; readonly row: number }[] = []
+  readonly changes: {
+    readonly node: number
+    readonly what: 'ready' | 'failed' | 'lost'
+    readonly event: EventIndex
+  }[] = []
   private readonly backoffs = new Map<number, ReconnectBackoff>()
   private readonly addresses: AddressLists
   readonly rules: Rules<ConnectionState, ConnectionEvent, Connection, ConnectionContext>
@@ -68,7 +73,7 @@ export class BrokerStates {
     c.failedConnectAttempts = 0
     this.settingUp.delete(c)
     enter(c, 'READY', x)
-    this.changes.push({ node: c.node, what: 'ready', row: c.row })
+    this.changes.push({ node: c.node, what: 'ready', event: c.event })
   }
 
   private disconnected(c: Connection, x: ConnectionContext): void {
@@ -80,7 +85,7 @@ export class BrokerStates {
     c.attemptAt = x.now
     c.reconnectBackoff = remaining(instant(this.backoffs.get(c.node)?.endsAt ?? 0), x.now)
     enter(c, 'DISCONNECTED', x)
-    this.changes.push({ node: c.node, what, row: c.row })
+    this.changes.push({ node: c.node, what, event: c.event })
   }
 
   private removed(c: Connection, x: ConnectionContext): void {

@@ -4,6 +4,7 @@
 // Leaves out  the expiry of its metadata cache. The 2 retries of a failed request on the same broker.
 
 import { jittered } from '../../base/core/engine/randomSource.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Leaders } from '../client/input/world.ts'
 import type { Metadata } from '../client/metadata.ts'
@@ -54,12 +55,12 @@ export class MetadataQueries {
     for (const [node, cause] of this.queued) this.send(node, cause)
     if (now >= this.tickAt) {
       this.tickAt = Infinity
-      if (this.needsLeader()) this.query(rule.QUERY_EACH_SECOND, metadata.row)
-      this.choice.connectAny(metadata.row)
+      if (this.needsLeader()) this.query(rule.QUERY_EACH_SECOND, metadata.event)
+      this.choice.connectAny(metadata.event)
     }
     if (now >= this.refreshAt) {
       this.refreshAt = now + client.config.metadataMaxAge
-      this.query(rule.QUERY_PERIODIC, metadata.row)
+      this.query(rule.QUERY_PERIODIC, metadata.event)
     }
   }
 
@@ -82,13 +83,13 @@ export class MetadataQueries {
   }
 
   /** Requests metadata if a connection is ready. Otherwise it only starts an attempt, and the request is not kept. */
-  query(why: number, cause: number, except?: number): void {
+  query(why: number, cause: EventIndex, except?: number): void {
     const node = this.choice.anyUsable(cause, except)
     if (node !== undefined) this.send(node, this.choice.record(node, rule.CHOSEN_LAST_SENT, this.record(why, cause)))
   }
 
   /** The first connection that is ready takes the first request. */
-  queryOnConnect(node: number, cause: number): void {
+  queryOnConnect(node: number, cause: EventIndex): void {
     const { client, metadata } = this
     const isAsked = client.inFlight.values().some((requests) => requests.some(({ api }) => api === 'METADATA'))
     if (metadata.lastSuccessAt === -Infinity && !isAsked) this.send(node, this.record(rule.QUERY_ON_CONNECT, cause))
@@ -99,7 +100,7 @@ export class MetadataQueries {
     const { engine, config, random } = client
     this.leaderQueryAt = Infinity
     if (!metadata.requested && !metadata.partial) return
-    this.query(rule.QUERY_LEADER, metadata.row)
+    this.query(rule.QUERY_LEADER, metadata.event)
     // The interval doubles with each query, and gets jitter. A wait outside retry.backoff.ms to retry.backoff.max.ms is
     // moved to that limit, and the next doubling starts from there.
     const doubled = 2 * this.leaderQueryInterval
@@ -135,12 +136,12 @@ export class MetadataQueries {
     return state === 'CONNECTING' || this.choice.wanted.has(node)
   }
 
-  private record(why: number, cause: number): number {
+  private record(why: number, cause: EventIndex): number {
     return this.client.recordMetadata('requested', why, cause, Infinity, [])
   }
 
   /** Sends a request, or queues it while the connection is busy. The request is dropped if the connection is not ready. */
-  private send(node: number, cause: number): void {
+  private send(node: number, cause: EventIndex): void {
     const { client } = this
     const { now } = client.engine
     const isReady = client.connection(node).state === 'READY'

@@ -11,6 +11,7 @@
 
 import { clear } from '../../base/core/arrays.ts'
 import { FOREVER, instant, ms } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Metadata } from '../client/metadata.ts'
 import type { PollWait } from '../client/pollingClient.ts'
 import { LEADER_UNKNOWN, UPDATE_INCOMPLETE } from '../client/trace/producerRules.ts'
@@ -50,7 +51,7 @@ export class SparseUpdater implements Updater {
       lastSuccessAt: updatedAt,
       attempts: 0,
       equivalent: 0,
-      row: 0,
+      event: 0,
     }
     this.states = new BrokerStates(client)
     this.scan = new TimeoutScan(client, this.states.settingUp)
@@ -77,28 +78,28 @@ export class SparseUpdater implements Updater {
   }
 
   leastLoaded(): number | undefined {
-    return this.choice.anyUsable(this.metadata.row)
+    return this.choice.anyUsable(this.metadata.event)
   }
 
   /** The caller needs a connection. The client has no address for a broker that it has dropped. */
-  want(node: number, cause: number): void {
+  want(node: number, cause: EventIndex): void {
     if (this.metadata.order.includes(node) || this.isCoordinator(node))
       this.choice.want(node, rule.CONNECT_CALLER, cause)
   }
 
   /** rd_kafka_toppar_leader_unavailable. A partition without a leader is left to the check that runs once a second. */
-  requestUpdate(_byCaller: boolean, why: number, cause: number): void {
+  requestUpdate(_byCaller: boolean, why: number, cause: EventIndex): void {
     const { client, metadata } = this
     if (why === LEADER_UNKNOWN || why === UPDATE_INCOMPLETE || metadata.requested) return
     metadata.requested = true
-    metadata.row = client.recordMetadata('requested', why, cause, Infinity, [])
+    metadata.event = client.recordMetadata('requested', why, cause, Infinity, [])
     this.queries.restartLeaderQuery()
   }
 
   handleResponse(answer: BrokerResponse): void {
     const { client, metadata, queries } = this
     const { topic, engine } = client
-    if (answer.rebootstrapRequired) return this.rebootstrap(rule.REBOOTSTRAP_REQUIRED, answer.row)
+    if (answer.rebootstrapRequired) return this.rebootstrap(rule.REBOOTSTRAP_REQUIRED, answer.event)
     if (answer.brokers.length === 0) return
     this.setNodes(answer.brokers)
     metadata.lastRefreshAt = engine.now
@@ -110,8 +111,8 @@ export class SparseUpdater implements Updater {
       metadata.partial = false
     }
     const why = topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED
-    metadata.row = client.recordMetadata('updated', why, answer.row, queries.refreshAt, metadata.order)
-    client.onMetadataUpdate(metadata.row)
+    metadata.event = client.recordMetadata('updated', why, answer.event, queries.refreshAt, metadata.order)
+    client.onMetadataUpdate(metadata.event)
   }
 
   /** Runs after the client has handled the results of a select, and before its caller learns of them. */
@@ -119,7 +120,7 @@ export class SparseUpdater implements Updater {
     this.dropFormerNodes()
     this.scan.run()
     if (this.states.changes.length > 0) this.handleChanges()
-    if (this.client.engine.now >= this.rebootstrapAt) this.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, this.metadata.row)
+    if (this.client.engine.now >= this.rebootstrapAt) this.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, this.metadata.event)
     this.dropFormerNodes()
     this.choice.runTimers()
     this.queries.runTimers()
@@ -142,8 +143,8 @@ export class SparseUpdater implements Updater {
       least = { ...least, rule: sparse.WAIT_ATTEMPT_INTERVAL }
     least = this.sooner(least, this.rebootstrapAt, sparse.WAIT_EACH_SECOND)
     for (const node of choice.wanted.keys()) {
-      const { attemptAt, reconnectBackoff, row } = client.connection(node)
-      least = this.sooner(least, attemptAt + reconnectBackoff, rule.WAIT_RECONNECT, row)
+      const { attemptAt, reconnectBackoff, event } = client.connection(node)
+      least = this.sooner(least, attemptAt + reconnectBackoff, rule.WAIT_RECONNECT, event)
     }
     return least
   }
@@ -172,16 +173,16 @@ export class SparseUpdater implements Updater {
 
   private handleChanges(): void {
     const { client, metadata, failed, queries } = this
-    for (const { node, what, row } of this.states.changes.splice(0)) {
+    for (const { node, what, event } of this.states.changes.splice(0)) {
       const isListed = metadata.order.includes(node)
       if (what === 'ready' && isListed) {
         failed.clear()
-        queries.queryOnConnect(node, row)
+        queries.queryOnConnect(node, event)
       }
       if (what !== 'ready' && isListed && !this.wasPlanned(node)) failed.add(node)
-      if (what === 'lost') queries.query(sparse.QUERY_ON_DISCONNECT, row, node)
+      if (what === 'lost') queries.query(sparse.QUERY_ON_DISCONNECT, event, node)
       if (failed.size === metadata.order.length && client.config.rebootstraps) {
-        this.rebootstrap(sparse.ALL_BROKERS_DOWN, row)
+        this.rebootstrap(sparse.ALL_BROKERS_DOWN, event)
         break
       }
     }
@@ -195,13 +196,13 @@ export class SparseUpdater implements Updater {
   }
 
   /** Returns to the bootstrap servers. All connections and backoffs are dropped, even those of the bootstrap servers. */
-  private rebootstrap(why: number, cause: number): void {
+  private rebootstrap(why: number, cause: EventIndex): void {
     const { client, metadata } = this
     this.formerNodes = [...this.formerNodes, ...metadata.order]
     metadata.order = client.world.hosts.flatMap(({ boot }) => boot ?? [])
     this.queries.unansweredSince = Infinity
     client.topic?.clear()
-    metadata.row = client.recordMetadata('rebootstrap', why, cause, Infinity, metadata.order)
+    metadata.event = client.recordMetadata('rebootstrap', why, cause, Infinity, metadata.order)
   }
 
   private setNodes(nodes: readonly number[]): void {
@@ -214,7 +215,7 @@ export class SparseUpdater implements Updater {
     for (const node of this.formerNodes) {
       this.failed.delete(node)
       this.choice.wanted.delete(node)
-      this.client.drop(node, node < 0 ? sparse.BOOTSTRAP_DROPPED : sparse.BROKER_DROPPED, this.metadata.row)
+      this.client.drop(node, node < 0 ? sparse.BOOTSTRAP_DROPPED : sparse.BROKER_DROPPED, this.metadata.event)
     }
     this.formerNodes = []
   }

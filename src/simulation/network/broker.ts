@@ -6,6 +6,7 @@
 
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { type Instant, later, type Ms, NEVER, plus } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { HostCondition } from '../client/input/world.ts'
@@ -30,7 +31,7 @@ type BrokerListener = {
   /** The broker writes the response now. The client may have closed the connection. */
   respond(answer: BrokerResponse): void
   /** The broker closes the connection now, because of the event `cause`. */
-  close(channel: Channel, cause: number): void
+  close(channel: Channel, cause: EventIndex): void
 }
 
 export class Broker {
@@ -63,7 +64,7 @@ export class Broker {
   /** Ends the wait of a pending request. */
   complete(answer: BrokerResponse): void {
     if (!answer.isServed) answer.channel.pending = undefined
-    else this.engine.schedule(this.engine.now, RANK_NETWORK, this.onCompleted, answer.index, 0, answer.row)
+    else this.engine.schedule(this.engine.now, RANK_NETWORK, this.onCompleted, answer.index, 0, answer.event)
   }
 
   private start(answer: BrokerResponse): void {
@@ -76,7 +77,7 @@ export class Broker {
     const doneAt = hosts.servedAt(channel, now, work)
     const isPaused = condition.pausedUntil > now
     if (channel.open) {
-      const cause = isPaused ? hosts.faultRow(condition.by.answers, request.row) : request.row
+      const cause = isPaused ? hosts.faultEvent(condition.by.answers, request.event) : request.event
       const backAt = plus(doneAt, hosts.conditionAt(channel, doneAt).latencyBack)
       const isOpenEnded = !isPaused && this.exchange.canWait(request)
       this.recordReached(answer, isPaused ? waits : answers, cause, isOpenEnded ? NEVER : backAt)
@@ -84,7 +85,7 @@ export class Broker {
     this.exchange.process(later(condition.pausedUntil, now), answer)
     // A request that takes no time delays no other. In a pause, they all wait for its end.
     if (work > 0) channel.busyUntil = doneAt
-    if (work > 0 || channel.open) engine.schedule(doneAt, RANK_NETWORK, this.onFinished, answer.index, 0, answer.row)
+    if (work > 0 || channel.open) engine.schedule(doneAt, RANK_NETWORK, this.onFinished, answer.index, 0, answer.event)
   }
 
   /** A request without a response keeps the channel muted, so no later request gets one. */
@@ -92,7 +93,8 @@ export class Broker {
     const { channel, request } = answer
     if (!channel.silent) channel.silencedBy = by.answers
     channel.silent ||= expectsResponse(request)
-    if (channel.open) this.recordReached(answer, swallowed, this.hosts.faultRow(channel.silencedBy, request.row), NEVER)
+    if (channel.open)
+      this.recordReached(answer, swallowed, this.hosts.faultEvent(channel.silencedBy, request.event), NEVER)
   }
 
   private finish(answer: BrokerResponse): void {
@@ -105,7 +107,7 @@ export class Broker {
     // Without a response, only the end of the connection can make the producer update its metadata.
     const closes = !responds && answer.codes.some((code) => code !== errorCodes.NONE)
     if (sendFails || closes || this.hasLost(channel)) channel.unread.length = 0
-    if (closes) this.exchange.close(channel, request.row)
+    if (closes) this.exchange.close(channel, request.event)
     if (responds) this.exchange.respond(answer)
     while (channel.unread.length > 0 && channel.busyUntil <= now) this.start(channel.unread.shift() as BrokerResponse)
   }
@@ -120,23 +122,30 @@ export class Broker {
     const { channel, request } = answer
     const { now } = this.engine
     const { pausedUntil, by } = this.hosts.conditionAt(channel, now)
-    const cause = pausedUntil > now ? this.hosts.faultRow(by.answers, request.row) : request.row
+    const cause = pausedUntil > now ? this.hosts.faultEvent(by.answers, request.event) : request.event
     this.record(answer, QUEUED, rule.ONE_REQUEST_AT_A_TIME, cause)
     this.tracing.writer.field(channel.unread.length + 1)
   }
 
-  private recordReached(answer: BrokerResponse, fate: number, cause: number, backAt: Instant): void {
+  private recordReached(answer: BrokerResponse, fate: number, cause: EventIndex, backAt: Instant): void {
     this.record(answer, REACHED, rule.SERVICE_TIME, cause)
     this.tracing.writer.field(fate)
     this.tracing.writer.field(backAt)
   }
 
-  /** Starts a row about a request at the broker. The caller writes the remaining fields. */
-  private record(answer: BrokerResponse, kind: number, why: number, cause: number): void {
+  /** Starts an event about a request at the broker. The caller writes the remaining fields. */
+  private record(answer: BrokerResponse, kind: number, why: number, cause: EventIndex): void {
     const { channel, request } = answer
     const { writer } = this.tracing
-    answer.row = writer.row(this.engine.now, this.tracing.connection(channel.node), kind, why, cause, request.row)
-    request.row = answer.row
+    answer.event = writer.startEvent(
+      this.engine.now,
+      this.tracing.connection(channel.node),
+      kind,
+      why,
+      cause,
+      request.event,
+    )
+    request.event = answer.event
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
   }

@@ -1,5 +1,6 @@
 // What the brokers know of a producer's topic. producer/partitions.ts has scripted leaders, and a lab can replicate.
 
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { BrokerResponse } from './channel.ts'
 
 /** The error codes of a PRODUCE response (protocol/Errors). */
@@ -15,8 +16,8 @@ export const errorCodes = {
   INVALID_PRODUCER_EPOCH: 47,
 } as const
 
-/** Completes a PRODUCE with a code for each batch. `cause` is the row that ends its wait, if it has waited. */
-export type Respond = (codes: readonly number[], cause?: number) => void
+/** Completes a PRODUCE with a code for each batch. `cause` is the event that ends its wait, if it has waited. */
+export type Respond = (codes: readonly number[], cause?: EventIndex) => void
 
 export type Brokers = {
   /** A PRODUCE can take longer than its service time, which must then be at least 1 ms. */

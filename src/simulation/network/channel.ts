@@ -1,6 +1,7 @@
 // A client socket and the data in transit on it.
 
 import { elapsed, type Instant, later, type Ms, ms, NEVER } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { DataTimer } from '../../base/kafka/kernel/dataSchedule.ts'
 import type { SynSchedule } from '../../base/kafka/kernel/types.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
@@ -35,7 +36,7 @@ export type Channel = {
   silent: boolean
   silencedBy: number
   /**
-   * The row at which the host lost the connection's state. It responds with RST from then on. Undefined while it has
+   * The event at which the host lost the connection's state. It responds with RST from then on. Undefined while it has
    * the state.
    */
   forgotten: number | undefined
@@ -74,9 +75,9 @@ export type Channel = {
   /** The streams to and from the host, created on first use. */
   out: Stream | undefined
   back: Stream | undefined
-  /** The channel's CONNECT row and its latest row. */
-  readonly connectRow: number
-  row: number
+  /** The channel's CONNECT event and its latest event. */
+  readonly connectEvent: EventIndex
+  event: EventIndex
 }
 
 /** One direction of an established connection, as seen by the sender's kernel. */
@@ -117,7 +118,7 @@ export type BrokerResponse = {
   codes: readonly number[]
   /** Its service time is over. */
   isServed: boolean
-  row: number
+  event: EventIndex
   /**
    * When the request or response in transit was sent, and whether it has arrived but is blocked by an earlier lost
    * message.
@@ -137,7 +138,7 @@ const newStream = (half: Stream['half']): Stream => ({
   lastArrivalAt: 0 as Instant,
 })
 
-/** A socket that has not sent its first SYN yet. `row` is its CONNECT row. */
+/** A socket that has not sent its first SYN yet. `event` is its CONNECT event. */
 export const freshChannel = (
   id: number,
   node: number,
@@ -145,7 +146,7 @@ export const freshChannel = (
   address: number,
   startedAt: Instant,
   attempt: SynSchedule,
-  row: number,
+  event: EventIndex,
 ): Channel => ({
   id,
   node,
@@ -181,8 +182,8 @@ export const freshChannel = (
   softErrorAt: NEVER,
   out: undefined,
   back: undefined,
-  connectRow: row,
-  row,
+  connectEvent: event,
+  event,
 })
 
 /** The least recently active channel, if it is idle for more than `maxIdle` (Selector.IdleExpiryManager). */

@@ -4,6 +4,7 @@
 
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import type { Instant } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { KernelTimers } from '../../base/kafka/kernel/types.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { ScriptedBroker } from '../client/input/world.ts'
@@ -22,7 +23,7 @@ export type ExchangeListener = {
   /** An event had no effect. */
   idle(): void
   /** The connection was lost, with the given rule, cause and error. */
-  gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
+  gone(channel: Channel, why: number, cause: EventIndex, armedBy: EventIndex, error: number): void
 }
 
 export class Exchange {
@@ -89,7 +90,7 @@ export class Exchange {
       rebootstrapRequired,
       leaders: undefined,
       codes: [],
-      row: request.row,
+      event: request.event,
       sentAt: engine.now,
       isThere: false,
       isServed: false,
@@ -119,15 +120,15 @@ export class Exchange {
   private scheduleHandling(at: Instant, answer: BrokerResponse): void {
     if (!answer.request.produce && !(answer.request.api === 'USER' && this.brokers?.serve)) return
     if (at <= this.engine.now) this.handle(answer)
-    else this.engine.schedule(at, RANK_NETWORK, this.onHandle, answer.index, 0, answer.row)
+    else this.engine.schedule(at, RANK_NETWORK, this.onHandle, answer.index, 0, answer.event)
   }
 
   private handle(answer: BrokerResponse): void {
     answer.channel.pending = answer
     if (!answer.request.produce) return this.brokers?.serve?.(answer, () => this.broker.complete(answer))
-    this.brokers?.produce?.(answer, (codes, cause = answer.request.row) => {
+    this.brokers?.produce?.(answer, (codes, cause = answer.request.event) => {
       answer.codes = codes
-      answer.request.row = cause
+      answer.request.event = cause
       this.broker.complete(answer)
     })
   }
@@ -140,15 +141,15 @@ export class Exchange {
   private scheduleResponse(answer: BrokerResponse, at: Instant): void {
     const { channel } = answer
     channel.lastAnswerAt = at
-    this.engine.schedule(at, RANK_NETWORK, this.onResponseArrival, answer.index, 0, answer.row)
+    this.engine.schedule(at, RANK_NETWORK, this.onResponseArrival, answer.index, 0, answer.event)
   }
 
-  /** Handles a response that reaches the client. Its cause is the request's latest row. */
+  /** Handles a response that reaches the client. Its cause is the request's latest event. */
   private deliverResponse(answer: BrokerResponse): void {
     const { out, back } = answer.channel
     // Without retransmissions, no event refers to it any more. A long run would otherwise keep all its requests.
     if (out?.armed === 0 && back?.armed === 0) this.responses[answer.index] = undefined
-    answer.row = answer.request.row
+    answer.event = answer.request.event
     this.selector.arrived(answer)
   }
 }

@@ -5,11 +5,11 @@
 import { type Engine, RANK_WORLD } from '../../base/core/engine/engine.ts'
 import { type Instant, later, type Ms, ms, NEVER, plus } from '../../base/core/time.ts'
 import { FAULT, HEALED } from '../../base/core/trace/eventKinds.ts'
-import { RUN_SUBJECT } from '../../base/core/trace/trace.ts'
+import { type EventIndex, RUN_SUBJECT } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type {
   ClientWorld,
-  FaultRow,
+  FaultEvent,
   Host,
   HostCondition,
   MessageLoss,
@@ -37,7 +37,7 @@ export class Hosts {
   private readonly all: readonly Host[]
   private readonly byNode = new Map<number, number>()
   private readonly brokers: number[] = []
-  private readonly faultRows: number[] = []
+  private readonly faultEvents: EventIndex[] = []
   /** The number of messages that have matched each loss so far. */
   private readonly messageCounts = new Map<MessageLoss, number>()
   /** By host: the fault that has closed its port during the run, and all resets, including those of such faults. */
@@ -126,9 +126,9 @@ export class Hosts {
     return this.world.faults.some(({ index, what }) => index === fault && what === 'wrong address')
   }
 
-  /** The row of a fault, or `otherwise` if it has none. */
-  faultRow(fault: number, otherwise: number): number {
-    return this.faultRows[fault] ?? otherwise
+  /** The event of a fault, or `otherwise` if it has none. */
+  faultEvent(fault: number, otherwise: number): EventIndex {
+    return this.faultEvents[fault] ?? otherwise
   }
 
   /** When the broker finishes work that starts at `from`. */
@@ -185,23 +185,30 @@ export class Hosts {
     })
   }
 
-  private subjectOf({ what, host }: FaultRow): number {
+  private subjectOf({ what, host }: FaultEvent): number {
     if (host === undefined) return this.tracing.writer.subjects.findIndex(({ kind }) => kind === 'controller')
     return kindsWithoutBroker.includes(what) ? RUN_SUBJECT : this.tracing.broker(host)
   }
 
-  private recordFault(fault: FaultRow): void {
+  private recordFault(fault: FaultEvent): void {
     const { writer } = this.tracing
-    this.faultRows[fault.index] = writer.row(this.engine.now, this.subjectOf(fault), FAULT, rule.INJECTED_FAULT, -1, -1)
+    this.faultEvents[fault.index] = writer.startEvent(
+      this.engine.now,
+      this.subjectOf(fault),
+      FAULT,
+      rule.INJECTED_FAULT,
+      -1,
+      -1,
+    )
     writer.field(fault.index)
     writer.field(word(fault.what))
     writer.field(fault.until)
   }
 
-  private recordHealed(fault: FaultRow): void {
+  private recordHealed(fault: FaultEvent): void {
     const { writer } = this.tracing
-    const cause = this.faultRows[fault.index] ?? -1
-    writer.row(this.engine.now, this.subjectOf(fault), HEALED, rule.INJECTED_FAULT, cause, -1)
+    const cause = this.faultEvents[fault.index] ?? -1
+    writer.startEvent(this.engine.now, this.subjectOf(fault), HEALED, rule.INJECTED_FAULT, cause, -1)
     writer.field(fault.index)
     writer.field(word(fault.what))
   }

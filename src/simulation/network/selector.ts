@@ -5,6 +5,7 @@
 import { clear } from '../../base/core/arrays.ts'
 import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../base/core/engine/engine.ts'
 import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { attemptSchedule } from '../../base/kafka/kernel/synSchedule.ts'
 import { timersOf } from '../../base/kafka/kernel/timerWheel.ts'
@@ -22,14 +23,14 @@ import { apiWord } from './requestName.ts'
 import { answered, ignored, lost, refused, synOutcomeOf, synRule } from './syn.ts'
 import { Reachability } from './unreachable.ts'
 
-/** A disconnect reported by the selector, with its trace row. */
+/** A disconnect reported by the selector, with its event. */
 export type Disconnect = {
   readonly node: number
   readonly rejected: boolean
-  /** The kind and the rule of its event, for a client that writes no rows. */
+  /** The kind and the rule of its event, for a client that writes no events. */
   readonly kind: number
   readonly why: number
-  readonly row: number
+  readonly event: EventIndex
 }
 
 /** A request and the channel it is written to. */
@@ -83,7 +84,7 @@ export class Selector {
     const selector = {
       arrived: (answer: BrokerResponse) => this.queueResponse(answer),
       idle: () => this.handleIdleEvent(),
-      gone: (channel: Channel, why: number, cause: number, armedBy: number, error: number) =>
+      gone: (channel: Channel, why: number, cause: EventIndex, armedBy: EventIndex, error: number) =>
         this.reportDisconnect(channel, event.DROPPED, why, cause, armedBy, error),
     }
     this.unreachables = new Reachability(timersOf(world.kernel.wheel))
@@ -142,17 +143,17 @@ export class Selector {
   }
 
   /** Selector.connect: opens a socket to the node's n-th address. */
-  connect(node: number, address: number, setupTimeout: Ms, cause: number, resolvedAt = this.lookUp(node)): void {
+  connect(node: number, address: number, setupTimeout: Ms, cause: EventIndex, resolvedAt = this.lookUp(node)): void {
     const { engine, tracing, world } = this
     const startedAt = engine.now
     const attempt = this.sharedSynSchedule ?? attemptSchedule(world.kernel, startedAt)
     const host = this.hosts.hostOf(node)
     const why = this.dns.hasGivenOldAddress(host, resolvedAt) ? rule.OLD_ADDRESS_CACHED : rule.NO_RULE
-    const row = tracing.writer.row(startedAt, tracing.connection(node), event.CONNECT, why, cause, -1)
+    const eventIndex = tracing.writer.startEvent(startedAt, tracing.connection(node), event.CONNECT, why, cause, -1)
     tracing.writer.field(address)
     tracing.writer.field(setupTimeout)
     tracing.writer.field(plus(startedAt, attempt.givesUpAfter))
-    const channel = freshChannel(this.channels.length, node, host, address, startedAt, attempt, row)
+    const channel = freshChannel(this.channels.length, node, host, address, startedAt, attempt, eventIndex)
     channel.resolvedAt = resolvedAt
     this.channels.push(channel)
     this.byNode.set(node, channel)
@@ -256,15 +257,28 @@ export class Selector {
     const channel = now >= maxIdle && expiredChannel(this.byNode.values(), maxIdle, now)
     if (!channel) return
     this.close(channel.node)
-    const row = this.recordEvent(channel, event.CLOSE, rule.IDLE_EXPIRED, channel.row)
-    this.disconnected.push({ node: channel.node, rejected: false, kind: event.CLOSE, why: rule.IDLE_EXPIRED, row })
+    const eventIndex = this.recordEvent(channel, event.CLOSE, rule.IDLE_EXPIRED, channel.event)
+    this.disconnected.push({
+      node: channel.node,
+      rejected: false,
+      kind: event.CLOSE,
+      why: rule.IDLE_EXPIRED,
+      event: eventIndex,
+    })
   }
 
   private deliverResponse(answer: BrokerResponse): void {
     const { channel, request } = answer
     const { writer } = this.tracing
     const subject = this.tracing.connection(channel.node)
-    answer.row = writer.row(this.engine.now, subject, event.RECEIVE, rule.NO_RULE, answer.row, request.sentRow)
+    answer.event = writer.startEvent(
+      this.engine.now,
+      subject,
+      event.RECEIVE,
+      rule.NO_RULE,
+      answer.event,
+      request.sentEvent,
+    )
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
     this.received.push(answer)
@@ -276,7 +290,7 @@ export class Selector {
   }
 
   /** Registers a handler for channel events. Events for closed channels are ignored. */
-  private registerChannelHandler(handle: (channel: Channel, b: number, cause: number) => void): number {
+  private registerChannelHandler(handle: (channel: Channel, b: number, cause: EventIndex) => void): number {
     return this.engine.on((id, b, cause) => {
       const channel = this.channels[id]
       if (channel.open) handle(channel, b, cause)
@@ -305,7 +319,7 @@ export class Selector {
 
   /** Applies a reset to all affected connections of the host. */
   private reset(host: number, reset: Reset): void {
-    const cause = this.hosts.faultRow(reset.fault, -1)
+    const cause = this.hosts.faultEvent(reset.fault, -1)
     for (const channel of [...this.byNode.values()]) {
       if (channel.host === host && channel.address === (reset.address ?? channel.address))
         this.resetOne(channel, reset, cause)
@@ -313,7 +327,7 @@ export class Selector {
     this.handleIdleEvent()
   }
 
-  private resetOne(channel: Channel, { what, fault, since }: Reset, cause: number): void {
+  private resetOne(channel: Channel, { what, fault, since }: Reset, cause: EventIndex): void {
     const { engine } = this
     if (what === 'forgotten by the path') {
       if (channel.tcpUp) channel.cutBy = fault
@@ -327,7 +341,7 @@ export class Selector {
     }
   }
 
-  private reportReset(channel: Channel, cause: number): void {
+  private reportReset(channel: Channel, cause: EventIndex): void {
     this.reportDisconnect(channel, event.DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
   }
 
@@ -345,21 +359,28 @@ export class Selector {
     if (fate === lost) why = rule.SYN_LOST
     else if (fate === ignored) why = rule.SYN_IGNORED
     else why = synRule(syns, nth)
-    const cause = fate === answered ? channel.row : hosts.faultRow(fault, channel.row)
-    channel.row = tracing.writer.row(engine.now, tracing.connection(channel.node), event.SYN, why, cause, channel.row)
+    const cause = fate === answered ? channel.event : hosts.faultEvent(fault, channel.event)
+    channel.event = tracing.writer.startEvent(
+      engine.now,
+      tracing.connection(channel.node),
+      event.SYN,
+      why,
+      cause,
+      channel.event,
+    )
     tracing.writer.field(nth)
     tracing.writer.field(fate)
     tracing.writer.field(nextAt)
     this.scheduleUnreachableError(channel, leaving)
     if (fate === refused) {
       const refusal = hosts.isWrongAddress(fault) ? rule.ADVERTISED_REFUSED : rule.SYN_REFUSED
-      engine.schedule(outcomeAt, RANK_NETWORK, this.onRefused, channel.id, refusal, channel.row)
-    } else engine.schedule(outcomeAt, RANK_NETWORK, this.onTcpUp, channel.id, engine.now, channel.row)
+      engine.schedule(outcomeAt, RANK_NETWORK, this.onRefused, channel.id, refusal, channel.event)
+    } else engine.schedule(outcomeAt, RANK_NETWORK, this.onTcpUp, channel.id, engine.now, channel.event)
     const timerAt = next === undefined ? plus(channel.startedAt, givesUpAfter) : nextAt
     const timer = next === undefined ? this.onGiveUp : this.onSyn
     // The timer still fires if the response arrives later than its deadline.
     if (timerAt < (world.scripted && fate !== lost ? START : outcomeAt))
-      engine.schedule(timerAt, RANK_NETWORK, timer, channel.id, nth + 1, channel.row)
+      engine.schedule(timerAt, RANK_NETWORK, timer, channel.id, nth + 1, channel.event)
   }
 
   /**
@@ -370,12 +391,12 @@ export class Selector {
     const icmp = this.unreachables.errorFor(channel, leaving, this.engine.now)
     if (!icmp) return
     const kind = leaving.unreachable === 'ARP' ? this.onArpTimeout : this.onIcmp
-    if (kind === this.onArpTimeout) this.tracing.arpDeadlines?.set(channel.row, icmp.at)
-    this.engine.schedule(icmp.at, RANK_NETWORK, kind, channel.id, icmp.errno, channel.row)
+    if (kind === this.onArpTimeout) this.tracing.arpDeadlines?.set(channel.event, icmp.at)
+    this.engine.schedule(icmp.at, RANK_NETWORK, kind, channel.id, icmp.errno, channel.event)
   }
 
   /** Fails the attempt after an ARP timeout, unless the address is reachable again. */
-  private handleArpTimeout(channel: Channel, errno: number, cause: number): void {
+  private handleArpTimeout(channel: Channel, errno: number, cause: EventIndex): void {
     if (this.hosts.conditionAt(channel, this.engine.now).unreachable === 'ARP')
       this.failAttempt(channel, errno, rule.ARP_FAILED, cause)
   }
@@ -384,26 +405,26 @@ export class Selector {
    * On a slow link, the RST for a repeated SYN can arrive after the SYN-ACK for an earlier one. Its sequence number is 0
    * (tcp_v4_send_reset), so an established socket discards it (tcp_validate_incoming, RFC 5961 3.2).
    */
-  private handleRefusal(channel: Channel, why: number, cause: number): void {
+  private handleRefusal(channel: Channel, why: number, cause: EventIndex): void {
     if (!channel.tcpUp) this.reportDisconnect(channel, event.REFUSED, why, cause)
   }
 
-  private failAttempt(channel: Channel, error: number, why: number, cause: number): void {
+  private failAttempt(channel: Channel, error: number, why: number, cause: EventIndex): void {
     if (channel.tcpUp) return
-    this.reportDisconnect(channel, event.UNREACHABLE, why, cause, channel.connectRow, error)
+    this.reportDisconnect(channel, event.UNREACHABLE, why, cause, channel.connectEvent, error)
   }
 
   private giveUp(channel: Channel): void {
     // On a slow link, the SYN-ACK may have arrived between the last SYN and this timeout.
     if (channel.tcpUp) return
-    this.reportDisconnect(channel, event.KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
+    this.reportDisconnect(channel, event.KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.event, channel.connectEvent)
   }
 
-  private tcpUp(channel: Channel, sentAt: Instant, cause: number): void {
+  private tcpUp(channel: Channel, sentAt: Instant, cause: EventIndex): void {
     // On a slow link, more than one SYN may get a SYN-ACK.
     if (channel.tcpUp) return
     const { engine, hosts, world } = this
-    const row = this.recordEvent(channel, event.CONNECTED, rule.TCP_UP, cause)
+    const eventIndex = this.recordEvent(channel, event.CONNECTED, rule.TCP_UP, cause)
     const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     channel.tcpUp = true
     channel.roundTrip = elapsed(sentAt, engine.now)
@@ -412,16 +433,22 @@ export class Selector {
     this.exchange.begin(channel)
     if (condition.channel === 'mismatches') {
       channel.resetRule = rule.TLS_MISMATCH
-      channel.forgotten = hosts.faultRow(condition.by.channel, row)
+      channel.forgotten = hosts.faultEvent(condition.by.channel, eventIndex)
       channel.ready = true
     } else if (condition.channel === 'stalls')
-      this.recordEvent(channel, event.STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
+      this.recordEvent(
+        channel,
+        event.STALLED,
+        rule.HANDSHAKE_STALLS,
+        hosts.faultEvent(condition.by.channel, eventIndex),
+      )
     else if (condition.channel === 'ready' && condition.handshake === 0) channel.ready = true
-    else engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, row)
+    else
+      engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, eventIndex)
     this.wake()
   }
 
-  private finishHandshake(channel: Channel, cause: number): void {
+  private finishHandshake(channel: Channel, cause: EventIndex): void {
     const { engine, hosts, world } = this
     const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     if (condition.channel === 'rejects') {
@@ -439,15 +466,22 @@ export class Selector {
     channel: Channel,
     kind: number,
     why: number,
-    cause: number,
+    cause: EventIndex,
     armedBy = -1,
     error?: number,
   ): void {
     const { engine, tracing } = this
     this.removeChannel(channel)
-    const row = tracing.writer.row(engine.now, tracing.connection(channel.node), kind, why, cause, armedBy)
+    const eventIndex = tracing.writer.startEvent(
+      engine.now,
+      tracing.connection(channel.node),
+      kind,
+      why,
+      cause,
+      armedBy,
+    )
     if (error !== undefined) tracing.writer.field(error)
-    this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, kind, why, row })
+    this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, kind, why, event: eventIndex })
     this.wake()
   }
 
@@ -460,8 +494,15 @@ export class Selector {
     this.byNode.delete(channel.node)
   }
 
-  private recordEvent(channel: Channel, kind: number, why: number, cause: number): number {
-    channel.row = this.tracing.writer.row(this.engine.now, this.tracing.connection(channel.node), kind, why, cause, -1)
-    return channel.row
+  private recordEvent(channel: Channel, kind: number, why: number, cause: EventIndex): EventIndex {
+    channel.event = this.tracing.writer.startEvent(
+      this.engine.now,
+      this.tracing.connection(channel.node),
+      kind,
+      why,
+      cause,
+      -1,
+    )
+    return channel.event
   }
 }

@@ -7,6 +7,7 @@
 
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { elapsed, type Instant, instant, later, type Ms, NEVER, plus } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { dataTimer, fireDataTimer, retransmissionTimeout, timesOutNext } from '../../base/kafka/kernel/dataSchedule.ts'
 import { type TimerExpiry, timersOf } from '../../base/kafka/kernel/timerWheel.ts'
@@ -39,7 +40,7 @@ const ECONNRESET = word('ECONNRESET')
 type TransportListener = {
   arrived(answer: BrokerResponse, half: Direction): void
   /** The kernel timed out the connection, or the host reset it. `error` is the errno of the next read. */
-  gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
+  gone(channel: Channel, why: number, cause: EventIndex, armedBy: EventIndex, error: number): void
 }
 
 /** An event handler id for each direction. */
@@ -92,11 +93,11 @@ export class Transport {
     const close = hosts.idleCloseOf(channel, channel.brokerActiveAt)
     if (!close || !channel.open || channel.forgotten !== undefined) return
     if (close.at > engine.now) return engine.schedule(close.at, RANK_NETWORK, this.onBrokerIdle, channel.id, 0, -1)
-    this.closeAtBroker(channel, rule.BROKER_CLOSED_IDLE, hosts.faultRow(close.fault, channel.row))
+    this.closeAtBroker(channel, rule.BROKER_CLOSED_IDLE, hosts.faultEvent(close.fault, channel.event))
   }
 
   /** The broker closes a connection by the rule `why`. If its FIN is lost, the next request gets an RST. */
-  closeAtBroker(channel: Channel, why: number, cause: number): void {
+  closeAtBroker(channel: Channel, why: number, cause: EventIndex): void {
     const { engine, hosts } = this
     if (channel.forgotten !== undefined) return
     this.checkIdleLimit(channel)
@@ -128,7 +129,7 @@ export class Transport {
     else {
       stream.lastArrivalAt = later(plus(now, latencyOf(condition, half)), stream.lastArrivalAt)
       const onArrival = half === 'request' ? this.onArrival.request : this.onArrival.answer
-      this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, onArrival, answer.index, 0, request.row)
+      this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, onArrival, answer.index, 0, request.event)
       // The round trip exceeds the retransmission timeout, so the data is retransmitted although nothing was lost.
       if (condition.latencyOut + condition.latencyBack > this.timeoutOf(channel)) this.arm(channel, stream, now)
     }
@@ -247,18 +248,18 @@ export class Transport {
   private drop(answer: BrokerResponse, stream: Stream, condition: HostCondition, by = -1): void {
     const { channel, request, sentAt } = answer
     const { writer } = this.tracing
-    const cause = this.lossCause(channel, stream.half, condition, request.row, by)
-    request.row = this.recordEvent(answer, LOST, rule.INJECTED_FAULT, cause)
+    const cause = this.lossCause(channel, stream.half, condition, request.event, by)
+    request.event = this.recordEvent(answer, LOST, rule.INJECTED_FAULT, cause)
     writer.field(directionWords[stream.half])
     writer.field(sentAt)
     this.arm(channel, stream, sentAt)
   }
 
-  /** The row of the fault that drops a message: a single-message fault, or else a path fault, or else a link fault. */
+  /** The event of the fault that drops a message: a single-message fault, or else a path fault, or else a link fault. */
   private lossCause(channel: Channel, half: Direction, { by }: HostCondition, otherwise: number, lost = -1): number {
     const link = half === 'request' ? by.out : by.back
     const path = channel.cutBy < 0 ? link : channel.cutBy
-    return this.hosts.faultRow(lost < 0 ? path : lost, otherwise)
+    return this.hosts.faultEvent(lost < 0 ? path : lost, otherwise)
   }
 
   /** Starts the stream's retransmission timer, unless it is already running. */
@@ -318,11 +319,11 @@ export class Transport {
   private failOnDataTimeout({ channel, request }: BrokerResponse, stream: Stream): void {
     stream.timer = undefined
     // The broker's kernel timed out and discarded the connection. The client is not notified.
-    if (stream.half === 'answer') channel.forgotten = request.row
+    if (stream.half === 'answer') channel.forgotten = request.event
     else {
       const isReported = channel.softError >= 0 && channel.softErrorAt <= this.engine.now
       const error = isReported ? channel.softError : ETIMEDOUT
-      this.reportDisconnect(channel, rule.DATA_GAVE_UP, request.row, request.sentRow, error)
+      this.reportDisconnect(channel, rule.DATA_GAVE_UP, request.event, request.sentEvent, error)
     }
   }
 
@@ -337,15 +338,15 @@ export class Transport {
     const isThrough = lostBy < 0 && forgotBy < 0
     const passes = isThrough && this.isPathOpen(channel, leaving, half) && this.isPathOpen(channel, arriving, half)
     const cause = passes
-      ? this.retransmitCause(channel, half, arriving, request.row)
-      : this.lossCause(channel, half, leaving, request.row, lostBy)
-    request.row = this.recordEvent(head, RETRANSMIT, rule.DATA_RETRANSMITTED, cause)
+      ? this.retransmitCause(channel, half, arriving, request.event)
+      : this.lossCause(channel, half, leaving, request.event, lostBy)
+    request.event = this.recordEvent(head, RETRANSMIT, rule.DATA_RETRANSMITTED, cause)
     tracing.writer.field(directionWords[half])
     tracing.writer.field(stream.timer?.fired ?? 0)
     tracing.writer.field(passes ? answered : lost)
     tracing.writer.field(Math.round(nextAt))
     if (passes)
-      engine.schedule(arrivesAt, RANK_NETWORK, this.onRetransmission[half], head.index, engine.now, request.row)
+      engine.schedule(arrivesAt, RANK_NETWORK, this.onRetransmission[half], head.index, engine.now, request.event)
     this.scheduleTimer(channel, stream, nextAt)
   }
 
@@ -370,14 +371,14 @@ export class Transport {
       )
   }
 
-  private handleReset(channel: Channel, cause: number): void {
+  private handleReset(channel: Channel, cause: EventIndex): void {
     if (!this.isPathOpen(channel, this.hosts.conditionAt(channel, this.engine.now), 'answer')) return
     const { resetRule } = channel
     const isClosed = resetRule === rule.BROKER_CLOSED_IDLE || resetRule === rule.BROKER_CLOSED_ON_ERROR
     this.reportDisconnect(channel, resetRule, cause, -1, isClosed ? word('EOF') : ECONNRESET)
   }
 
-  private reportDisconnect(channel: Channel, why: number, cause: number, armedBy: number, error: number): void {
+  private reportDisconnect(channel: Channel, why: number, cause: EventIndex, armedBy: EventIndex, error: number): void {
     if (channel.open) this.outcomes.gone(channel, why, cause, armedBy, error)
   }
 
@@ -409,8 +410,8 @@ export class Transport {
   private failOnKeepaliveTimeout(channel: Channel): void {
     const condition = this.hosts.conditionAt(channel, this.engine.now)
     const half = this.isPathOpen(channel, condition, 'request') ? 'answer' : 'request'
-    const cause = this.lossCause(channel, half, condition, channel.row)
-    this.reportDisconnect(channel, rule.KEEPALIVE_GAVE_UP, cause, channel.connectRow, ETIMEDOUT)
+    const cause = this.lossCause(channel, half, condition, channel.event)
+    this.reportDisconnect(channel, rule.KEEPALIVE_GAVE_UP, cause, channel.connectEvent, ETIMEDOUT)
   }
 
   /** Sends a probe and arms the timer as if there will be no response. A response restarts the idle time. */
@@ -427,12 +428,19 @@ export class Transport {
     this.armKeepalive(channel, channel.probesAt, interval)
   }
 
-  /** Starts a row about a request in transit. The caller writes the remaining fields. */
-  private recordEvent({ channel, request }: BrokerResponse, kind: number, why: number, cause: number): number {
+  /** Starts an event about a request in transit. The caller writes the remaining fields. */
+  private recordEvent({ channel, request }: BrokerResponse, kind: number, why: number, cause: EventIndex): EventIndex {
     const { writer } = this.tracing
-    const row = writer.row(this.engine.now, this.tracing.connection(channel.node), kind, why, cause, request.row)
+    const event = writer.startEvent(
+      this.engine.now,
+      this.tracing.connection(channel.node),
+      kind,
+      why,
+      cause,
+      request.event,
+    )
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
-    return row
+    return event
   }
 }

@@ -8,6 +8,7 @@ import { happen } from '../../base/core/engine/stateMachine.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { ClientWorld, Leaders, ProducerWorld } from '../client/input/world.ts'
 import type { PollingClient, PollWait } from '../client/pollingClient.ts'
@@ -119,7 +120,10 @@ export class Accumulator {
    * Appends a record. `wakes` is true if the Sender must wake up: the batch is new, full or not the only one in its
    * queue.
    */
-  append({ record, partition, size }: PendingSend, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
+  append(
+    { record, partition, size }: PendingSend,
+    cause: EventIndex,
+  ): { readonly batch: Batch; readonly wakes: boolean } {
     const queue = this.queueOf(partition)
     this.touched[partition] = true
     const known = this.appendableBatch(partition)
@@ -186,16 +190,16 @@ export class Accumulator {
     const changed = this.leaderChanged(batch)
     const waitedFor = waitedTimeMs(batch, this.client.engine.now)
     const backingOff = this.shouldBackOff(batch, changed, waitedFor)
-    if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataRow())
-    else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
+    if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataEvent())
+    else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.event)
     else if (!nodes.includes(leader)) {
       const length = backingOff ? this.backoff.draw(batch.attempts, waitedFor) : linger
       const goes = waitedFor >= length || this.isFull(batch) || this.skipsLinger
       if (goes && !backingOff) nodes.push(leader)
       else {
-        this.hold(batch, backingOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, batch.row)
+        this.hold(batch, backingOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, batch.event)
         const why = backingOff ? producing.WAIT_BATCH_BACKOFF : producing.WAIT_LINGER
-        return { wait: ms(Math.max(length - waitedFor, 0)), rule: why, armedBy: batch.row }
+        return { wait: ms(Math.max(length - waitedFor, 0)), rule: why, armedBy: batch.event }
       }
     }
     return undefined
@@ -262,7 +266,7 @@ export class Accumulator {
           // The next batch was not checked in this iteration, so it inherits the reason that held back the first.
           const [next] = queue
           const by = batch.heldBy
-          if (next && by) this.hold(next, by.why, batch.row, by.node)
+          if (next && by) this.hold(next, by.why, batch.event, by.node)
         } else if (behavior.batchExpiry === 'from last attempt' && batch.state === 'RETRYING') i++
         else break
       }
@@ -281,7 +285,7 @@ export class Accumulator {
    * Lowers `found` to the earliest expiry among the first batches of the queues. Does nothing in releases without
    * delivery.timeout.ms.
    */
-  findNextExpiry(found: { at: Instant; row: number }): void {
+  findNextExpiry(found: { at: Instant; event: EventIndex }): void {
     if (this.producer.behavior.batchExpiry !== 'delivery timeout') return
     for (const partition of this.busy.list) {
       const queue = this.queues[partition]
@@ -290,15 +294,15 @@ export class Accumulator {
   }
 
   /** maybeUpdateNextBatchExpiryTime. */
-  maybeUpdateNextExpiry(batch: Batch, found: { at: Instant; row: number }): void {
+  maybeUpdateNextExpiry(batch: Batch, found: { at: Instant; event: EventIndex }): void {
     const at = plus(batch.createdAt, this.producer.config.deliveryTimeout)
     if (at >= found.at) return
     found.at = at
-    found.row = batch.openedRow
+    found.event = batch.openedEvent
   }
 
   /** reenqueue: inserts the batch at the front of its queue, or in sequence order for an idempotent producer. */
-  reenqueue(batch: Batch, now: Instant, cause: number): void {
+  reenqueue(batch: Batch, now: Instant, cause: EventIndex): void {
     const { idempotent } = this.producer.config
     const why = idempotent ? producing.BATCH_RETRIED_IN_ORDER : producing.BATCH_RETRIED
     this.applyEvent(batch, 'reenqueued', why, cause, -1, now)
@@ -315,7 +319,7 @@ export class Accumulator {
   }
 
   /** deallocate: frees the memory of a completed batch. */
-  free(batch: Batch, cause: number): void {
+  free(batch: Batch, cause: EventIndex): void {
     this.memory?.release(batch, cause)
   }
 
@@ -324,7 +328,7 @@ export class Accumulator {
     batch: Batch,
     event: BatchEvent,
     why: number,
-    cause: number,
+    cause: EventIndex,
     armedBy = -1,
     now = this.client.engine.now,
   ): void {
@@ -334,15 +338,22 @@ export class Accumulator {
   }
 
   /**
-   * Marks a partition's first batch as held back. Writes a HELD row if the reason has changed.
+   * Marks a partition's first batch as held back. Writes a HELD event if the reason has changed.
    * @param node the node whose connection blocks the batch, or NONE
    */
-  hold(batch: Batch, why: number, cause: number, node = NONE): void {
+  hold(batch: Batch, why: number, cause: EventIndex, node = NONE): void {
     batch.heldIn = this.iteration
     if (batch.heldBy?.why === why && batch.heldBy.node === node) return
     batch.heldBy = { why, node }
     const { writer } = this.client.tracing
-    writer.row(this.client.engine.now, this.client.tracing.partition(batch.partition), HELD, why, cause, batch.row)
+    writer.startEvent(
+      this.client.engine.now,
+      this.client.tracing.partition(batch.partition),
+      HELD,
+      why,
+      cause,
+      batch.event,
+    )
     writer.field(batch.number)
   }
 
@@ -363,14 +374,14 @@ export class Accumulator {
     return this.led.byNode.get(node) ?? []
   }
 
-  private open(partition: number, queue: Batch[], cause: number): Batch {
+  private open(partition: number, queue: Batch[], cause: EventIndex): Batch {
     const batch = newBatch(this.created++, partition, this.client.engine.now)
     queue.push(batch)
     this.incomplete.add(batch)
     if (++this.batchCounts[partition] === 1) this.busy.set(partition, true)
     this.reason = { rule: producing.BATCH_OPENED, cause, armedBy: -1 }
     this.onStateChange(batch, 'ABSENT')
-    batch.openedRow = batch.row
+    batch.openedEvent = batch.event
     return batch
   }
 
@@ -380,7 +391,7 @@ export class Accumulator {
     const { linger } = this.producer.config
     const done = isDone(batch)
     batch.heldBy = undefined
-    batch.row = tracing.writer.row(engine.now, tracing.partition(batch.partition), BATCH, why, cause, armedBy)
+    batch.event = tracing.writer.startEvent(engine.now, tracing.partition(batch.partition), BATCH, why, cause, armedBy)
     tracing.writer.field(batch.number)
     tracing.writer.field(stateWords[from])
     tracing.writer.field(stateWords[batch.state])

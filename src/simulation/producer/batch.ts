@@ -5,6 +5,7 @@
 
 import type { Rules } from '../../base/core/engine/stateMachine.ts'
 import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ProducerBehavior } from '../client/input/producerBehavior.ts'
 import type { ClientConfig, ProducerConfig } from '../client/input/world.ts'
 
@@ -48,9 +49,9 @@ export type Batch = {
   /** The newest leader epoch seen, and the attempt count at that time. Both are -1 until an epoch is seen. */
   leaderEpoch: number
   attemptsAtLeaderChange: number
-  /** The rows of the batch's last state change and of its creation. */
-  row: number
-  openedRow: number
+  /** The events of the batch's last state change and of its creation. */
+  event: EventIndex
+  openedEvent: EventIndex
 }
 
 export type BatchContext = {
@@ -73,8 +74,8 @@ export const newBatch = (number: number, partition: number, now: Instant): Batch
   lastAppendAt: now,
   leaderEpoch: -1,
   attemptsAtLeaderChange: -1,
-  row: -1,
-  openedRow: -1,
+  event: -1,
+  openedEvent: -1,
 })
 
 const enter =

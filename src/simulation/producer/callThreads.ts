@@ -4,6 +4,7 @@
 
 import { type Engine, RANK_CALLS } from '../../base/core/engine/engine.ts'
 import { type Instant, later, NEVER } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ProducerCall } from '../client/input/world.ts'
 
 /** The calls of an application, in order of time. */
@@ -24,15 +25,15 @@ export function listedCalls(calls: readonly ProducerCall[]): CallSource {
 
 export type CallThreads = {
   /** Makes the calls that are due at the start of the run. */
-  start(cause: number): void
+  start(cause: EventIndex): void
   /** Called when a call returns or throws. */
   callReturned(result?: { readonly hasFailed: true }): void
 }
 
-type MakeCall = (call: ProducerCall, cause: number) => void
+type MakeCall = (call: ProducerCall, cause: EventIndex) => void
 
 /** Returns a function that lets `onDue` run at the time of the next call. Only its latest use counts. */
-function schedulerOf(calls: CallSource, engine: Engine, onDue: (cause: number) => void): () => void {
+function schedulerOf(calls: CallSource, engine: Engine, onDue: (cause: EventIndex) => void): () => void {
   let latest = 0
   const handler = engine.on((nth, _, cause) => nth === latest && onDue(cause))
   return () => engine.schedule(later(calls.nextAt(), engine.now), RANK_CALLS, handler, ++latest, 0, 0)
@@ -62,7 +63,7 @@ export function singleThread(calls: CallSource, engine: Engine, makeCall: MakeCa
   const scheduleNextCall = schedulerOf(calls, engine, makeDueCalls)
 
   /** Makes calls until one blocks or is not due yet. */
-  function makeDueCalls(cause: number): void {
+  function makeDueCalls(cause: EventIndex): void {
     isMakingCalls = true
     while (!isInCall && calls.nextAt() <= engine.now) {
       isInCall = true

@@ -5,6 +5,7 @@
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { type Instant, NEVER } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Word } from '../../base/core/trace/words.ts'
 import type { MemoryConfig, ProducerWorld } from '../client/input/world.ts'
 import { AWAITS_MEMORY, CALLBACK, FREED, THREW } from '../client/trace/producerEvents.ts'
@@ -25,8 +26,8 @@ export type PendingSend = {
 
 /** Callbacks for send() calls that get their memory or fail. */
 export type MemoryListener = {
-  granted(send: PendingSend, cause: number): void
-  failSend(kind: number, why: number, cause: number, record: number, outcome: Word): void
+  granted(send: PendingSend, cause: EventIndex): void
+  failSend(kind: number, why: number, cause: EventIndex, record: number, outcome: Word): void
 }
 
 export class ProducerMemory {
@@ -35,7 +36,7 @@ export class ProducerMemory {
   private readonly size: number
   /** The bytes that each batch holds, by its number and in order of creation. */
   private readonly holders = new Map<number, number>()
-  private readonly blocked = new Map<number, PendingSend & { readonly row: number }>()
+  private readonly blocked = new Map<number, PendingSend & { readonly event: EventIndex }>()
   /** The records that have their memory and are about to continue. The next one is the last. */
   private readonly granted: number[] = []
   private isGranting = false
@@ -72,7 +73,7 @@ export class ProducerMemory {
    * Returns true if the send() can append now, to an existing batch or to a newly allocated one. Otherwise the send()
    * blocks or fails.
    */
-  reserve(send: PendingSend, open: Batch | undefined, cause: number): boolean {
+  reserve(send: PendingSend, open: Batch | undefined, cause: EventIndex): boolean {
     const { plan, size } = this
     const fails = (kind: number, why: number, exception: Word): boolean => {
       this.senders.failSend(kind, why, cause, send.record, exception)
@@ -103,7 +104,7 @@ export class ProducerMemory {
   }
 
   /** Frees a batch's memory, unless it is already freed. */
-  release({ number, partition }: Batch, cause: number): void {
+  release({ number, partition }: Batch, cause: EventIndex): void {
     const bytes = this.holders.get(number)
     if (bytes === undefined) return
     this.holders.delete(number)
@@ -112,21 +113,28 @@ export class ProducerMemory {
       return
     }
     const { writer } = this.tracing
-    const row = writer.row(this.engine.now, this.tracing.partition(partition), FREED, producing.MEMORY_FREED, cause, -1)
+    const event = writer.startEvent(
+      this.engine.now,
+      this.tracing.partition(partition),
+      FREED,
+      producing.MEMORY_FREED,
+      cause,
+      -1,
+    )
     for (const field of [number, bytes, this.pool.left + bytes]) writer.field(field)
-    this.grant(deallocate(this.pool, bytes), row)
+    this.grant(deallocate(this.pool, bytes), event)
   }
 
   /**
    * Frees memory that a send() waited for but no longer needs, because another send() opened a batch or the producer is
    * closed.
    */
-  releaseUnused(bytes: number, cause: number): void {
+  releaseUnused(bytes: number, cause: EventIndex): void {
     this.grant(deallocate(this.pool, bytes), cause)
   }
 
   /** BufferPool.close. */
-  close(cause: number): void {
+  close(cause: EventIndex): void {
     if (!this.producer.behavior.closeEndsMemoryWait) return
     const { waiting } = this
     for (const record of waiting) removeWaiter(this.pool, record)
@@ -150,23 +158,23 @@ export class ProducerMemory {
     return this.plan.header + this.plan.recordSize
   }
 
-  private block(send: PendingSend, cause: number): void {
+  private block(send: PendingSend, cause: EventIndex): void {
     const { writer } = this.tracing
     const { now } = this.engine
     const forEver = this.producer.behavior.memoryFull === 'block.on.buffer.full'
     const deadline = forEver ? NEVER : send.deadline
     const why = forEver ? producing.MEMORY_BLOCKS_FOREVER : producing.MEMORY_BLOCKS
-    const row = writer.row(now, CALLER_SUBJECT, AWAITS_MEMORY, why, cause, -1)
+    const event = writer.startEvent(now, CALLER_SUBJECT, AWAITS_MEMORY, why, cause, -1)
     const [oldest = NONE] = this.holders.keys()
     const bytes = this.bytesFor(send)
     for (const field of [send.record, deadline, bytes, this.pool.left, oldest, this.blocked.size]) writer.field(field)
-    this.blocked.set(send.record, { row, ...send })
+    this.blocked.set(send.record, { event, ...send })
     addWaiter(this.pool, send.record, bytes)
-    this.engine.schedule(deadline, RANK_NETWORK, this.onTimeout, send.record, 0, row)
+    this.engine.schedule(deadline, RANK_NETWORK, this.onTimeout, send.record, 0, event)
   }
 
   /** A send() that continues can free memory for the next one. With thousands of them, recursion would be too deep. */
-  private grant(records: readonly number[], cause: number): void {
+  private grant(records: readonly number[], cause: EventIndex): void {
     const { granted } = this
     for (let n = records.length - 1; n >= 0; n--) granted.push(records[n])
     if (this.isGranting) return
@@ -185,7 +193,7 @@ export class ProducerMemory {
     this.blocked.delete(record)
     const { memoryFull } = this.producer.behavior
     const exception = memoryFull === 'TimeoutException' ? memoryFull : 'BufferExhaustedException'
-    this.senders.failSend(CALLBACK, producing.MEMORY_TIMED_OUT, send.row, record, exception)
-    this.grant(removeWaiter(this.pool, record), send.row)
+    this.senders.failSend(CALLBACK, producing.MEMORY_TIMED_OUT, send.event, record, exception)
+    this.grant(removeWaiter(this.pool, record), send.event)
   }
 }

@@ -4,6 +4,7 @@
 // Leaves out  the record itself, and leader changes.
 
 import { type Instant, START } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { Application } from '../client/application.ts'
 import type { ProducerBehavior } from '../client/input/producerBehavior.ts'
 import type { NetworkClient } from '../client/networkClient.ts'
@@ -34,13 +35,13 @@ export class NewProducer extends Application {
 
   begins(): void {
     this.topic.start()
-    this.topic.requestUpdate(UPDATE_REQUESTED, this.blockedRow)
+    this.topic.requestUpdate(UPDATE_REQUESTED, this.blockedEvent)
     this.topic.added = true
   }
 
   /** A send() that continues opens a batch, which wakes up the Sender. */
-  override metadataArrived(cause: number): void {
-    if (this.blockedRow >= 0) this.client.wakeup()
+  override metadataArrived(cause: EventIndex): void {
+    if (this.blockedEvent >= 0) this.client.wakeup()
     if (this.idRequest instanceof ProducerIdTimer) this.idRequest.metadataArrived(cause)
     super.metadataArrived(cause)
   }
@@ -56,8 +57,8 @@ export class NewProducer extends Application {
     return this.idRequest instanceof ProducerIdRequest ? this.idRequest.sleepsUntil : START
   }
 
-  completed(completion: Completion, row: number): void {
-    if (this.idRequest?.completed(completion, row)) this.idRequest = undefined
+  completed(completion: Completion, event: EventIndex): void {
+    if (this.idRequest?.completed(completion, event)) this.idRequest = undefined
     this.maybeEndRun()
   }
 

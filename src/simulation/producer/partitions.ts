@@ -6,6 +6,7 @@
 
 import type { Engine } from '../../base/core/engine/engine.ts'
 import type { Instant } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ClientWorld, Leaders, ProducerWorld } from '../client/input/world.ts'
 import { APPENDED, KNOWN_AGAIN } from '../client/trace/producerEvents.ts'
 import * as producing from '../client/trace/producerRules.ts'
@@ -37,7 +38,7 @@ export class Partitions implements Brokers {
   }
 
   produce(answer: BrokerResponse, respond: Respond): void {
-    const { channel, request, row } = answer
+    const { channel, request, event } = answer
     const { batches, partitions } = request.produce ?? { batches: [], partitions: [] }
     const { now } = this.engine
     const broker = this.world.hosts[channel.host]?.broker
@@ -47,7 +48,7 @@ export class Partitions implements Brokers {
       if (isMissing) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION
       if (error) return error.code
       if (leaders[partition] !== broker) return errorCodes.NOT_LEADER_OR_FOLLOWER
-      return this.append(channel.host, batches[i], partition, request.produce?.sequences[i], row)
+      return this.append(channel.host, batches[i], partition, request.produce?.sequences[i], event)
     })
     respond(codes)
   }
@@ -70,13 +71,13 @@ export class Partitions implements Brokers {
     batch: number,
     partition: number,
     sequence: BatchSequence | undefined,
-    cause: number,
+    cause: EventIndex,
   ): number {
     const { engine, tracing } = this
     const offset = this.logEnds[partition] ?? 0
     const copy = this.copies.get(batch)
     const recordEvent = (kind: number, why: number, ...fields: readonly number[]): void => {
-      tracing.writer.row(engine.now, tracing.broker(host), kind, why, cause, -1)
+      tracing.writer.startEvent(engine.now, tracing.broker(host), kind, why, cause, -1)
       for (const field of [batch, partition, ...fields]) tracing.writer.field(field)
     }
     if (sequence && copy?.epoch === sequence.epoch) {

@@ -5,6 +5,7 @@
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { type Instant, NEVER, plus, START } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { type Word, word } from '../../base/core/trace/words.ts'
 import { metadataWaitRulesOf } from '../client/application.ts'
 import type { ClientWorld, ProducerCall, ProducerWorld } from '../client/input/world.ts'
@@ -48,7 +49,7 @@ export type FinalProducerState = {
 }
 
 /** A call that is waiting for metadata. `send` is undefined for partitionsFor(). */
-type MetadataWaiter = { readonly send: PendingSend | undefined; readonly row: number }
+type MetadataWaiter = { readonly send: PendingSend | undefined; readonly event: EventIndex }
 
 export class Producer implements Caller {
   /** Called when a record is added to a batch. `wakes` says whether that wakes up the Sender. */
@@ -66,12 +67,12 @@ export class Producer implements Caller {
   private waiting = new Map<number, MetadataWaiter>()
   private waiterCount = 0
   /** Flushes and the batches that each waits for. */
-  private flushes: { readonly batches: readonly Batch[]; readonly row: number }[] = []
-  /** The row of a metadata update that the waiting calls have not checked yet, or -1. */
-  private updatedRow = -1
+  private flushes: { readonly batches: readonly Batch[]; readonly event: EventIndex }[] = []
+  /** The event of a metadata update that the waiting calls have not checked yet, or -1. */
+  private updatedEvent = -1
   private forced = false
   private stopped = false
-  private closeRow = -1
+  private closeEvent = -1
   private records = 0
   private succeeded = 0
   private readonly threads: CallThreads
@@ -107,15 +108,15 @@ export class Producer implements Caller {
     this.threads = createThreads(calls, engine, (call, cause) => this.call(call, cause))
   }
 
-  begins(cause: number): void {
+  begins(cause: EventIndex): void {
     this.topic.start()
     for (const node of this.producer.connected ?? []) this.client.ready(node, cause)
     this.threads.start(cause)
   }
 
   /** Called after a metadata response is handled. */
-  metadataArrived(cause: number): void {
-    this.updatedRow = cause
+  metadataArrived(cause: EventIndex): void {
+    this.updatedEvent = cause
     this.sender.metadataArrived?.(cause)
   }
 
@@ -143,9 +144,9 @@ export class Producer implements Caller {
     return (codes ?? []).map((code) => this.sender.errorName(code))
   }
 
-  completed(completion: Completion, row: number): void {
-    if (!this.idRequest) this.sender.completed(completion, row)
-    else if (this.idRequest.completed(completion, row)) this.idRequest = undefined
+  completed(completion: Completion, event: EventIndex): void {
+    if (!this.idRequest) this.sender.completed(completion, event)
+    else if (this.idRequest.completed(completion, event)) this.idRequest = undefined
   }
 
   written(writes: readonly ChannelWrite[]): void {
@@ -154,14 +155,14 @@ export class Producer implements Caller {
       const queue = inFlight.get(channel.node)
       if (!queue?.includes(request)) continue
       queue.splice(queue.indexOf(request), 1)
-      completions.push({ request: request.correlation, node: channel.node, outcome: 'response', row: request.row })
+      completions.push({ request: request.correlation, node: channel.node, outcome: 'response', event: request.event })
     }
   }
 
   /** Completes the futures and callbacks of a batch's records, in append order. */
-  done({ records, row }: Batch, outcome: Word): void {
+  done({ records, event }: Batch, outcome: Word): void {
     if (outcome === 'ok') this.succeeded += records.length
-    for (const record of records) this.recordOutcome(CALLBACK, rule.NO_RULE, row, record, outcome)
+    for (const record of records) this.recordOutcome(CALLBACK, rule.NO_RULE, event, record, outcome)
   }
 
   /**
@@ -207,7 +208,7 @@ export class Producer implements Caller {
     return { closed: this.stopped, open, blocked, batches }
   }
 
-  private call(call: ProducerCall, cause: number): void {
+  private call(call: ProducerCall, cause: EventIndex): void {
     this.calledAt = this.engine.now
     if (call.what === 'send') this.send(call.partition, call.size ?? 1, cause)
     else if (call.what === 'flush') this.flush(cause)
@@ -215,31 +216,32 @@ export class Producer implements Caller {
     else this.close(call, cause)
   }
 
-  private send(partition: number, size: number, cause: number): void {
+  private send(partition: number, size: number, cause: EventIndex): void {
     const send = { record: this.records++, partition, size, deadline: this.blockDeadline() }
     const { record, deadline } = send
-    const row = this.recordCall('send', record, partition, deadline, cause)
-    const { unknownTopicRow = -1 } = this.sender
-    if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
-    else if (unknownTopicRow >= 0) this.failSend(THREW, producing.TOPIC_UNKNOWN, row, record, '_UNKNOWN_TOPIC')
-    else if (this.topic.current || this.producer.behavior.queuesRecords) this.append(send, row)
+    const event = this.recordCall('send', record, partition, deadline, cause)
+    const { unknownTopicEvent = -1 } = this.sender
+    if (this.accumulator.closed)
+      this.failSend(THREW, producing.SEND_AFTER_CLOSE, event, record, 'IllegalStateException')
+    else if (unknownTopicEvent >= 0) this.failSend(THREW, producing.TOPIC_UNKNOWN, event, record, '_UNKNOWN_TOPIC')
+    else if (this.topic.current || this.producer.behavior.queuesRecords) this.append(send, event)
     else {
       const { blocks } = metadataWaitRulesOf(this.client.world)
-      const awaits = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, blocks, row, -1)
+      const awaits = this.tracing.writer.startEvent(this.engine.now, CALLER_SUBJECT, AWAITS, blocks, event, -1)
       this.tracing.writer.field(record)
       this.tracing.writer.field(deadline)
-      this.waitOnMetadata({ send, row: awaits }, deadline)
+      this.waitOnMetadata({ send, event: awaits }, deadline)
     }
   }
 
-  private partitionsFor(cause: number): void {
+  private partitionsFor(cause: EventIndex): void {
     const deadline = this.blockDeadline()
-    const row = this.recordCall('partitionsFor', NONE, NONE, deadline, cause)
+    const event = this.recordCall('partitionsFor', NONE, NONE, deadline, cause)
     const { aborted } = this.producer.behavior
-    if (this.topic.current) this.completePartitionsFor(row, 'ok')
+    if (this.topic.current) this.completePartitionsFor(event, 'ok')
     else if (this.stopped && aborted === 'KafkaException')
-      this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
-    else this.waitOnMetadata({ send: undefined, row }, deadline)
+      this.completePartitionsFor(event, aborted, producing.PARTITIONS_AFTER_CLOSE)
+    else this.waitOnMetadata({ send: undefined, event }, deadline)
   }
 
   /** The deadline of a blocking call that starts now. */
@@ -252,17 +254,17 @@ export class Producer implements Caller {
   private waitOnMetadata(call: MetadataWaiter, deadline: Instant): void {
     const nth = this.waiterCount++
     this.waiting.set(nth, call)
-    this.engine.schedule(deadline, RANK_NETWORK, this.onMaxBlock, nth, 0, call.row)
-    if (!this.stopped) this.requestTopicMetadata(call.row)
+    this.engine.schedule(deadline, RANK_NETWORK, this.onMaxBlock, nth, 0, call.event)
+    if (!this.stopped) this.requestTopicMetadata(call.event)
   }
 
-  private requestTopicMetadata(cause: number): void {
+  private requestTopicMetadata(cause: EventIndex): void {
     this.topic.requestUpdate(rule.UPDATE_REQUESTED, cause)
     this.topic.added = true
     this.client.wakeup()
   }
 
-  private append(send: PendingSend, cause: number): void {
+  private append(send: PendingSend, cause: EventIndex): void {
     const { record, partition } = send
     if (this.producer.behavior.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
       this.failSend(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
@@ -273,7 +275,7 @@ export class Producer implements Caller {
   }
 
   /** Resumes a send() that has received its memory. */
-  granted(send: PendingSend, cause: number): void {
+  granted(send: PendingSend, cause: EventIndex): void {
     const { memory, accumulator } = this
     const needed = accumulator.closed ? 0 : memory?.bytesFor(send, accumulator.appendableBatch(send.partition))
     const spare = (memory?.bytesFor(send) ?? 0) - (needed ?? 0)
@@ -283,22 +285,22 @@ export class Producer implements Caller {
     if (spare > 0) memory?.releaseUnused(spare, cause)
   }
 
-  private appendToBatch(send: PendingSend, cause: number): void {
+  private appendToBatch(send: PendingSend, cause: EventIndex): void {
     const { record, partition } = send
     const { batch, wakes } = this.accumulator.append(send, cause)
     this.memory?.assignTo(batch)
     const { writer } = this.tracing
-    writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
+    writer.startEvent(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
     writer.field(record)
     writer.field(batch.number)
     if (this.idRequest && this.accumulator.firstBatches.includes(batch))
-      this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
+      this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.event)
     if (wakes) this.client.wakeup()
     this.onAppend(partition, wakes)
     this.threads.callReturned()
   }
 
-  private handleMetadataTimeout(nth: number, cause: number): void {
+  private handleMetadataTimeout(nth: number, cause: EventIndex): void {
     if (!this.stopped) this.calledAt = this.engine.now
     const call = this.waiting.get(nth)
     if (!call) return
@@ -309,36 +311,36 @@ export class Producer implements Caller {
     else this.completePartitionsFor(cause, 'TimeoutException', why)
   }
 
-  private flush(cause: number): void {
-    const row = this.recordCall('flush', NONE, NONE, NEVER, cause)
+  private flush(cause: EventIndex): void {
+    const event = this.recordCall('flush', NONE, NONE, NEVER, cause)
     const batches = [...this.accumulator.incomplete]
-    if (batches.length === 0) this.recordEvent(FLUSHED, rule.NO_RULE, row)
+    if (batches.length === 0) this.recordEvent(FLUSHED, rule.NO_RULE, event)
     else {
-      this.flushes.push({ batches, row })
+      this.flushes.push({ batches, event })
       this.accumulator.flushes++
     }
     this.client.wakeup()
   }
 
-  private close({ timeout }: ProducerCall & { what: 'close' }, cause: number): void {
+  private close({ timeout }: ProducerCall & { what: 'close' }, cause: EventIndex): void {
     const forcedAt = plus(this.engine.now, timeout)
-    this.closeRow = this.recordCall('close', NONE, NONE, forcedAt, cause)
+    this.closeEvent = this.recordCall('close', NONE, NONE, forcedAt, cause)
     if (this.stopped) {
       // The Sender has ended: there is nothing to wait for.
-      this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
+      this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeEvent)
       return
     }
     this.accumulator.closed = true
-    this.memory?.close(this.closeRow)
-    if (timeout === 0) this.forceClose(this.closeRow)
-    else this.engine.schedule(forcedAt, RANK_NETWORK, this.onForce, 0, 0, this.closeRow)
+    this.memory?.close(this.closeEvent)
+    if (timeout === 0) this.forceClose(this.closeEvent)
+    else this.engine.schedule(forcedAt, RANK_NETWORK, this.onForce, 0, 0, this.closeEvent)
     this.client.wakeup()
   }
 
-  private forceClose(cause: number): void {
+  private forceClose(cause: EventIndex): void {
     if (this.stopped) return
     this.forced = true
-    this.closeRow = this.recordEvent(FORCE, producing.CLOSE_FORCED, cause)
+    this.closeEvent = this.recordEvent(FORCE, producing.CLOSE_FORCED, cause)
     this.client.wakeup()
   }
 
@@ -349,77 +351,77 @@ export class Producer implements Caller {
 
   private end(): void {
     this.stopped = true
-    if (this.forced) this.sender.abort(this.closeRow)
+    if (this.forced) this.sender.abort(this.closeEvent)
     this.completeFlushes()
-    this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
+    this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeEvent)
     const { aborted } = this.producer.behavior
     if (aborted === 'IllegalStateException') return
-    for (const { send, row } of this.waiting.values())
-      if (send) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, send.record, aborted)
-      else this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
+    for (const { send, event } of this.waiting.values())
+      if (send) this.failSend(THREW, producing.SEND_AFTER_CLOSE, event, send.record, aborted)
+      else this.completePartitionsFor(event, aborted, producing.PARTITIONS_AFTER_CLOSE)
     this.waiting.clear()
   }
 
   /** Resumes the calls whose flush has completed or whose metadata has arrived. */
   private resumeBlockedCalls(): void {
     this.completeFlushes()
-    if (this.updatedRow < 0) return
-    const cause = this.updatedRow
+    if (this.updatedEvent < 0) return
+    const cause = this.updatedEvent
     const { waiting } = this
-    this.updatedRow = -1
+    this.updatedEvent = -1
     // rd_kafka_metadata returns the error of a missing topic, and does not ask again.
     const reportsError = this.topic.isMissing && this.producer.behavior.queuesRecords
     if (!this.topic.current && !reportsError) {
       // ProducerMetadata.awaitUpdate ignores an update from before the call.
-      for (const { row } of waiting.values()) if (row < cause) this.requestTopicMetadata(row)
+      for (const { event } of waiting.values()) if (event < cause) this.requestTopicMetadata(event)
       return
     }
     this.waiting = new Map()
-    for (const { send, row } of waiting.values())
+    for (const { send, event } of waiting.values())
       if (send) this.append(send, cause)
-      else this.completePartitionsFor(row, reportsError ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'ok')
+      else this.completePartitionsFor(event, reportsError ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'ok')
   }
 
   private completeFlushes(): void {
     if (this.flushes.length === 0) return
-    this.flushes = this.flushes.filter(({ batches, row }) => {
+    this.flushes = this.flushes.filter(({ batches, event }) => {
       if (batches.some((batch) => this.accumulator.incomplete.has(batch))) return true
       this.accumulator.flushes--
-      this.recordEvent(FLUSHED, rule.NO_RULE, row)
+      this.recordEvent(FLUSHED, rule.NO_RULE, event)
       return false
     })
   }
 
-  private recordCall(what: Word, record: number, partition: number, deadline: Instant, cause: number): number {
-    const row = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, ASKED, rule.CALLED, cause, -1)
+  private recordCall(what: Word, record: number, partition: number, deadline: Instant, cause: EventIndex): number {
+    const event = this.tracing.writer.startEvent(this.engine.now, CALLER_SUBJECT, ASKED, rule.CALLED, cause, -1)
     this.tracing.writer.field(word(what))
     this.tracing.writer.field(record)
     this.tracing.writer.field(partition)
     this.tracing.writer.field(deadline)
-    return row
+    return event
   }
 
   /** Records that partitionsFor() returns or throws. */
-  private completePartitionsFor(callRow: number, outcome: Word, why: number = rule.NO_RULE): void {
-    this.recordEvent(PARTITIONS, why, callRow)
+  private completePartitionsFor(callEvent: EventIndex, outcome: Word, why: number = rule.NO_RULE): void {
+    this.recordEvent(PARTITIONS, why, callEvent)
     this.tracing.writer.field(word(outcome))
   }
 
   /** Ends a send() whose record is in no batch. */
-  failSend(kind: number, why: number, cause: number, record: number, outcome: Word): void {
+  failSend(kind: number, why: number, cause: EventIndex, record: number, outcome: Word): void {
     this.recordOutcome(kind, why, cause, record, outcome)
     this.threads.callReturned({ hasFailed: true })
   }
 
-  private recordOutcome(kind: number, why: number, cause: number, record: number, outcome: Word): void {
-    this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
+  private recordOutcome(kind: number, why: number, cause: EventIndex, record: number, outcome: Word): void {
+    this.tracing.writer.startEvent(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
     this.tracing.writer.field(record)
     this.tracing.writer.field(word(outcome))
   }
 
   /** Records the end of a call other than send(), or that close() is forced. */
-  private recordEvent(kind: number, why: number, cause: number): number {
+  private recordEvent(kind: number, why: number, cause: EventIndex): EventIndex {
     if (kind !== FORCE) this.threads.callReturned()
-    return this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
+    return this.tracing.writer.startEvent(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
   }
 }

@@ -5,6 +5,7 @@
 
 import { type Instant, ms, plus, remaining, START } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { isDisconnected } from '../client/connection.ts'
 import type { ProducerBehavior } from '../client/input/producerBehavior.ts'
 import type { NetworkClient } from '../client/networkClient.ts'
@@ -19,8 +20,8 @@ type Blocking<Result = void> = Generator<PollWait | 'sleep', Result>
 
 export class ProducerIdRequest {
   sleepsUntil: Instant = START
-  /** The row of the latest step. */
-  row = 0
+  /** The event of the latest step. */
+  event = 0
   /** Sending threw an exception. The request is never repeated, and the Sender goes on without an ID. */
   isLost = false
 
@@ -46,13 +47,13 @@ export class ProducerIdRequest {
 
   private *runOnce(): Blocking {
     if (!this.isInFlight && !(yield* this.trySend())) return
-    yield { wait: this.client.config.retryBackoff, rule: producing.WAIT_PRODUCER_ID, armedBy: this.row }
+    yield { wait: this.client.config.retryBackoff, rule: producing.WAIT_PRODUCER_ID, armedBy: this.event }
   }
 
   /** Returns whether the request got the ID. Otherwise it is repeated, regardless of `retries`. */
-  completed({ node, outcome }: Completion, cause: number): boolean {
+  completed({ node, outcome }: Completion, cause: EventIndex): boolean {
     this.isInFlight = false
-    this.row = cause
+    this.event = cause
     if (outcome !== 'response') return false
     this.record(PRODUCER_ID, producing.PRODUCER_ID_RECEIVED, node)
     return true
@@ -70,7 +71,7 @@ export class ProducerIdRequest {
     }
     if (!(yield* this.awaitReady(node))) {
       yield* this.sleep(producing.PRODUCER_ID_NODE_FAILED)
-      client.askForUpdate(false, producing.PRODUCER_ID_NODE_FAILED, this.row)
+      client.askForUpdate(false, producing.PRODUCER_ID_NODE_FAILED, this.event)
       return false
     }
     if (isRetry) yield* this.sleep(producing.PRODUCER_ID_BACKOFF)
@@ -80,7 +81,7 @@ export class ProducerIdRequest {
       this.isLost = true
       return false
     }
-    client.sendForProducer(node, 'INIT_PRODUCER_ID', producing.PRODUCER_ID_SENT, this.row)
+    client.sendForProducer(node, 'INIT_PRODUCER_ID', producing.PRODUCER_ID_SENT, this.event)
     this.isInFlight = true
     return true
   }
@@ -94,17 +95,17 @@ export class ProducerIdRequest {
     const deadline = plus(client.engine.now, client.config.requestTimeout)
     this.record(AWAITS_PRODUCER_ID, producing.PRODUCER_ID_AWAITS_NODE, node, deadline)
     yield { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1, once: true }
-    if (client.isReady(node) || client.ready(node, this.row)) return true
+    if (client.isReady(node) || client.ready(node, this.event)) return true
     while (!client.isReady(node) && client.engine.now < deadline) {
       const connection = client.connection(node)
       if (isDisconnected(connection)) {
-        this.row = connection.row
+        this.event = connection.event
         return false
       }
       const wait = remaining(deadline, client.engine.now)
       const delay = client.pollDelay(node)
       const isShorter = this.behavior.awaitReadyUsesPollDelay && delay.wait > 0 && delay.wait < wait
-      yield isShorter ? delay : { wait, rule: producing.PRODUCER_ID_AWAITS_NODE, armedBy: this.row }
+      yield isShorter ? delay : { wait, rule: producing.PRODUCER_ID_AWAITS_NODE, armedBy: this.event }
     }
     return client.isReady(node)
   }
@@ -118,7 +119,7 @@ export class ProducerIdRequest {
 
   private record(kind: number, why: number, ...fields: readonly number[]): void {
     const { engine, tracing } = this.client
-    this.row = tracing.writer.row(engine.now, CLIENT_SUBJECT, kind, why, this.row, -1)
+    this.event = tracing.writer.startEvent(engine.now, CLIENT_SUBJECT, kind, why, this.event, -1)
     for (const field of fields) tracing.writer.field(field)
   }
 }

@@ -5,6 +5,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import { type Instant, ms, NEVER, remaining } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Word } from '../../base/core/trace/words.ts'
 import type { ProducePayload } from '../client/inFlightRequests.ts'
 import type { ClientWorld, ProducerWorld } from '../client/input/world.ts'
@@ -78,8 +79,8 @@ export type RecordSender = Pick<
   Sender,
   'blockedFor' | 'runOnce' | 'completed' | 'abort' | 'isDrained' | 'errorName'
 > & {
-  metadataArrived?(cause: number): void
-  readonly unknownTopicRow?: number
+  metadataArrived?(cause: EventIndex): void
+  readonly unknownTopicEvent?: EventIndex
 }
 
 export const payloadOf = (batches: readonly Batch[], { config }: ProducerWorld): ProducePayload => ({
@@ -119,7 +120,7 @@ export class Sender {
     accumulator.sequences?.resolve()
     const incomplete = accumulator.incomplete.size
     const found = accumulator.ready()
-    if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.lastMetadataRow())
+    if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.lastMetadataEvent())
     let least = found.wait
     if (incomplete === 0) return least
     const ready: number[] = []
@@ -138,7 +139,7 @@ export class Sender {
     const drained = ready.map((node) => ({ node, batches: canDrain ? this.drain(node) : [] }))
     const expiry = this.expire()
     const untilExpiry = remaining(expiry.at, this.client.engine.now)
-    if (untilExpiry < least.wait) least = { wait: untilExpiry, rule: producing.WAIT_DELIVERY, armedBy: expiry.row }
+    if (untilExpiry < least.wait) least = { wait: untilExpiry, rule: producing.WAIT_DELIVERY, armedBy: expiry.event }
     if (drained.length > 1) drained.sort((a, b) => a.node - b.node)
     for (const { node, batches } of drained) if (batches.length > 0) this.send(node, batches)
     if (ready.length === 0) return least
@@ -172,7 +173,7 @@ export class Sender {
   }
 
   /** Handles a completed PRODUCE request. */
-  completed({ request, outcome, codes, leaders }: Completion, cause: number): void {
+  completed({ request, outcome, codes, leaders }: Completion, cause: EventIndex): void {
     const batches = this.inFlight.get(request)
     if (batches === undefined) return
     this.inFlight.delete(request)
@@ -196,7 +197,7 @@ export class Sender {
   }
 
   /** forceClose: aborts all incomplete batches. */
-  abort(cause: number): void {
+  abort(cause: EventIndex): void {
     const { accumulator, producer } = this
     const left = [...accumulator.incomplete]
     accumulator.clear()
@@ -205,9 +206,9 @@ export class Sender {
 
   private drain(node: number): Batch[] {
     const batches = this.accumulator.drain(node)
-    const { row } = this.client.connection(node)
+    const { event } = this.client.connection(node)
     for (const batch of batches) {
-      this.accumulator.applyEvent(batch, 'drained', producing.BATCH_DRAINED, row, batch.row)
+      this.accumulator.applyEvent(batch, 'drained', producing.BATCH_DRAINED, event, batch.event)
       if (this.guaranteeMessageOrder) this.accumulator.muted.add(batch.partition)
       this.inFlightBatches[batch.partition].push(batch)
     }
@@ -215,9 +216,9 @@ export class Sender {
   }
 
   /** Fails expired batches, queued ones first. Returns the next expiry time. */
-  private expire(): { at: Instant; row: number } {
+  private expire(): { at: Instant; event: EventIndex } {
     const { accumulator } = this
-    const next = { at: NEVER, row: -1 }
+    const next = { at: NEVER, event: -1 }
     const inFlight: Batch[] = []
     const busy = accumulator.busy.list
     for (let n = busy.length - 1; n >= 0; n--) {
@@ -235,7 +236,7 @@ export class Sender {
     for (const batch of inFlight) expired.push(batch)
     for (const batch of expired) {
       accumulator.sequences?.expired(batch)
-      this.finish(batch, 'failed', 'TimeoutException', why, batch.row, batch.openedRow)
+      this.finish(batch, 'failed', 'TimeoutException', why, batch.event, batch.openedEvent)
     }
     accumulator.findNextExpiry(next)
     return next
@@ -272,7 +273,7 @@ export class Sender {
     return producing.RETRIES_EXHAUSTED
   }
 
-  private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
+  private retryOrFail(batch: Batch, failed: Failure, cause: EventIndex): void {
     const { accumulator } = this
     const isOutOfOrder = failed === failures[errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]
     if (this.canRetry(batch, failed)) {
@@ -301,7 +302,7 @@ export class Sender {
     event: 'succeeded' | 'failed' | 'aborted',
     outcome: Word,
     why: number,
-    cause: number,
+    cause: EventIndex,
     armedBy = -1,
   ): void {
     const wasDone = isDone(batch)
@@ -311,7 +312,7 @@ export class Sender {
     this.accumulator.applyEvent(batch, event, why, cause, armedBy)
     this.records.done(batch, outcome)
     if (!expiresInFlight || this.producer.behavior.expiredInFlight === 'frees its memory')
-      this.accumulator.free(batch, batch.row)
+      this.accumulator.free(batch, batch.event)
   }
 
   private removeInFlightBatch(batch: Batch): void {
@@ -320,9 +321,9 @@ export class Sender {
     if (index >= 0) sent.splice(index, 1)
   }
 
-  /** The cause of a connection attempt: the row of the first batch waiting for the node. */
+  /** The cause of a connection attempt: the event of the first batch waiting for the node. */
   private causeFor(node: number): number {
-    return this.accumulator.readyFor(node)[0]?.row ?? -1
+    return this.accumulator.readyFor(node)[0]?.event ?? -1
   }
 
   /** Holds back the batches of a node that is not ready, and records the reason. */
@@ -333,7 +334,7 @@ export class Sender {
     let why: number = producing.HELD_BY_UPDATE
     if (!up) why = producing.HELD_BY_CONNECTION
     else if (busy) why = producing.HELD_BY_REQUESTS
-    const cause = why === producing.HELD_BY_UPDATE ? this.client.lastMetadataRow() : c.row
+    const cause = why === producing.HELD_BY_UPDATE ? this.client.lastMetadataEvent() : c.event
     const keeper = why === producing.HELD_BY_UPDATE ? NONE : node
     for (const batch of this.accumulator.readyFor(node)) this.accumulator.hold(batch, why, cause, keeper)
   }

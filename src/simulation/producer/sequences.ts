@@ -4,6 +4,7 @@
 //             where this model bumps the epoch.
 
 import { arrayOf } from '../../base/core/arrays.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import * as producing from '../client/trace/producerRules.ts'
 import type { Batch, BatchSequence } from './batch.ts'
 
@@ -55,13 +56,13 @@ export class Sequences {
   }
 
   /** The rule that keeps a partition's first batch from being drained, and its cause. Undefined if there is none. */
-  obstacleOf(batch: Batch): { readonly why: number; readonly cause: number } | undefined {
+  obstacleOf(batch: Batch): { readonly why: number; readonly cause: EventIndex } | undefined {
     const { epoch, inFlight, unresolved } = this.entryOf(batch)
     const [first] = inFlight
     if (first === undefined || first === batch) return undefined
-    if (batch.sequence) return { why: producing.HELD_BY_EARLIER_BATCH, cause: first.row }
+    if (batch.sequence) return { why: producing.HELD_BY_EARLIER_BATCH, cause: first.event }
     const isSettled = epoch === this.epoch && unresolved === undefined
-    return isSettled ? undefined : { why: producing.HELD_BY_SEQUENCE, cause: first.row }
+    return isSettled ? undefined : { why: producing.HELD_BY_SEQUENCE, cause: first.event }
   }
 
   /** Assigns the next sequence to a batch, unless it is a retry. */

@@ -4,6 +4,7 @@
 // Leaves out  metadata.max.idle.ms.
 
 import { elapsed, type Instant } from '../../base/core/time.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Word } from '../../base/core/trace/words.ts'
 import type { ClientConfig, Leaders, ProducerWorld } from '../client/input/world.ts'
 import type { Metadata } from '../client/metadata.ts'
@@ -13,9 +14,9 @@ import * as producing from '../client/trace/producerRules.ts'
 type MetadataClient = {
   readonly world: { readonly config: Pick<ClientConfig, 'metadataMaxAge'> }
   metadata(): Metadata | undefined
-  lastMetadataRow(): number
-  askForUpdate(byCaller: boolean, why: number, cause: number): void
-  recordMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number
+  lastMetadataEvent(): EventIndex
+  askForUpdate(byCaller: boolean, why: number, cause: EventIndex): void
+  recordMetadata(what: Word, why: number, cause: EventIndex, retryAt: number, order: readonly number[]): number
 }
 
 export class TopicMetadata {
@@ -50,7 +51,7 @@ export class TopicMetadata {
     if (metadata === undefined) return
     metadata.equivalent = 0
     if (metadata.requested || this.needsLeaderUpdate())
-      this.client.askForUpdate(false, producing.UPDATE_INCOMPLETE, metadata.row)
+      this.client.askForUpdate(false, producing.UPDATE_INCOMPLETE, metadata.event)
   }
 
   leader(partition: number): number | undefined {
@@ -65,7 +66,7 @@ export class TopicMetadata {
    * requestUpdateForTopic: skips the backoff for a new topic, and calls requestUpdate for any other. With partial
    * updates, a topic is new until a response includes it. Without them, it is new only until it is added.
    */
-  requestUpdate(why: number, cause: number): void {
+  requestUpdate(why: number, cause: EventIndex): void {
     const { client } = this
     const { newTopic } = this.producer.behavior
     const metadata = client.metadata()
@@ -149,8 +150,9 @@ export class TopicMetadata {
     const isOutdated = this.requestVersion > this.sentRequestVersion
     if (isOutdated) metadata[this.hasPartialUpdates ? 'partial' : 'requested'] = true
     if (isOutdated || metadata.requested)
-      client.recordMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.row, Number.POSITIVE_INFINITY, [])
-    else if (this.needsLeaderUpdate()) client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataRow())
+      client.recordMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.event, Number.POSITIVE_INFINITY, [])
+    else if (this.needsLeaderUpdate())
+      client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataEvent())
   }
 
   /** A rebootstrap clears the leaders and the topic id, so the next response counts as new. */

@@ -1,6 +1,7 @@
 // The state that all nodes of a run share.
 
 import type { RandomSource } from '../../base/core/engine/randomSource.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { TraceWriter } from '../../base/core/trace/writer.ts'
 import type { Clock } from './clock.ts'
 import type { QuorumBehavior } from './input/behavior.ts'
@@ -9,8 +10,8 @@ import type { MessagePool } from './messages.ts'
 import type { Network } from './network.ts'
 
 export type QuorumContext = {
-  /** The RUN row. */
-  readonly firstRow: number
+  /** The RUN event. */
+  readonly firstEvent: EventIndex
   readonly clock: Clock
   readonly writer: TraceWriter
   readonly random: RandomSource

@@ -22,8 +22,8 @@ export class Message {
   correlation = 0
   /** The incarnation of the process that sent the request. */
   incarnation = 0
-  /** The message's latest row: SENT, ARRIVED or PARKED. */
-  row = 0
+  /** The message's latest event: SENT, ARRIVED or PARKED. */
+  event = 0
   /** When a waiting Fetch expires. While it waits, `d` and `e` hold the epoch and high watermark of its response. */
   until = 0
   /**

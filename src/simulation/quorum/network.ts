@@ -5,6 +5,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import { type Instant, NEVER } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { TraceWriter } from '../../base/core/trace/writer.ts'
 import type { Clock } from './clock.ts'
 import { BEGIN_EPOCH, END_EPOCH, errorWords, FETCH, messageWords, RESPONSE, UNSET, UPDATE_VOTER } from './codes.ts'
@@ -30,7 +31,7 @@ export class Network {
 
   /**
    * @param ids the node ids by index
-   * @param faultRow returns the row at which a fault began, or -1
+   * @param faultEvent returns the event at which a fault began, or -1
    */
   constructor(
     world: QuorumWorld,
@@ -38,7 +39,7 @@ export class Network {
     private readonly clock: Clock,
     private readonly writer: TraceWriter,
     private readonly messages: MessagePool,
-    private readonly faultRow: (fault: number) => number,
+    private readonly faultEvent: (fault: number) => number,
   ) {
     this.links = arrayOf(ids.length * ids.length, () => new DirectedLink(world.latency))
     this.scheduleLatencies(world)
@@ -94,9 +95,9 @@ export class Network {
   }
 
   /**
-   * Sends a message and sets `message.row` to its SENT row. `cause` is the row that triggered it. `why` is the rule.
+   * Sends a message and sets `message.event` to its SENT event. `cause` is the event that triggered it. `why` is the rule.
    */
-  send(message: Message, cause: number, why: number): void {
+  send(message: Message, cause: EventIndex, why: number): void {
     const { clock } = this
     const { kind, from, to } = message
     const way = this.linkAt(from * this.ids.length + to)
@@ -123,14 +124,14 @@ export class Network {
   }
 
   /** Schedules the arrival of a message that was sent before the run. */
-  addInTransit(message: Message, nth: number, arrivesAt: number, cause: number): void {
+  addInTransit(message: Message, nth: number, arrivesAt: number, cause: EventIndex): void {
     this.sentBefore(message.from, message.to, message.kind, nth)
     message.nth = nth
-    message.row = cause
+    message.event = cause
     this.clock.scheduleArrival(arrivesAt, message)
   }
 
-  private lose(message: Message, cause: number, why: number, fault: number, toldAfter: number | undefined): void {
+  private lose(message: Message, cause: EventIndex, why: number, fault: number, toldAfter: number | undefined): void {
     const { clock, messages } = this
     this.traceSent(message, cause, why, NEVER)
     this.traceLost(message, why, fault)
@@ -139,20 +140,27 @@ export class Network {
     clock.scheduleArrival(clock.now + toldAfter, message)
   }
 
-  /** Writes a MISSED row. `fault` is the index of the fault that dropped the message, or UNSET. */
+  /** Writes a MISSED event. `fault` is the index of the fault that dropped the message, or UNSET. */
   traceLost(message: Message, why: number, fault: number): void {
     const { writer } = this
-    writer.row(this.clock.now, message.from + 1, MISSED, why, message.row, fault === UNSET ? -1 : this.faultRow(fault))
+    writer.startEvent(
+      this.clock.now,
+      message.from + 1,
+      MISSED,
+      why,
+      message.event,
+      fault === UNSET ? -1 : this.faultEvent(fault),
+    )
     writer.field(messageWords[message.kind])
     writer.field(this.ids[message.to])
     writer.field(message.nth)
   }
 
-  private traceSent(message: Message, cause: number, why: number, arrivesAt: number): void {
+  private traceSent(message: Message, cause: EventIndex, why: number, arrivesAt: number): void {
     const { writer } = this
     const kind = message.kind
     const epoch = message.epoch
-    message.row = writer.rowWithThreeFields(
+    message.event = writer.startEventWithThreeFields(
       this.clock.now,
       message.from + 1,
       SENT,

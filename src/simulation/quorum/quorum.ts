@@ -8,14 +8,14 @@ import type { Simulation } from '../../base/core/engine/simulation.ts'
 import { type Instant, START } from '../../base/core/time.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../base/core/trace/eventKinds.ts'
 import * as rule from '../../base/core/trace/rules.ts'
-import { RUN_SUBJECT, type RunEndReason, type Trace } from '../../base/core/trace/trace.ts'
+import { type EventIndex, RUN_SUBJECT, type RunEndReason, type Trace } from '../../base/core/trace/trace.ts'
 import { type Word, word } from '../../base/core/trace/words.ts'
 import { TraceWriter } from '../../base/core/trace/writer.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../base/scenario/limits.ts'
 import { Clock } from './clock.ts'
 import { ABSENT, LEADER, RESPONSE, roles, UNSET } from './codes.ts'
 import type { QuorumContext } from './context.ts'
-import type { NodeEvent, QuorumFaultRow, QuorumWorld } from './input/world.ts'
+import type { NodeEvent, QuorumFaultEvent, QuorumWorld } from './input/world.ts'
 import { type Message, MessagePool } from './messages.ts'
 import { Network } from './network.ts'
 import { expireWaitingFetch } from './node/fetches.ts'
@@ -48,7 +48,7 @@ class Quorum {
   readonly nodes: readonly RaftNode[]
   readonly context: QuorumContext
   isFull = false
-  private readonly faultRows: number[] = []
+  private readonly faultEvents: EventIndex[] = []
   private readonly ids: readonly number[]
   private readonly messages = new MessagePool()
 
@@ -69,18 +69,18 @@ class Quorum {
         { kind: 'run', name: 'run' },
         ...ids.map((node, host) => ({ kind: 'node' as const, name: `n${node}`, node, host })),
       ],
-      world.rowLimit,
+      world.eventLimit,
       () => {
         this.isFull = true
         this.clock.stop()
       },
     )
     const { clock, writer, messages } = this
-    const firstRow = writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
-    this.scheduleFaultRows(firstRow)
-    const network = new Network(world, ids, clock, writer, messages, (fault) => this.faultRows[fault] ?? -1)
+    const firstEvent = writer.startEvent(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
+    this.scheduleFaultEvents(firstEvent)
+    const network = new Network(world, ids, clock, writer, messages, (fault) => this.faultEvents[fault] ?? -1)
     this.context = {
-      firstRow,
+      firstEvent,
       clock,
       writer,
       random,
@@ -107,7 +107,7 @@ class Quorum {
     for (const node of nodes) {
       if (node.role === ABSENT) continue
       node.wakesAt = node.firstWake
-      node.waitRow = node.cause
+      node.waitEvent = node.cause
       this.clock.scheduleWake(node)
     }
   }
@@ -123,7 +123,7 @@ class Quorum {
   /** A node loads its state in its own turn: after the faults, the expired Fetches and the nodes with lower ids. */
   private finishStart(node: RaftNode): void {
     initialize(node)
-    node.waitRow = node.cause
+    node.waitEvent = node.cause
   }
 
   private expireFetch(index: number, message: Message): void {
@@ -148,12 +148,12 @@ class Quorum {
 
   // Faults and node events.
 
-  private scheduleFaultRows(cause: number): void {
-    const { clock, writer, world, faultRows } = this
+  private scheduleFaultEvents(cause: EventIndex): void {
+    const { clock, writer, world, faultEvents } = this
     const begin = clock.registerEvent((n) => {
       const fault = world.faults[n]
       if (fault === undefined) return
-      faultRows[fault.index] = writer.row(
+      faultEvents[fault.index] = writer.startEvent(
         clock.now,
         this.ids.indexOf(fault.node) + 1,
         FAULT,
@@ -169,8 +169,8 @@ class Quorum {
     const heal = clock.registerEvent((n) => {
       const fault = world.faults[n]
       if (fault === undefined) return
-      const row = faultRows[fault.index] ?? -1
-      writer.row(clock.now, this.ids.indexOf(fault.node) + 1, HEALED, rule.INJECTED_FAULT, row, row)
+      const event = faultEvents[fault.index] ?? -1
+      writer.startEvent(clock.now, this.ids.indexOf(fault.node) + 1, HEALED, rule.INJECTED_FAULT, event, event)
       writer.field(fault.index)
       writer.field(word(fault.what))
     })
@@ -180,8 +180,8 @@ class Quorum {
     })
   }
 
-  /** Appends the affected links to the FAULT row. trace/faultTarget.ts reads them. */
-  private traceFaultTarget({ hits }: QuorumFaultRow): void {
+  /** Appends the affected links to the FAULT event. trace/faultTarget.ts reads them. */
+  private traceFaultTarget({ hits }: QuorumFaultEvent): void {
     if (!hits) return
     const { writer } = this
     writer.field(hits.peer ?? NONE)
@@ -224,19 +224,19 @@ class Quorum {
         return
       case 'resign':
         if (!isActive || node.role !== LEADER) return
-        node.leaderState.resignRow = this.traceNodeEvent(node, event, 'resign')
+        node.leaderState.resignEvent = this.traceNodeEvent(node, event, 'resign')
         node.leaderState.resignRequested = true
-        return this.wakeNow(node, node.leaderState.resignRow)
+        return this.wakeNow(node, node.leaderState.resignEvent)
       case 'append':
         if (!isActive || node.role !== LEADER) return
         return this.append(node, this.traceNodeEvent(node, event, 'append'))
       case 'shutdown': {
         if (!isActive) return
-        const row = this.traceNodeEvent(node, event, 'shutdown')
+        const eventIndex = this.traceNodeEvent(node, event, 'shutdown')
         node.isShuttingDown = true
         node.shutdownDeadline = this.clock.now + SHUTDOWN_TIMEOUT
-        node.leaderState.resignRow = row
-        return this.wakeNow(node, row)
+        node.leaderState.resignEvent = eventIndex
+        return this.wakeNow(node, eventIndex)
       }
       case 'stop':
         if (!runs) return
@@ -251,39 +251,39 @@ class Quorum {
     }
   }
 
-  private traceNodeEvent(node: RaftNode, { fault }: NodeEvent, what: Word): number {
-    const row = this.writer.row(
+  private traceNodeEvent(node: RaftNode, { fault }: NodeEvent, what: Word): EventIndex {
+    const event = this.writer.startEvent(
       this.clock.now,
       node.subject,
       HAPPENED,
       rule.INJECTED_FAULT,
-      this.faultRows[fault] ?? this.context.firstRow,
+      this.faultEvents[fault] ?? this.context.firstEvent,
       -1,
     )
     this.writer.field(word(what))
     this.writer.field(fault < 0 ? NONE : fault)
-    return row
+    return event
   }
 
   /** Schedules a poll at the current instant. */
-  private wakeNow(node: RaftNode, row: number): void {
+  private wakeNow(node: RaftNode, event: EventIndex): void {
     node.wakesAt = this.clock.now
     node.waitRule = WAIT_MESSAGE
-    node.waitRow = row
+    node.waitEvent = event
     this.clock.scheduleWake(node)
   }
 
   /** Gives the leader a record to append. The first pending record starts the linger timer. */
-  private append(node: RaftNode, row: number): void {
+  private append(node: RaftNode, event: EventIndex): void {
     const { leaderState } = node
     const { now } = this.clock
     const isFirst = leaderState.pendingRecords === 0
     if (isFirst) {
       leaderState.lingerUntil = now + this.world.config.appendLinger
-      leaderState.appendRow = row
+      leaderState.appendEvent = event
     }
     leaderState.pendingRecords++
-    if (isFirst || now >= leaderState.lingerUntil) this.wakeNow(node, row)
+    if (isFirst || now >= leaderState.lingerUntil) this.wakeNow(node, event)
   }
 
   /**
@@ -327,9 +327,9 @@ class Quorum {
   }
 
   traceLimit(what: 'rows' | 'events an instant'): void {
-    this.writer.row(this.clock.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
+    this.writer.startEvent(this.clock.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
     this.writer.field(word(what))
-    this.writer.field(what === 'rows' ? this.world.rowLimit : MAX_EVENTS_PER_INSTANT)
+    this.writer.field(what === 'rows' ? this.world.eventLimit : MAX_EVENTS_PER_INSTANT)
   }
 }
 

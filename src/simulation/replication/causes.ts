@@ -1,6 +1,7 @@
 // Tracks which event caused another, within a step and across steps.
 
 import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import * as kind from './trace/events.ts'
 import type { PartitionEvent } from './trace/sentences.ts'
 
@@ -27,43 +28,43 @@ const causeKinds: { readonly [kind: number]: readonly number[] } = {
 }
 
 export class CauseTracker {
-  private stepRow = -1
-  private firstEffectRow = -1
-  /** The last row of each kind in the current step. */
-  private readonly lastRowByKind = new Map<number, number>()
+  private stepEvent = -1
+  private firstEffectEvent = -1
+  /** The last event of each kind in the current step. */
+  private readonly lastEventByKind = new Map<number, number>()
   private readonly crashes = new Map<string, number>()
-  private readonly ackRows = new Map<number, number>()
+  private readonly ackEvents = new Map<number, number>()
   private readonly truncations = new Map<string, number>()
   private readonly drops = new Map<string, number>()
-  private isrShrinkRow = -1
+  private isrShrinkEvent = -1
 
-  /** Starts a new step, given the row of the step itself. */
-  begin(row: number): void {
-    this.stepRow = row
-    this.firstEffectRow = -1
-    this.lastRowByKind.clear()
+  /** Starts a new step, given the event of the step itself. */
+  begin(event: EventIndex): void {
+    this.stepEvent = event
+    this.firstEffectEvent = -1
+    this.lastEventByKind.clear()
   }
 
   /** The causes of an event: `cause` in the same step and `armedBy` in an earlier one. -1 means none. */
-  of(happened: PartitionEvent): { readonly cause: number; readonly armedBy: number } {
+  of(happened: PartitionEvent): { readonly cause: EventIndex; readonly armedBy: EventIndex } {
     const near = (causeKinds[happened.kind] ?? [])
-      .map((what) => this.lastRowByKind.get(what))
-      .find((row) => row !== undefined)
+      .map((what) => this.lastEventByKind.get(what))
+      .find((event) => event !== undefined)
     return {
-      cause: near ?? (this.firstEffectRow < 0 ? this.stepRow : this.firstEffectRow),
+      cause: near ?? (this.firstEffectEvent < 0 ? this.stepEvent : this.firstEffectEvent),
       armedBy: this.earlierCause(happened) ?? -1,
     }
   }
 
   /** Records an event that was written to the trace. */
-  record({ kind: what, broker = '', facts }: PartitionEvent, row: number): void {
-    if (this.firstEffectRow < 0) this.firstEffectRow = row
-    this.lastRowByKind.set(what, row)
-    if (what === kind.CRASHED) this.crashes.set(broker, row)
-    if (what === kind.ACKNOWLEDGED) for (const id of facts) this.ackRows.set(id, row)
-    if (what === kind.LOG_CUT || what === kind.LOG_LOST) this.truncations.set(broker, row)
-    if (what === kind.TOO_SLOW || what === kind.TOO_FAR_BEHIND) this.drops.set(broker, row)
-    if (what === kind.IN_SYNC && facts[0] === NONE) this.isrShrinkRow = row
+  record({ kind: what, broker = '', facts }: PartitionEvent, event: EventIndex): void {
+    if (this.firstEffectEvent < 0) this.firstEffectEvent = event
+    this.lastEventByKind.set(what, event)
+    if (what === kind.CRASHED) this.crashes.set(broker, event)
+    if (what === kind.ACKNOWLEDGED) for (const id of facts) this.ackEvents.set(id, event)
+    if (what === kind.LOG_CUT || what === kind.LOG_LOST) this.truncations.set(broker, event)
+    if (what === kind.TOO_SLOW || what === kind.TOO_FAR_BEHIND) this.drops.set(broker, event)
+    if (what === kind.IN_SYNC && facts[0] === NONE) this.isrShrinkEvent = event
   }
 
   /**
@@ -78,18 +79,19 @@ export class CauseTracker {
       case kind.ACKED_LOST:
         return facts
           .slice(1)
-          .map((id) => this.ackRows.get(id))
-          .find((row) => row !== undefined)
+          .map((id) => this.ackEvents.get(id))
+          .find((event) => event !== undefined)
       case kind.ELECTED:
-        return this.truncations.get(broker) ?? this.drops.get(broker) ?? this.earlier(this.isrShrinkRow)
+        return this.truncations.get(broker) ?? this.drops.get(broker) ?? this.earlier(this.isrShrinkEvent)
       case kind.OFFLINE:
       case kind.LAST_STAYS:
-        return this.earlier(this.isrShrinkRow)
+        return this.earlier(this.isrShrinkEvent)
       default:
         return undefined
     }
   }
 
-  /** Returns the row if it belongs to an earlier step, otherwise undefined. */
-  private readonly earlier = (row: number): number | undefined => (row >= 0 && row < this.stepRow ? row : undefined)
+  /** Returns the event if it belongs to an earlier step, otherwise undefined. */
+  private readonly earlier = (event: EventIndex): number | undefined =>
+    event >= 0 && event < this.stepEvent ? event : undefined
 }

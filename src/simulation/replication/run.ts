@@ -1,4 +1,4 @@
-// Plays a schedule to the end and writes the trace: one row per step and one per effect.
+// Plays a schedule to the end and writes the trace: one event per step and one per effect.
 //
 // Kafka       see partition.ts. An impossible step is reported and skipped.
 // Leaves out  time. Step n is placed at n * STEP_MS.
@@ -7,7 +7,7 @@ import type { Simulation } from '../../base/core/engine/simulation.ts'
 import { instant, START } from '../../base/core/time.ts'
 import { LIMIT, NONE, RUN } from '../../base/core/trace/eventKinds.ts'
 import * as rule from '../../base/core/trace/rules.ts'
-import { RUN_SUBJECT, type Subject, type Trace } from '../../base/core/trace/trace.ts'
+import { type EventIndex, RUN_SUBJECT, type Subject, type Trace } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { TraceWriter } from '../../base/core/trace/writer.ts'
 import { CauseTracker } from './causes.ts'
@@ -84,10 +84,10 @@ class PartitionSimulation implements Simulation {
     this.partition = new Partition(world.question, true)
     this.blockedWrites = new BlockedWritesCheck(this.partition)
     this.s = this.partition.initialState()
-    this.writer = new TraceWriter('replication', subjects, world.rowLimit, () => {
+    this.writer = new TraceWriter('replication', subjects, world.eventLimit, () => {
       this.isFull = true
     })
-    this.causes.begin(this.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1))
+    this.causes.begin(this.writer.startEvent(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1))
     this.emitBlockedChange()
   }
 
@@ -102,8 +102,8 @@ class PartitionSimulation implements Simulation {
 
   finish(): { readonly trace: Trace } {
     if (!this.isFull) return { trace: this.writer.finish(this.world.until, 'until') }
-    this.writer.row(this.now(), RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
-    this.writer.twoFields(word('rows'), this.world.rowLimit)
+    this.writer.startEvent(this.now(), RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
+    this.writer.twoFields(word('rows'), this.world.eventLimit)
     return { trace: this.writer.finish(this.now(), 'rows') }
   }
 
@@ -116,7 +116,7 @@ class PartitionSimulation implements Simulation {
     const nth = ++this.stepsTaken
     const refusal = stepRefusal(partition, s, taken)
     if (refusal && isRejectedWrite(refusal.why)) {
-      this.causes.begin(this.writeStepRow(nth, taken, kind.STEP, 'step', []))
+      this.causes.begin(this.writeStepEvent(nth, taken, kind.STEP, 'step', []))
       this.emit(rejectedWriteEvent(refusal.facts))
       return
     }
@@ -124,8 +124,8 @@ class PartitionSimulation implements Simulation {
       this.skip(nth, taken, refusal)
       return
     }
-    const stepRow = this.writeStepRow(nth, taken, kind.STEP, 'step', crashFields(taken))
-    this.causes.begin(stepRow)
+    const stepEvent = this.writeStepEvent(nth, taken, kind.STEP, 'step', crashFields(taken))
+    this.causes.begin(stepEvent)
     before.copy(s)
     partition.apply(s, taken)
     for (const happened of stepEvents(partition, before, taken, s))
@@ -136,26 +136,26 @@ class PartitionSimulation implements Simulation {
 
   private skip(nth: number, taken: step.Step, { why, facts }: { why: number; facts: readonly number[] }): void {
     const isSend = step.kindOf(taken) === step.PRODUCE && refusals[why] === 'no leader'
-    this.writeStepRow(nth, taken, kind.SKIPPED, isSend ? 'no-leader-found' : 'impossible', [why, ...facts])
+    this.writeStepEvent(nth, taken, kind.SKIPPED, isSend ? 'no-leader-found' : 'impossible', [why, ...facts])
   }
 
-  private writeStepRow(
+  private writeStepEvent(
     nth: number,
     taken: step.Step,
     what: number,
     id: 'step' | 'impossible' | 'no-leader-found',
     rest: readonly number[],
-  ): number {
-    const row = this.writer.row(instant(nth * STEP_MS), actorOf(taken), what, partitionRuleNumber(id), -1, -1)
-    const stepRow = step.kindOf(taken)
-    const broker = stepRow === step.PRODUCE ? NONE : step.brokerOf(taken)
-    for (const value of [nth, stepRow, broker, ...rest]) this.writer.field(value)
-    return row
+  ): EventIndex {
+    const event = this.writer.startEvent(instant(nth * STEP_MS), actorOf(taken), what, partitionRuleNumber(id), -1, -1)
+    const stepEvent = step.kindOf(taken)
+    const broker = stepEvent === step.PRODUCE ? NONE : step.brokerOf(taken)
+    for (const value of [nth, stepEvent, broker, ...rest]) this.writer.field(value)
+    return event
   }
 
   private emit(happened: PartitionEvent): void {
     const { cause, armedBy } = this.causes.of(happened)
-    const row = this.writer.row(
+    const event = this.writer.startEvent(
       instant(this.now()),
       subjectOf(happened),
       happened.kind,
@@ -164,7 +164,7 @@ class PartitionSimulation implements Simulation {
       armedBy,
     )
     for (const value of happened.facts) this.writer.field(value)
-    this.causes.record(happened, row)
+    this.causes.record(happened, event)
   }
 
   /** Emits events for newly lost records, and for lost records that the current leader has again. */

@@ -15,7 +15,7 @@ import {
   restFieldsOf,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../base/core/trace/trace.ts'
 import { words } from '../../base/core/trace/words.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -86,14 +86,14 @@ async function findRunWithSymptom(
 
 function toReproduction({ scenario, traces, model }: Run, event: EventIndex, isStandIn: boolean): Reproduction {
   const [trace] = traces
-  const at = timeOfRow(trace, event)
+  const at = timeOf(trace, event)
   // The scenario opens at the time of the symptom, with that event of its only variant selected.
   const view = { playhead: at, selected: [0, event] as const }
   return { scenario: { ...scenario, view }, at, isStandIn, sentence: model.events.sentence(trace, event) }
 }
 
 function findFirstSymptom(trace: Trace, symptoms: readonly Symptom[]): EventIndex {
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     for (const symptom of symptoms) {
       if (isSymptom(trace, event, symptom)) return event
     }

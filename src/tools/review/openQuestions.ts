@@ -48,7 +48,7 @@ const questionsIn = memoize((today: Today): Doubt[] =>
     .filter(({ effect, asksForChange }) => effect === 'no pass' && !asksForChange),
 )
 
-const NO_HARM: Reading = { value: 0, row: -1, severity: 'none', wording: '' }
+const NO_HARM: Reading = { value: 0, event: -1, severity: 'none', wording: '' }
 
 function doubtsInHarmlessRun({ cases, scenario, required }: RowTest): Doubt[] {
   const readings: Readings = Object.fromEntries(Object.keys(labOf(scenario).measures).map((id) => [id, NO_HARM]))

@@ -159,7 +159,7 @@ describe('an unfinished run', () => {
   })
 
   test('that reaches its limit says so in its caveats', () => {
-    const { caveats, variants } = reportOf(runScenario({ ...scenario, until: 3_600_000 }, { rowLimit: 500 }))
+    const { caveats, variants } = reportOf(runScenario({ ...scenario, until: 3_600_000 }, { eventLimit: 500 }))
     expect(caveats.join(' ')).toContain('The run stops early')
     expect(variants[0].measures.failed).toMatchObject({ value: 0, atLeast: true })
   })

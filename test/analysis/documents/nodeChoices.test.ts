@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { nodeChoicesOf } from '../../../src/analysis/documents/nodeChoices.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
-import { fieldOf, rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf } from '../../../src/base/core/trace/trace.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
 import { editedPreset } from '../../support/run.ts'
 
@@ -33,10 +33,12 @@ test.each(arrayOf(12, (n) => [3 + (n % 4), n + 1]))(
   (nodes, seed) => {
     const trace = traceOf({ nodes }, seed)
     const choices = nodeChoicesOf(trace)
-    expect(choices).toHaveLength(rowsOfKind(trace, CONNECT).length)
-    for (const { row, candidates } of choices) {
+    expect(choices).toHaveLength(eventsOfKind(trace, CONNECT).length)
+    for (const { event, candidates } of choices) {
       expect(candidates).toHaveLength(nodes)
-      expect(candidates.filter(({ isChosen }) => isChosen)).toEqual([candidates.at(fieldOf(trace, row, 'offset') - 1)])
+      expect(candidates.filter(({ isChosen }) => isChosen)).toEqual([
+        candidates.at(fieldOf(trace, event, 'offset') - 1),
+      ])
     }
   },
 )

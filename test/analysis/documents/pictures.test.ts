@@ -8,8 +8,8 @@ import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
 import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { questionAfterEdit, readQuestion } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
-import { amountIn, askedRowsOf } from '../../../src/analysis/results/values.ts'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { amountIn, askedEventsOf } from '../../../src/analysis/results/values.ts'
+import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { diagramsIn, expectPictureLaws, pictureIn, textsOfPicture } from '../../support/pictureLaws.ts'
@@ -59,10 +59,10 @@ describe.each(claims)('$address', ({ claim, address }) => {
   })
 
   test('has its moment and all that it counts in view', () => {
-    const [variant, row] = scenario.view.selected
+    const [variant, event] = scenario.view.selected
     expect(compared).toContain(variant)
-    const rows = [row, ...(messages ? [] : (run.readings[variant][question.measure].rows ?? []))]
-    for (const each of rows) expect(timeOfRow(run.traces[variant], each)).toBeLessThanOrEqual(view.range.to)
+    const events = [event, ...(messages ? [] : (run.readings[variant][question.measure].events ?? []))]
+    for (const each of events) expect(timeOf(run.traces[variant], each)).toBeLessThanOrEqual(view.range.to)
   })
 
   test.each([1440, 1024, 390])('draws each figure that its verdict takes from the run, at %i px', (size) => {
@@ -129,7 +129,7 @@ describe.each(claims)('$address', ({ claim, address }) => {
   if (messages)
     test('labels its messages', () => {
       const [variant] = scenario.view.selected
-      expect(askedRowsOf(run, variant)).toHaveLength(messages.length + 1)
+      expect(askedEventsOf(run, variant)).toHaveLength(messages.length + 1)
       for (const { rows, frame } of diagramsIn(picture).filter((each) => each.excerpt.trace === run.traces[variant])) {
         const arrows = rows.filter(({ line }) => line)
         expect(arrows.length).toBeGreaterThanOrEqual(messages.length)

@@ -26,7 +26,7 @@ test.each(labs)('in $name, names and the event limit do not affect the check', (
   const original = presets[0].scenario
   const variants = original.variants.map((variant) => ({ ...variant, name: 'Other' }))
   const renamed = { ...original, title: 'Other', variants }
-  expect(checkOf(runOf(renamed, limits.rowsHeadless))).toBe(checkOf(runOf(original)))
+  expect(checkOf(runOf(renamed, limits.eventsHeadless))).toBe(checkOf(runOf(original)))
 })
 
 describe.each([
@@ -108,7 +108,7 @@ describe('the comparison', () => {
 
   test('skips runs beyond the event limit of the page', () => {
     const stopped: Trace = { ...changed[0], ended: 'rows' }
-    const long = { ...changed[1], rows: limits.rows + 1 }
+    const long = { ...changed[1], eventCount: limits.events + 1 }
     expect(compare(0, [stopped, long])).toEqual({
       kind: 'unchecked',
       text: 'We cannot compare the results with the original, because there are too many events.',

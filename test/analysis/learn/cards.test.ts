@@ -30,8 +30,8 @@ test.each([300, 600, 900])('no response has the label of its request at a width 
       return state.links
         .flatMap(({ messages }) => messages)
         .filter(({ message }) => message.kind === 'response')
-        .flatMap(({ message: { row, from, to, sentAt } }) =>
-          shapes.filter(({ key }) => key === `message ${row} ${from} ${to} ${sentAt} text`).map(({ text }) => text),
+        .flatMap(({ message: { event, from, to, sentAt } }) =>
+          shapes.filter(({ key }) => key === `message ${event} ${from} ${to} ${sentAt} text`).map(({ text }) => text),
         )
     })
   expect(labels.length).toBeGreaterThan(0)

@@ -53,8 +53,8 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
     if (compared.length > 1) expect(own.at(-1).kind).toBe('result')
     for (const { alike, text } of storyOf(run, variant, measure).steps)
       expect(own.find(({ milestones }) => milestones?.includes(alike[0])).text).toContain(text.slice(0, -1))
-    for (const { kind, playhead, range, shownUntil, row } of own) {
-      if (row !== undefined) expect(shownUntil[variant]).toBe(playhead)
+    for (const { kind, playhead, range, shownUntil, event } of own) {
+      if (event !== undefined) expect(shownUntil[variant]).toBe(playhead)
       expect(range.from <= playhead && playhead <= range.to).toBe(true)
       expect(shownUntil[variant]).toBe(kind === 'result' ? Infinity : playhead)
       for (const other of run.traces.keys())

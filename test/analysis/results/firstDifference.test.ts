@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { Comparison, describeFirstDifference } from '../../../src/analysis/results/story/firstDifference.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { NO_RULE } from '../../../src/base/core/trace/rules.ts'
-import type { Trace } from '../../../src/base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../../src/base/core/trace/trace.ts'
 import { word } from '../../../src/base/core/trace/words.ts'
 import { TraceWriter } from '../../../src/base/core/trace/writer.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -27,7 +27,7 @@ function runOf(events: readonly Event[], swapped = false): Trace {
     order.map((i) => ({ kind: 'connection', name: names[i] ?? '', node: i + 1, host: i })),
   )
   for (const [at, broker, what, ...fields] of events) {
-    writer.row(at, order.indexOf(broker - 1), what, NO_RULE, -1, -1)
+    writer.startEvent(at, order.indexOf(broker - 1), what, NO_RULE, -1, -1)
     for (const field of fields) writer.field(field)
   }
   return writer.finish(100, 'until')
@@ -39,7 +39,7 @@ function compared(a: Trace, b: Trace): Comparison {
   return comparison
 }
 
-const rowsIn = (differs: Uint8Array): number[] => [...differs.keys()].filter((row) => differs[row] === 1)
+const eventsIn = (differs: Uint8Array): EventIndex[] => [...differs.keys()].filter((event) => differs[event] === 1)
 
 const up = (at: number, broker: 1 | 2): Event => [at, broker, kind.CONNECTED]
 const gone = (at: number, broker: 1 | 2): Event => [at, broker, kind.CLOSE]
@@ -78,35 +78,35 @@ describe('two runs', () => {
   test.each<Row>([
     ['are equal with the same events', [up(0, 1), gone(5, 1)], [up(0, 1), gone(5, 1)], undefined, [[], []]],
     ['are equal where both are empty', [], [], undefined, [[], []]],
-    ['differ at the first row', [up(0, 1)], [gone(0, 1)], { at: 0, rows: [0, 0] }, [[0], [0]]],
+    ['differ at the first event', [up(0, 1)], [gone(0, 1)], { at: 0, events: [0, 0] }, [[0], [0]]],
     [
       'differ if one is longer',
       [up(0, 1)],
       [up(0, 1), gone(5, 1), up(7, 1)],
-      { at: 5, rows: [undefined, 1] },
+      { at: 5, events: [undefined, 1] },
       [[], [1, 2]],
     ],
     [
       'differ while one waits, and then match again',
       [up(0, 1), up(9, 2)],
       [up(0, 1), gone(5, 1), up(9, 2)],
-      { at: 5, rows: [undefined, 1] },
+      { at: 5, events: [undefined, 1] },
       [[], [1]],
     ],
     ['are equal in another order within an instant', [up(3, 1), up(3, 2)], [up(3, 2), up(3, 1)], undefined, [[], []]],
-    ['differ if an event is later', [up(3, 1)], [up(4, 1)], { at: 3, rows: [0, undefined] }, [[0], [0]]],
+    ['differ if an event is later', [up(3, 1)], [up(4, 1)], { at: 3, events: [0, undefined] }, [[0], [0]]],
     [
       'differ if an event is on another broker',
       [up(3, 1), gone(3, 2)],
       [gone(3, 2), up(3, 2)],
-      { at: 3, rows: [0, 1] },
+      { at: 3, events: [0, 1] },
       [[0], [1]],
     ],
     [
       'differ if an event repeats in one',
       [up(3, 1), up(3, 1), gone(4, 2)],
       [up(3, 1), gone(4, 2)],
-      { at: 3, rows: [1, undefined] },
+      { at: 3, events: [1, undefined] },
       [[1], []],
     ],
     [
@@ -117,35 +117,35 @@ describe('two runs', () => {
       [[], []],
     ],
     ['do not differ by deadlines', [syn(1, 0, 3)], [syn(1, 0, Number.POSITIVE_INFINITY)], undefined, [[], []]],
-    ['differ by which SYN it is', [syn(1, 0, 3)], [syn(1, 1, 3)], { at: 1, rows: [0, 0] }, [[0], [0]]],
+    ['differ by which SYN it is', [syn(1, 0, 3)], [syn(1, 1, 3)], { at: 1, events: [0, 0] }, [[0], [0]]],
     ['do not differ by the number of a request', [send(1, 4)], [send(1, 5)], undefined, [[], []]],
     ['do not differ by the order in which nodes are listed', [listed(1, 1, 2)], [listed(1, 2, 1)], undefined, [[], []]],
     [
       'first differ in behavior, not at the start of a fault',
       [up(0, 1), up(6, 2)],
       [up(0, 1), begun(3), gone(5, 1), up(6, 2)],
-      { at: 5, rows: [undefined, 2], given: 'faults' },
+      { at: 5, events: [undefined, 2], given: 'faults' },
       [[], [1, 2]],
     ],
     [
       'first differ in behavior at the time a fault starts',
       [up(3, 1)],
       [begun(3), gone(3, 1)],
-      { at: 3, rows: [0, 1] },
+      { at: 3, events: [0, 1] },
       [[0], [0, 1]],
     ],
     [
       'differ at a fault if it has no effect',
       [up(0, 1), up(6, 2)],
       [up(0, 1), begun(3), up(6, 2)],
-      { at: 3, rows: [undefined, 1], given: 'faults' },
+      { at: 3, events: [undefined, 1], given: 'faults' },
       [[], [1]],
     ],
-    ['differ by the nodes that are listed', [listed(1, 1, 2)], [listed(1, 1)], { at: 1, rows: [0, 0] }, [[0], [0]]],
+    ['differ by the nodes that are listed', [listed(1, 1, 2)], [listed(1, 1)], { at: 1, events: [0, 0] }, [[0], [0]]],
   ])('%s', (_, a, b, firstDifference, differs) => {
     const comparison = compared(runOf(a), runOf(b))
     expect(comparison.firstDifference).toEqual(firstDifference)
-    expect(comparison.differs.map(rowsIn)).toEqual(differs)
+    expect(comparison.differs.map(eventsIn)).toEqual(differs)
   })
 
   test('are matched by subject name, not by subject order', () => {
@@ -157,7 +157,7 @@ describe('two runs', () => {
     const busy = (event: typeof up) => runOf([0, 1, 2].flatMap((at) => Array.from({ length: 5 }, () => event(at, 1))))
     const comparison = new Comparison(busy(up), busy(gone))
     expect(comparison.advance(6)).toBe(false)
-    expect(comparison.differs.map(rowsIn)).toEqual([
+    expect(comparison.differs.map(eventsIn)).toEqual([
       [0, 1, 2, 3, 4],
       [0, 1, 2, 3, 4],
     ])
@@ -166,9 +166,9 @@ describe('two runs', () => {
   test('are compared only as far as requested', () => {
     const comparison = new Comparison(runOf([up(0, 1), up(1, 1)]), runOf([gone(0, 1), gone(1, 1)]))
     expect(comparison.advance(1)).toBe(false)
-    expect(comparison.differs.map(rowsIn)).toEqual([[0], [0]])
+    expect(comparison.differs.map(eventsIn)).toEqual([[0], [0]])
     expect(comparison.advance()).toBe(true)
-    expect(comparison.differs.map(rowsIn)).toEqual([
+    expect(comparison.differs.map(eventsIn)).toEqual([
       [0, 1],
       [0, 1],
     ])
@@ -241,7 +241,7 @@ test('a busy loop alone is not a difference', () => {
   const [sleeps, spins] = traces as [Trace, Trace]
   const comparison = new Comparison(sleeps, spins, modelOf(sleeps).events.comparison)
   comparison.advance()
-  const { at, rows } = comparison.firstDifference ?? {}
+  const { at, events } = comparison.firstDifference ?? {}
   expect(at).toBe(1040)
-  expect(sentence(spins, rows?.[1] ?? 0)).toContain('UpdateRaftVoter')
+  expect(sentence(spins, events?.[1] ?? 0)).toContain('UpdateRaftVoter')
 })

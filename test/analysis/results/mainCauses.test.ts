@@ -11,7 +11,7 @@ function causesOf(link: string) {
   const run = runOf(allPresets().find((preset) => preset.link === link).scenario)
   const event = initialEvent(run, chooseCompared(run))
   const measure = listExplainedMeasures(run, event.variant).find(
-    (id) => findKeyEvent(run, event.variant, id) === event.row,
+    (id) => findKeyEvent(run, event.variant, id) === event.event,
   )
   return mainCausesOf(run, event, measure)
 }

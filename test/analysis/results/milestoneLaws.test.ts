@@ -5,7 +5,7 @@ import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.t
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
 import { FAULT, HEALED } from '../../../src/base/core/trace/eventKinds.ts'
-import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { buildCluster } from '../../../src/drawing/cluster/build.ts'
 import { writeLiveHeadline } from '../../../src/drawing/cluster/live/headline.ts'
@@ -26,9 +26,9 @@ function expectEachFaultPresented(run, compared, applies): void {
     const trace = run.traces[variant]
     const told = steps.flatMap((step) => (step.variant === variant && step.milestones) || [])
     for (const [role, kind] of Object.entries({ fault: FAULT, repair: HEALED }))
-      for (const row of rowsOfKind(trace, kind)) {
-        const milestone = milestonesIn(run, variant).ofRow(row)
-        expect(milestone).toMatchObject({ role, at: timeOfRow(trace, row) })
+      for (const event of eventsOfKind(trace, kind)) {
+        const milestone = milestonesIn(run, variant).ofEvent(event)
+        expect(milestone).toMatchObject({ role, at: timeOf(trace, event) })
         expect(told.filter((each) => each === milestone)).toHaveLength(1)
         applies(role)
       }

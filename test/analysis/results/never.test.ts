@@ -59,6 +59,6 @@ test('a wait is a lower bound if the run that outlasts the timers would be too l
   const scenario = parse({ lab: 'failover', until: 'auto', world: { faults } })
   const { readings, traces } = runScenario(scenario)
   expect(readings[0].outage.isEndless).toBe(true)
-  const [{ outage }] = runScenario(scenario, { rowLimit: 2 * traces[0].rows }).readings
+  const [{ outage }] = runScenario(scenario, { eventLimit: 2 * traces[0].eventCount }).readings
   expect([outage.atLeast, outage.isEndless]).toEqual([true, undefined])
 })

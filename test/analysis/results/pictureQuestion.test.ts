@@ -14,7 +14,7 @@ import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { initialRange } from '../../../src/analysis/results/view.ts'
 import { groupVariants, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { removeFault, setMeasure, updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
@@ -186,5 +186,5 @@ test('the sliders of 2 clients name them', () => {
 test('a rolling restart opens with all its brokers', () => {
   const run = example('broker-roll')
   const [trace] = run.traces
-  expect(initialRange(run, [0])?.to ?? run.until).toBeGreaterThan(timeOfRow(trace, rowsOfKind(trace, PROCESS).at(-1)))
+  expect(initialRange(run, [0])?.to ?? run.until).toBeGreaterThan(timeOf(trace, eventsOfKind(trace, PROCESS).at(-1)))
 })

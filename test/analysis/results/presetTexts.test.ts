@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
-import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
@@ -40,9 +40,9 @@ test.each(labs)('a sentence for each kind of event and rule of $name', async ({ 
   const lines = new Map<string, string>()
   for (const { model, traces } of presetsOf(name).map(({ scenario }) => analyzedPreset(scenario)))
     for (const trace of traces)
-      for (const row of notableRows(trace)) {
-        const key = `${declarationOf(trace, row).name} (${ruleOf(trace, row).id})`
-        if (!lines.has(key)) lines.set(key, `${key}: ${model.events.sentence(trace, row)}`)
+      for (const event of notableEvents(trace)) {
+        const key = `${declarationOf(trace, event).name} (${ruleOf(trace, event).id})`
+        if (!lines.has(key)) lines.set(key, `${key}: ${model.events.sentence(trace, event)}`)
       }
   await expectLines([...lines.values()].sort(), `${name}.events`)
 })

@@ -1,10 +1,10 @@
 // The summary of a time range in a run.
 
 import { expect, test } from 'vitest'
-import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { summarizeRange } from '../../../src/analysis/results/text/rangeSummary.ts'
 import { isQuiet } from '../../../src/base/core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { kindOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { modelOf, presetScenario, traceOf } from '../../support/run.ts'
 
@@ -40,18 +40,18 @@ test('a connection of a client without the READY state is counted', () => {
 })
 
 test('both ends of the range are included', () => {
-  const first = notableRows(setupBound).find((row) => timeOfRow(setupBound, row) > 100) ?? 0
-  const at = timeOfRow(setupBound, first)
+  const first = notableEvents(setupBound).find((event) => timeOf(setupBound, event) > 100) ?? 0
+  const at = timeOf(setupBound, first)
   expect(summarizeRange(modelOf(setupBound).events, setupBound, { from: at - 1, to: at })).toBe(
     summarizeRange(modelOf(setupBound).events, setupBound, { from: at, to: at + 1 }),
   )
 })
 
 test('polls and random draws are not counted', () => {
-  const rows = [...notableRows(setupBound)]
-  expect(rows.some((row) => isQuiet(kindOf(setupBound, row)))).toBe(false)
-  const quiet = Array.from({ length: setupBound.rows }, (_, row) => row).filter((row) =>
-    isQuiet(kindOf(setupBound, row)),
+  const events = [...notableEvents(setupBound)]
+  expect(events.some((event) => isQuiet(kindOf(setupBound, event)))).toBe(false)
+  const quiet = Array.from({ length: setupBound.eventCount }, (_, event) => event).filter((event) =>
+    isQuiet(kindOf(setupBound, event)),
   )
-  expect(rows.length + quiet.length).toBe(setupBound.rows)
+  expect(events.length + quiet.length).toBe(setupBound.eventCount)
 })

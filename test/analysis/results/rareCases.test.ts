@@ -24,12 +24,12 @@ function scenarioOf(file) {
   return scenario
 }
 
-function sentencesOf(file, rowLimit?: number): string {
+function sentencesOf(file, eventLimit?: number): string {
   const {
     model,
     traces: [trace],
-  } = runOf(scenarioOf(file), rowLimit)
-  return Array.from({ length: trace.rows }, (_, row) => model.events.sentence(trace, row)).join('\n')
+  } = runOf(scenarioOf(file), eventLimit)
+  return Array.from({ length: trace.eventCount }, (_, event) => model.events.sentence(trace, event)).join('\n')
 }
 
 const crash = { kind: 'crash', node: 0, at: 20_000 }
@@ -62,7 +62,7 @@ test('each event of a failover with consumers is in one of its filters', () => {
     model: { events },
     traces: [trace],
   } = runOf(scenarioOf({ lab: 'failover', until: 15_000, world }))
-  const topics = new Set(Array.from({ length: trace.rows }, (_, row) => events.topicOf(kindOf(trace, row))))
+  const topics = new Set(Array.from({ length: trace.eventCount }, (_, event) => events.topicOf(kindOf(trace, event))))
   expect(topics).toContain('consumers')
   expect(events.topics).toEqual(expect.arrayContaining([...topics]))
 })
@@ -185,6 +185,6 @@ test('a close during the setup of a connection stops a client of Kafka 2.7', () 
   const calls = ['ready', 'close'].map((what) => ({ at: 0, what, node: -1 }))
   const { trace } = run({ ...input, world: { ...input.world, calls } })
   const { sentence } = modelOf(scenario).events
-  const text = Array.from({ length: trace.rows }, (_, row) => sentence(trace, row)).join('\n')
+  const text = Array.from({ length: trace.eventCount }, (_, event) => sentence(trace, event)).join('\n')
   expect(text).toMatch(/The caller closes the connection.*poll\(\) throws IllegalStateException/s)
 })

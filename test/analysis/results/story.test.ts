@@ -8,7 +8,7 @@ import { collectCauseEvents, initialEvent } from '../../../src/analysis/results/
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
 import { lengthOf, totalLengthOf } from '../../../src/base/core/range.ts'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
-import { declarationOf, hasKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { declarationOf, hasKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { linkFailuresTo } from '../../support/reproduction.ts'
@@ -29,19 +29,19 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
   for (const [variant, trace] of run.traces.entries()) {
     const { steps, outcome } = storyOf(run, variant, measure)
     // A timer can end without an event, and the event of a closest miss is routine.
-    const events = steps.filter(({ row, role }) => row >= 0 && role !== 'miss')
-    const rows = events.map(({ row }) => row)
+    const events = steps.filter(({ event, role }) => event >= 0 && role !== 'miss')
+    const eventIndexes = events.map(({ event }) => event)
     const times = steps.map(({ at }) => at)
     expect(steps.length).toBeLessThanOrEqual(maxStepsIn(run))
-    expect(rows).toEqual([...new Set(rows)].sort((a, b) => a - b))
+    expect(eventIndexes).toEqual([...new Set(eventIndexes)].sort((a, b) => a - b))
     expect(times).toEqual(times.toSorted((a, b) => a - b))
-    expect(events.map(({ at }) => at)).toEqual(rows.map((row) => timeOfRow(trace, row)))
-    for (const { text, row } of steps) {
+    expect(events.map(({ at }) => at)).toEqual(eventIndexes.map((event) => timeOf(trace, event)))
+    for (const { text, event } of steps) {
       expect(text).toMatch(/^\S.+\.$/)
       // A request is no routine if the lab tells what a fault does to it.
-      const isTold = rows.includes(row) && run.model.events.milestoneOf(trace, row)?.text !== undefined
-      if (rows.includes(row) && !isTold && row !== run.readings[variant][measure]?.row)
-        expect(ROUTINE, text).not.toContain(declarationOf(trace, row).name)
+      const isTold = eventIndexes.includes(event) && run.model.events.milestoneOf(trace, event)?.text !== undefined
+      if (eventIndexes.includes(event) && !isTold && event !== run.readings[variant][measure]?.event)
+        expect(ROUTINE, text).not.toContain(declarationOf(trace, event).name)
     }
     const column = formatInstantColumn(scenario, times, isExactIn(scenario))
     const formats = column.map((time) => time.replace(/[\d,]+/, '').replace(/\d/g, '0'))
@@ -49,20 +49,24 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
 
     const parts = partsOf(waitsIn(run, variant), measure)
     const reading = run.readings[variant][measure]
-    if (reading?.value > 0 && (reading.row > 0 || parts.length > 0) && !reading.atLeast) expect(outcome).toBeDefined()
+    if (reading?.value > 0 && (reading.event > 0 || parts.length > 0) && !reading.atLeast) expect(outcome).toBeDefined()
     if (!outcome) continue
-    expect(rows).toContain(outcome.row)
-    if ([...collectCauseEvents(run, { variant, row: outcome.row }).rows].some((row) => hasKind(trace, row, FAULT)))
+    expect(eventIndexes).toContain(outcome.event)
+    if (
+      [...collectCauseEvents(run, { variant, event: outcome.event }).events].some((event) =>
+        hasKind(trace, event, FAULT),
+      )
+    )
       expect(steps.map(({ role }) => role)).toContain('fault')
     if (parts.length > 0) expect(outcome.at).toBe(parts.at(-1).to)
     for (const part of parts)
       if (
         2 * lengthOf(part) > totalLengthOf(parts) &&
-        part.row > 0 &&
-        run.model.events.milestoneOf(trace, part.row)?.role === 'expiry' &&
-        part.row <= outcome.row
+        part.event > 0 &&
+        run.model.events.milestoneOf(trace, part.event)?.role === 'expiry' &&
+        part.event <= outcome.event
       )
-        expect(steps.flatMap(({ alike }) => alike.map(({ row }) => row))).toContain(part.row)
+        expect(steps.flatMap(({ alike }) => alike.map(({ event }) => event))).toContain(part.event)
   }
 })
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { initialEvent, initialRange, showsRealRun } from '../../../src/analysis/results/view.ts'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { fromLink, toLink } from '../../../src/entry/library/index.ts'
@@ -18,8 +18,8 @@ test.each(sampledInputs(allPresets()))('$id opens with the playhead in view', ({
     opens: lanes(trace, run.model.compile(scenario, n)).opens,
   }))
   const { from, to } = initialRange({ ...run, variants }, comparedOf(run)) ?? { from: 0, to: run.until }
-  const { variant, row } = initialEvent(run, comparedOf(run))
-  expect(timeOfRow(run.traces[variant], row)).toSatisfy((at) => from <= at && at <= to)
+  const { variant, event } = initialEvent(run, comparedOf(run))
+  expect(timeOf(run.traces[variant], event)).toSatisfy((at) => from <= at && at <= to)
 })
 
 test('a preset about a real run opens with it, unless the link turns it off', () => {

@@ -7,7 +7,7 @@ import { endOf } from '../../../src/base/scenario/scenario.ts'
 import { labs } from '../../support/labs.ts'
 import { engineFor, runInputsOf } from '../../support/run.ts'
 
-const ROW_LIMIT = 2000
+const EVENT_LIMIT = 2000
 
 afterAll(() => void vi.resetModules())
 
@@ -16,7 +16,7 @@ test.each(labs)('the engine of $name alone gives the same digests, and builds la
   const { workerParts } = await import('../../../src/labs/forWorker.ts')
   const { engine } = await workerParts[name].engine()
   for (const { id, scenario } of presets)
-    for (const input of runInputsOf(scenario, ROW_LIMIT)) {
+    for (const input of runInputsOf(scenario, EVENT_LIMIT)) {
       const [alone, usual] = [engine, engineFor(input)].map(
         (each) => runToEnd(each.begin(input, endOf(scenario))).trace,
       )

@@ -7,7 +7,7 @@ import { appState } from '../../../src/app/state/state.ts'
 import { applyNamedInput } from '../../../src/app/state/typing.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
-import { kindOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { kindOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { settingPath } from '../../../src/base/kafka/settings/settings.ts'
 import { removeVariant, setWorld } from '../../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -112,7 +112,7 @@ test('the selection follows the cursor to the last event before it', () => {
   seek(15_000)
   const trace = shown().traces[1]
   const place = selectedEvent(appState())
-  expect(trace && timeOfRow(trace, place?.row ?? 0)).toBeLessThanOrEqual(15_000)
+  expect(trace && timeOf(trace, place?.event ?? 0)).toBeLessThanOrEqual(15_000)
   expect(cursorTime(appState())).toBe(15_000)
   seek(-5)
   expect(cursorTime(appState())).toBe(0)
@@ -121,11 +121,11 @@ test('the selection follows the cursor to the last event before it', () => {
 test('a selected event stays selected where an edit moves it', () => {
   explainCell(appState().run, 1, 'metadata')
   const place = selectedEvent(appState())
-  if (place) selectEvent(place.variant, place.row)
+  if (place) selectEvent(place.variant, place.event)
   latency(40)
   const after = selectedEvent(appState())
   const trace = shown().traces[1]
-  expect(trace && kindOf(trace, after?.row ?? 0)).toBe(CLOSE)
+  expect(trace && kindOf(trace, after?.event ?? 0)).toBe(CLOSE)
 })
 
 test('typing a number digit by digit loses no data', () => {

@@ -102,7 +102,7 @@ test('the selection stays in its variant after an edit of another', async () => 
   const field = settingField('max.block.ms', 0)
   await userEvent.clear(field)
   await userEvent.type(field, '7000{Enter}')
-  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 3 })
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, event: 3 })
   act(() => selectEvent(1, 3))
   act(() => edit((scenario) => setWorld(scenario, { latency: 3 })))
   expect(appState().view.chosen.selected?.variant).toBe(1)

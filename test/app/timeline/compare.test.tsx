@@ -5,7 +5,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Events } from '../../../src/app/events/Events.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
-import { useDifferingRows } from '../../../src/app/results/differences.ts'
+import { useDifferingEvents } from '../../../src/app/results/differences.ts'
 import { Why } from '../../../src/app/results/Why.tsx'
 import { comparisonOf } from '../../../src/app/state/comparisons.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
@@ -63,7 +63,7 @@ test('without the filter, differing events are marked', () => {
   render(<Events />)
   act(() => selectEvent(1, 0))
   expect(options()[0]).not.toHaveTextContent(/differs/)
-  act(() => selectEvent(1, comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] ?? -1))
+  act(() => selectEvent(1, comparisonOf(shown(), [0, 1])?.firstDifference?.events[1] ?? -1))
   expect(within(list()).getByRole('option', { selected: true })).toHaveTextContent(/2\.7, differs:/)
 })
 
@@ -111,7 +111,7 @@ test('X selects and describes the first difference', async () => {
   expect(await screen.findByText('2.6 and 2.7:')).toBeVisible()
   expect(appState().view.chosen.selected).toEqual({
     variant: 1,
-    row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1],
+    event: comparisonOf(shown(), [0, 1])?.firstDifference?.events[1],
   })
   expect(screen.getByRole('status').textContent).toMatch(/^The first difference is at 10,047 ms\. 2\.7: /)
 })
@@ -141,7 +141,7 @@ test('the first difference belongs to the compared pair', async () => {
 function longRun(instants: number, last: Word): Trace {
   const writer = new TraceWriter('client', [{ kind: 'client', name: 'client' }])
   for (let at = 0; at < instants; at++) {
-    writer.row(at, 0, METADATA, NO_RULE, -1, -1)
+    writer.startEvent(at, 0, METADATA, NO_RULE, -1, -1)
     writer.field(word(at === instants - 1 ? last : 'requested'))
     writer.field(Number.POSITIVE_INFINITY)
   }
@@ -152,13 +152,13 @@ test('long runs are compared in slices', async () => {
   const traces = [longRun(40_000, 'failed'), longRun(40_000, 'updated')]
   const variants = traces.map(() => ({ group: { lanes: [] } }))
   setAppState({ run: { ...shown(), traces, variants } })
-  changeView({ selected: { variant: 0, row: 0 } })
+  changeView({ selected: { variant: 0, event: 0 } })
   changeView({ only: 'differences' })
   tools()
   render(<Events />)
   act(() => screen.getByRole('button', { name: 'Go to the first difference' }).click())
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/Still comparing/)
-  await waitFor(() => expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 39_999 }))
+  await waitFor(() => expect(appState().view.chosen.selected).toEqual({ variant: 1, event: 39_999 }))
   await waitFor(() => expect(options()).toHaveLength(2))
   expect(screen.getByRole('region', { name: 'Only differences' })).not.toHaveTextContent(/Still comparing/)
 })
@@ -199,10 +199,10 @@ test.each<readonly [name: string, overlay: readonly [number, number], held: bool
   expect(activeOverlay(appState()) !== undefined).toBe(held)
 })
 
-test('only the compared variants have differing rows', () => {
+test('only the compared variants have differing events', () => {
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
   changeView({ compared: [0, 2] })
-  const masks = renderHook(() => useDifferingRows(shown())).result.current
-  expect(masks?.map((mask) => mask.length)).toEqual(shown().traces.map((trace) => trace.rows))
+  const masks = renderHook(() => useDifferingEvents(shown())).result.current
+  expect(masks?.map((mask) => mask.length)).toEqual(shown().traces.map((trace) => trace.eventCount))
   expect(masks?.map((mask) => mask.includes(1))).toEqual([true, false, true])
 })

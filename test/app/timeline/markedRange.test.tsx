@@ -3,7 +3,7 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { Events } from '../../../src/app/events/Events.tsx'
 import { listenForShortcuts, registerShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { edit } from '../../../src/app/state/edits.ts'
@@ -17,7 +17,7 @@ import { followPlayhead } from '../../../src/app/timeline/cursor/followPlayhead.
 import { rangeShortcuts } from '../../../src/app/timeline/rangeShortcuts.ts'
 import TimelineTools from '../../../src/app/timeline/tools/TimelineTools.tsx'
 import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { setUntil } from '../../../src/base/scenario/edit/edit.ts'
 import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
@@ -352,7 +352,7 @@ test('with reduced motion, playback jumps between events', () => {
 
 /** The event times of all variants up to `at`. */
 function lossesUntil(at: number): number[] {
-  const times = shown().traces.flatMap((trace) => Array.from(notableRows(trace), (row) => timeOfRow(trace, row)))
+  const times = shown().traces.flatMap((trace) => Array.from(notableEvents(trace), (event) => timeOf(trace, event)))
   return times.filter((instant) => instant <= at)
 }
 

@@ -7,7 +7,7 @@ import { appState } from '../../../src/app/state/state.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { stepBy } from '../../../src/app/timeline/cursor/stepping.ts'
 import { isQuiet } from '../../../src/base/core/trace/eventKinds.ts'
-import { kindOf, subjectOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, subjectOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { CHOSEN, POLL } from '../../../src/simulation/client/trace/events.ts'
 import { openLab, shown } from '../../support/page.ts'
@@ -18,11 +18,11 @@ beforeEach(() => {
 
 /** The selected event and the related page state. */
 function here() {
-  const { variant, row } = selectedEvent(appState()) ?? { variant: -1, row: -1 }
+  const { variant, event } = selectedEvent(appState()) ?? { variant: -1, event: -1 }
   const trace = shown().traces[variant]
   if (trace === undefined) throw new Error('nothing is selected')
-  const name = trace.subjects[subjectOf(trace, row)]?.name
-  return { variant, row, at: timeOfRow(trace, row), kind: kindOf(trace, row), name, cursor: cursorTime(appState()) }
+  const name = trace.subjects[subjectOf(trace, event)]?.name
+  return { variant, event, at: timeOf(trace, event), kind: kindOf(trace, event), name, cursor: cursorTime(appState()) }
 }
 
 /** Steps until the selection stops changing. */
@@ -32,12 +32,12 @@ function walk(direction: 1 | -1, alongLane = false): ReturnType<typeof here>[] {
     const before = here()
     stepBy(direction, alongLane)
     const now = here()
-    if (now.variant === before.variant && now.row === before.row) return passed
+    if (now.variant === before.variant && now.event === before.event) return passed
     passed.push(now)
   }
 }
 
-const line = ({ variant, row }: { variant: number; row: number }) => `${variant}/${row}`
+const line = ({ variant, event }: { variant: number; event: EventIndex }) => `${variant}/${event}`
 
 /** The lines of the list. */
 function listed(): string[] {
@@ -52,7 +52,7 @@ describe.each(['two-dead-of-three', 'starved'])('in the preset %s', (id) => {
   })
 
   test('stepping forward visits each listed event once, in order', () => {
-    expect([line({ variant: 0, row: 0 }), ...walk(1).map(line)]).toEqual(listed())
+    expect([line({ variant: 0, event: 0 }), ...walk(1).map(line)]).toEqual(listed())
   })
 
   test('stepping back from the last event visits the same events', () => {
@@ -92,18 +92,18 @@ test('with shift, steps keep to the variant and the broker of the selected event
 
 test('with shift, from a poll they lead to the next poll', () => {
   const [trace] = shown().traces
-  const poll = Array.from({ length: trace?.rows ?? 0 }, (_, row) => row).find(
-    (row) => trace && kindOf(trace, row) === POLL,
+  const poll = Array.from({ length: trace?.eventCount ?? 0 }, (_, event) => event).find(
+    (event) => trace && kindOf(trace, event) === POLL,
   )
   selectEvent(0, poll ?? -1)
   stepBy(1, true)
   expect(here()).toMatchObject({ variant: 0, kind: POLL })
-  expect(here().row).toBeGreaterThan(poll ?? 0)
+  expect(here().event).toBeGreaterThan(poll ?? 0)
 })
 
 test('the event list follows and never moves back', () => {
   selectEvent(0, 0)
   const events = listEvents(shown(), noFilter)
-  const lines = walk(1).map(({ variant, row }) => lineAt(shown(), events, variant, row))
+  const lines = walk(1).map(({ variant, event }) => lineAt(shown(), events, variant, event))
   expect(lines).toEqual([...lines].sort((a, b) => a - b))
 })

@@ -73,8 +73,8 @@ test('the head of a drawn variant has its other outcomes, and the other variants
 
 test('a figure selects its event', () => {
   fireEvent.click(document.querySelector('.result-button'))
-  const row = findKeyEvent(shown(), 0, 'metadata')
-  expect(appState().view.chosen.selected).toEqual({ variant: 0, row })
+  const event = findKeyEvent(shown(), 0, 'metadata')
+  expect(appState().view.chosen.selected).toEqual({ variant: 0, event })
 })
 
 test('clicks on the lines of 2 other variants compare and draw these variants', () => {
@@ -105,7 +105,7 @@ test('View opens with at most 6 entries', async () => {
 
 test('selecting an event does not change the lanes of the timers', () => {
   const before = visibleLaneGroups(appState())
-  for (let row = 0; row < shown().traces[1].rows; row += 7) act(() => selectEvent(1, row))
+  for (let event = 0; event < shown().traces[1].eventCount; event += 7) act(() => selectEvent(1, event))
   expect(visibleLaneGroups(appState())).toBe(before)
 })
 

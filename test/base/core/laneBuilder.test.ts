@@ -9,8 +9,8 @@ test.each(['one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
   for (const input of orders) {
     const { trace } = run(input)
     const drawing = engineFor(input).lanes(trace, input).builder
-    const slices = [...Array(trace.rows - 1).keys()].map(() => drawing.advance(1))
-    expect(slices, 'no slice takes more rows than it was given').not.toContain(true)
+    const slices = [...Array(trace.eventCount - 1).keys()].map(() => drawing.advance(1))
+    expect(slices, 'no slice takes more events than it was given').not.toContain(true)
     while (!drawing.advance(1));
     expect(drawing.finish()).toEqual(buildLanes(engineFor(input).lanes(trace, input).builder))
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { defineKindsFrom, FAULT } from '../../../src/base/core/trace/eventKinds.ts'
 import { defineRulesFrom, LIMIT_REACHED } from '../../../src/base/core/trace/rules.ts'
-import { buffersOf, fieldOf, rowsOfKind, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { buffersOf, eventsOfKind, fieldOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { presetScenario, run, runInputOf, traceOf } from '../../support/run.ts'
 
 test('a number cannot belong to 2 rules or 2 event kinds', () => {
@@ -11,9 +11,9 @@ test('a number cannot belong to 2 rules or 2 event kinds', () => {
 
 test('fields are read by name, and a name that the event lacks is an error', () => {
   const trace = traceOf(presetScenario('consumer-crash'))
-  const [row] = rowsOfKind(trace, FAULT)
-  expect([fieldOf(trace, row, 'fault'), wordAt(trace, row, 'what')]).toEqual([0, 'crash'])
-  expect(() => fieldOf(trace, row, 'deadline')).toThrow('the event FAULT has no field deadline')
+  const [event] = eventsOfKind(trace, FAULT)
+  expect([fieldOf(trace, event, 'fault'), wordAt(trace, event, 'what')]).toEqual([0, 'crash'])
+  expect(() => fieldOf(trace, event, 'deadline')).toThrow('the event FAULT has no field deadline')
 })
 
 test('the digest is the same if it is first read after another run, or in a transferred copy', () => {

@@ -41,7 +41,7 @@ function randomCase(lab, seed) {
     scenario = set(scenario, [0], Math.min(Math.max(value, bounds.min), bounds.max))
   }
   try {
-    const plan = compilePlan(partOf(lab, 'model'), parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
+    const plan = compilePlan(partOf(lab, 'model'), parse(scenario, { onWarning() {} }), { eventLimit: 60_000 })
     // A group has long timeouts, and skips time in a long run.
     const scale = lab === 'groups' ? pick([1, 1, 8, 30]) : 1
     return { plan, lengths: [1 + below(20_000), 20_001 + below(50_000), 70_001 + below(scale * 100_000)] }
@@ -79,7 +79,7 @@ describe.each(labs.filter(({ steps }) => !steps))('$name', ({ name, measures }) 
         expect.soft(resultOf(continued), where).toEqual(resultOf(plain))
         expect.soft(resultOf(early, true), where).toEqual(resultOf(plain, true))
         if (until < lengths.at(-1)) continue
-        counts.early += early.traces[0].rows < plain.traces[0].rows
+        counts.early += early.traces[0].eventCount < plain.traces[0].eventCount
         counts.continued += starts === 1
       }
     }

@@ -170,7 +170,7 @@ describe('a view', () => {
     ['keeps its overlay where another variant goes', edit.removeVariant(compared, 1), { overlay: [0, 1], brush: [10, 20], only: 'differences' }],
     ['keeps its overlay where another variant comes between', edit.copyVariant(compared, 0), { overlay: [0, 3], brush: [10, 20], only: 'differences' }],
     ['loses its overlay with one of the two', edit.removeVariant(compared, 2), { brush: [10, 20], only: 'differences' }],
-    ['loses its row with a variant, whose numbers mean others then', edit.removeVariant(seen, 0), { from: 10, to: 140_000, playhead: 20, axis: 'linear' }],
+    ['loses its event with a variant, whose numbers mean others then', edit.removeVariant(seen, 0), { from: 10, to: 140_000, playhead: 20, axis: 'linear' }],
   ])('%s', (_, edited, expected) => {
     expect(edited.view).toEqual(expected)
     expect('scenario' in parse(edited)).toBe(true)

@@ -147,5 +147,5 @@ describe.each(labs)('the lab $name', ({ name, presetGroups: { common, proposal, 
   test('opens with a latest revision', () => expect(allPresets()).toContain(first))
 
   test('opens with a small run, because it is repeated for many seeds', () =>
-    expect(runOf(first.scenario).traces.reduce((sum, { rows }) => sum + rows, 0)).toBeLessThan(6000))
+    expect(runOf(first.scenario).traces.reduce((sum, { eventCount }) => sum + eventCount, 0)).toBeLessThan(6000))
 })

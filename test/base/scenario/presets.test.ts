@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, subjectOf, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { allPresets, presetOf, presetOfLink, presetTextOf } from '../../../src/base/scenario/findPreset.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
@@ -69,30 +69,30 @@ function traceOf(scenario: Scenario, variant: number): Trace {
   return run(runInputOf(scenario, variant)).trace
 }
 
-const rowsOf = (trace: Trace, kind: number): number[] =>
-  Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
+const eventsOf = (trace: Trace, kind: number): EventIndex[] =>
+  Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) => kindOf(trace, event) === kind)
 
 /** When the first metadata arrives in each variant, in ms. */
 const firstMetadata = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)
-    const row = rowsOf(trace, METADATA).find((each) => wordAt(trace, each, 'what') === 'updated')
-    return row === undefined ? undefined : timeOfRow(trace, row)
+    const event = eventsOf(trace, METADATA).find((each) => wordAt(trace, each, 'what') === 'updated')
+    return event === undefined ? undefined : timeOf(trace, event)
   })
 
 /** When each variant first abandons a connection attempt. */
 const firstGivenUp = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)
-    const [row] = [...rowsOf(trace, CLOSE), ...rowsOf(trace, KERNEL_TIMEOUT)]
-    return row === undefined ? undefined : timeOfRow(trace, row)
+    const [event] = [...eventsOf(trace, CLOSE), ...eventsOf(trace, KERNEL_TIMEOUT)]
+    return event === undefined ? undefined : timeOf(trace, event)
   })
 
 /** The brokers that a variant tries, in order. */
 const tried = (scenario: Scenario, variant: number): string => {
   const trace = traceOf(scenario, variant)
-  return rowsOf(trace, CONNECT)
-    .map((row) => trace.subjects[subjectOf(trace, row)]?.name.at(-1))
+  return eventsOf(trace, CONNECT)
+    .map((event) => trace.subjects[subjectOf(trace, event)]?.name.at(-1))
     .join('')
 }
 

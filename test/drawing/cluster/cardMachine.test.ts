@@ -6,7 +6,7 @@ import { machineStepOf } from '../../../src/analysis/present/machineStep.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { contrastMomentOf } from '../../../src/analysis/results/story/contrastMoment.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
-import { rowsOfKind, subjectAt, subjectOf, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, subjectAt, subjectOf, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { stateNameFor } from '../../../src/base/kafka/vocabulary.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { allPresets, isLive } from '../../../src/base/scenario/findPreset.ts'
@@ -42,10 +42,10 @@ function drawnIn(state) {
 
 /** Returns the states that the trace has for the connections to a broker. A client can have 2, or a consumer 3. */
 function statesInTrace(trace, broker, at) {
-  const rows = rowsOfKind(trace, STATE).filter(
-    (row) => timeOfRow(trace, row) <= at && subjectAt(trace, row).name === broker,
+  const events = eventsOfKind(trace, STATE).filter(
+    (event) => timeOf(trace, event) <= at && subjectAt(trace, event).name === broker,
   )
-  const latest = new Map(rows.map((row) => [subjectOf(trace, row), wordAt(trace, row, 'to')]))
+  const latest = new Map(events.map((event) => [subjectOf(trace, event), wordAt(trace, event, 'to')]))
   const states = latest.size > 0 ? [...latest.values()] : ['ABSENT']
   return states.map((state) => stateNameFor(trace, state.replace(/ABSENT|AUTHENTICATION_FAILED/, 'DISCONNECTED')))
 }
@@ -56,7 +56,7 @@ function expectStateOfTrace(trace, state) {
   const broker = longest(heading).split('connection to ')[1]
   const { current, from, color } = drawnIn(state)
   const where = `${describeNode(nodes[0], at)} at ${at} ms`
-  if (rowsOfKind(trace, CLOSED).some((row) => timeOfRow(trace, row) <= at)) return expect(current, where).toEqual([])
+  if (eventsOfKind(trace, CLOSED).some((event) => timeOf(trace, event) <= at)) return expect(current, where).toEqual([])
   expect(current, where).toHaveLength(1)
   expect(statesInTrace(trace, broker, at), where).toContain(current[0])
   for (const { running } of rows) expect([undefined, broker], where).toContain(running?.peer)
@@ -81,9 +81,9 @@ describe.each([...sampledInputs(presets), ...ofLibrdkafka])('$id', ({ id, scenar
   test('with any faults, the state that is drawn is that of the trace, and nothing overlaps', () => {
     for (const each of arrayOf(sampledRuns(2), (n) => caseOf(scenario, id, n, { kinds }))) {
       const [trace, stateAt] = [runOf(each.scenario).traces[0], createClusterStateReader(each.cluster)]
-      const changes = rowsOfKind(trace, STATE)
+      const changes = eventsOfKind(trace, STATE)
         .slice(0, 20)
-        .map((row) => timeOfRow(trace, row))
+        .map((event) => timeOf(trace, event))
       const states = [...new Set([...changes, ...each.instants.filter((_, n) => n % 3 === 0)])].map((at) =>
         stateAt(at + STILL_CURSOR_OFFSET_MS, {}),
       )

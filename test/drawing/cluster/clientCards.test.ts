@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { addFault, setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { StorySoFar } from '../../../src/drawing/cluster/live/storySoFar.ts'
@@ -38,14 +38,14 @@ const activityAt = (cluster, at) => cluster.activities[0].stateAt(at)
 
 function expectAllRecords(scenario, variant, shares) {
   const [trace, cluster] = [runOf(scenario).traces[variant], clusterIn(scenario, variant)]
-  const sent = rowsOfKind(trace, ASKED).filter((row) => wordAt(trace, row, 'what') === 'send')
-  const failures = rowsOfKind(trace, CALLBACK, THREW).filter((row) => wordAt(trace, row, 'outcome') !== 'ok')
-  const successes = rowsOfKind(trace, CALLBACK).filter((row) => wordAt(trace, row, 'outcome') === 'ok')
+  const sent = eventsOfKind(trace, ASKED).filter((event) => wordAt(trace, event, 'what') === 'send')
+  const failures = eventsOfKind(trace, CALLBACK, THREW).filter((event) => wordAt(trace, event, 'outcome') !== 'ok')
+  const successes = eventsOfKind(trace, CALLBACK).filter((event) => wordAt(trace, event, 'outcome') === 'ok')
   for (const at of shares.map((share) => Math.floor(share * trace.until))) {
     const [succeeded, failed] = cluster.nodes[0].cardAt(at).facts.map((fact) => Number(fact.replace(/\D/g, '')))
     const { count } = rowsAt(cluster, at).find(({ kind }) => kind === 'records')
     expect([succeeded + failed + count, succeeded, failed]).toEqual(
-      [sent, successes, failures].map((rows) => rows.filter((row) => timeOfRow(trace, row) <= at).length),
+      [sent, successes, failures].map((events) => events.filter((event) => timeOf(trace, event) <= at).length),
     )
   }
 }

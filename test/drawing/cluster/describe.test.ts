@@ -1,7 +1,7 @@
 // The parts of a cluster's state in words.
 
 import { expect, test } from 'vitest'
-import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind } from '../../../src/base/core/trace/trace.ts'
 import { describeNode, formatTimeLeft, messageFields, timeLeft } from '../../../src/drawing/cluster/describe.ts'
 import { SENT } from '../../../src/simulation/quorum/trace/events.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
@@ -24,7 +24,7 @@ test.each([
 
 test('a message lists the fields that its text does not say', () => {
   const trace = traceOf(presetScenario('leader-cut-off'))
-  const [row] = rowsOfKind(trace, SENT)
-  expect(messageFields(trace, { row })).toEqual(['epoch 1'])
-  expect(messageFields(trace, { row, detail: 'epoch 1' })).toEqual([])
+  const [event] = eventsOfKind(trace, SENT)
+  expect(messageFields(trace, { event })).toEqual(['epoch 1'])
+  expect(messageFields(trace, { event, detail: 'epoch 1' })).toEqual([])
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { sum } from '../../../src/base/core/sum.ts'
-import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets, presetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -46,7 +46,7 @@ const broken = (kind, base = live) =>
 test.each(seeds(sampledRuns(25)))('seed %i: the records that were sent have succeeded, have failed or wait', (seed) => {
   const { scenario, trace } = run(randomSetup(seed))
   const cluster = clusterIn(scenario)
-  const sends = rowsOfKind(trace, ASKED).map((row) => timeOfRow(trace, row))
+  const sends = eventsOfKind(trace, ASKED).map((event) => timeOf(trace, event))
   const { below, pick } = dice(-seed)
   for (const at of seeds(20).flatMap(() => [below(trace.until), pick(sends)])) {
     const card = cardOf(cluster, 'producer', at)

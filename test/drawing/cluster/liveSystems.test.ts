@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { firstRowFrom, kindOf, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { firstEventFrom, kindOf, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { addFault, updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { faultKindOf } from '../../../src/base/scenario/faultFields.ts'
 import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
@@ -13,8 +13,8 @@ import { sampledInputs } from '../../support/sample.ts'
 const eventsBefore = (scenario, at) =>
   runScenario(scenario).traces.map((trace) =>
     Array.from(
-      { length: firstRowFrom(trace, at) },
-      (_, row) => `${timeOfRow(trace, row)} ${subjectAt(trace, row).name} ${kindOf(trace, row)}`,
+      { length: firstEventFrom(trace, at) },
+      (_, event) => `${timeOf(trace, event)} ${subjectAt(trace, event).name} ${kindOf(trace, event)}`,
     ),
   )
 

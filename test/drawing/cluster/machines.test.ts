@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { chooseMachine, machinesIn, stepAt, titleAt } from '../../../src/analysis/results/shownMachine.ts'
 import { initialEvent } from '../../../src/analysis/results/view.ts'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { drawMachine, machineHeight } from '../../../src/drawing/machine/drawMachine.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
@@ -85,9 +85,9 @@ test.each([
   ['consumer-crash', 'consumer 2', 'not in the group', 'session timeout'],
 ])('%s opens with %s, which is %s after a %s', (id, title, state, label) => {
   const run = runOf(latestScenario(id))
-  const { variant, row } = initialEvent(run, [0, 1])
-  const at = timeOfRow(run.traces[variant], row)
-  const machine = chooseMachine(run, variant, at, { row })
+  const { variant, event } = initialEvent(run, [0, 1])
+  const at = timeOf(run.traces[variant], event)
+  const machine = chooseMachine(run, variant, at, { event })
   expect(titleAt(machine, stepAt(machine, at))).toBe(title)
   expect(stepAt(machine, at)).toMatchObject({ state, label, isFailure: true })
 })

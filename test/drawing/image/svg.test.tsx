@@ -70,7 +70,7 @@ test('the image follows the range, the axis and the overlay', () => {
 test('the playhead, the selection and the marked range are drawn only if they are in view', () => {
   const scenario = {
     ...twoDead.scenario,
-    view: { brush: [9000, 12_000], selected: [twoDead.selected.variant, twoDead.selected.row] },
+    view: { brush: [9000, 12_000], selected: [twoDead.selected.variant, twoDead.selected.event] },
   }
   const marks = '.playhead, .selected, .marked'
   expect(drawn({ scenario }).querySelectorAll(marks)).toHaveLength(3)

@@ -78,7 +78,7 @@ describe.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(
     for (let n = 0; n < 2; n++) {
       const below = (name: string, bound: number) => scaleToInt(uniform(SEED, preset.id, name, n), bound)
       const [variant] = run.drawn
-      const selected = { variant, row: 1 + below('row', run.traces[variant].rows - 1) }
+      const selected = { variant, event: 1 + below('row', run.traces[variant].eventCount - 1) }
       const options = { width: 320 + below('width', 1400), height: 280 + below('height', 600), selected }
       const [diagram] = diagramsOf(run, options)
       expect([...flawsOfDiagram(diagram), ...flawsOfOrder(diagram)], JSON.stringify(options)).toEqual([])
@@ -164,10 +164,10 @@ describe('the example of KIP-1236', () => {
 
   test('gives a selected message a row, although the story does not need it', () => {
     const [{ excerpt }] = diagramsOf(run, { allWithin: run.range })
-    const { row } = excerpt.arrows.find(({ isExtra }) => isExtra).message
-    const [diagram] = diagramsOf(run, { selected: { variant: 0, row } })
+    const { event } = excerpt.arrows.find(({ isExtra }) => isExtra).message
+    const [diagram] = diagramsOf(run, { selected: { variant: 0, event } })
     expect(
-      shapesOf(diagram, { selectedRow: row }).filter(({ attributes }) => attributes.class === 'selected'),
+      shapesOf(diagram, { selectedEvent: event }).filter(({ attributes }) => attributes.class === 'selected'),
     ).toHaveLength(1)
   })
 

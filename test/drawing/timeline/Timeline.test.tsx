@@ -80,7 +80,7 @@ async function mount(props: Partial<TimelineProps> = {}) {
     groups,
     until: RUN,
     live,
-    tooltip: (group, row) => ({ title: `variant ${group}`, lines: [`row ${row}`] }),
+    tooltip: (group, event) => ({ title: `variant ${group}`, lines: [`event ${event}`] }),
     spoken: (at) => `${at} ms, nothing happened`,
     ...heard,
     ...props,
@@ -150,11 +150,11 @@ test('a run is drawn once, however the view moves', async () => {
   expect(onDrawn).toHaveBeenCalledTimes(2)
 })
 
-test('a click on a mark selects its row and keeps its tooltip until Escape', async () => {
+test('a click on a mark selects its event and keeps its tooltip until Escape', async () => {
   const { root, live, onSelect } = await mount()
   press(root, pointAt(50))
   expect(onSelect).toHaveBeenCalledWith(0, 7)
-  live.set({ selected: { group: 0, row: 7 } })
+  live.set({ selected: { group: 0, event: 7 } })
   await frame()
   expect(screen.getByRole('tooltip')).toHaveTextContent('variant 0row 7')
   fireEvent.keyDown(root, { key: 'Escape' })
@@ -173,7 +173,7 @@ test('a pinned tooltip links to the Why panel', async () => {
   const onWhy = vi.fn()
   const { root, onSelect, live } = await mount({ onWhy })
   press(root, pointAt(50))
-  live.set({ selected: { group: 0, row: 7 } })
+  live.set({ selected: { group: 0, event: 7 } })
   await frame()
   const why = screen.getByRole('button', { name: 'Why?' })
   press(why, pointAt(50))
@@ -186,7 +186,7 @@ test('hovering shows the tooltip at once', async () => {
   const { root } = await mount()
   fireEvent.pointerMove(root, pointAt(50))
   await frame()
-  expect(screen.getByRole('tooltip')).toHaveTextContent('row 7')
+  expect(screen.getByRole('tooltip')).toHaveTextContent('event 7')
 })
 
 test('a drag on the background pans and selects nothing', async () => {
@@ -342,7 +342,7 @@ test('an unmounted timeline has no listeners', async () => {
   expect(onDrawn).toHaveBeenCalledTimes(1)
 })
 
-test('of several marks that lead to one row, the one that was pressed is outlined', async () => {
+test('of several marks that lead to one event, the one that was pressed is outlined', async () => {
   const group = laneGroupOf(
     ['batch 0', '', ['span', [0, 400, 'failed', 'in flight', 7]]],
     ['broker 1', '', ['span', [0, 400, 'setting', 'READY', 7]]],
@@ -351,7 +351,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
   const layout = layoutOf([group])
   const box = layout.groups[0]?.lanes[1]?.tracks[0]
   press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10, buttons: 1 })
-  live.set({ selected: { group: 0, row: 7 } })
+  live.set({ selected: { group: 0, event: 7 } })
   await frame()
   const outline = root.querySelector('.timeline-selected') as HTMLElement
   expect(outline.style.transform).toContain(`${(box?.top ?? 0) - 2}px`)

@@ -100,7 +100,7 @@ const period = ([armedAt, endedAt]: number[]) => ({
   armedAt,
   endedAt,
   deadline: armedAt + 10,
-  endRow: -1,
+  endEvent: -1,
   end: endedAt - armedAt < 10 ? 'stopped' : 'expired',
 })
 
@@ -114,7 +114,7 @@ test.each([
   const { periods } = chooseShownPeriods(
     {},
     all,
-    { form: 'wait', marks: [{ from: 0, to: 20, row: -1 }], deciding: new Set(), involved: new Set() },
+    { form: 'wait', marks: [{ from: 0, to: 20, event: -1 }], deciding: new Set(), involved: new Set() },
     [],
   )
   expect(periods.map(({ armedAt, endedAt }) => `${armedAt}-${endedAt}`).join(' ')).toBe(drawn)

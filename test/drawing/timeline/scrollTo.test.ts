@@ -20,6 +20,6 @@ test.each([
   ['a mark that is taller than the view is visible with any part', 0, SPAN, 365, 375, undefined],
   ['an event without a mark shows the top of its group', 0, UNMARKED, 300, 400, 120],
   ['a group that is not drawn needs no scrolling', 1, SPAN, 0, 100, undefined],
-])('%s', (_, group, row, from, to, expected) => {
-  expect(scrollOffsetFor(groups, layout, { group, row }, { from, to })).toBe(expected)
+])('%s', (_, group, event, from, to, expected) => {
+  expect(scrollOffsetFor(groups, layout, { group, event }, { from, to })).toBe(expected)
 })

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
 import { uniform } from '../../../src/base/core/random.ts'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { presetOf, questionsOf } from '../../../src/base/scenario/findPreset.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { flawsOfDiagram, shapesOf } from '../../support/diagrams.ts'
@@ -21,14 +21,14 @@ function instantsOf(name: string, { groups, range, run }): number[] {
   return [-1, ...seeded, ...ends.slice(0, 2).flatMap((at) => [at - 1, at])].filter((at) => at < run.until)
 }
 
-const isLater = (trace, row: number, at: number): boolean => row >= 0 && timeOfRow(trace, row) > at
+const isLater = (trace, event: EventIndex, at: number): boolean => event >= 0 && timeOf(trace, event) > at
 
 /** The state after a step reaches to the next one. A timer and a margin reach to a limit that is known. */
 function* laterMarks({ tracks, labels, timer, result }, trace, at: number, step = 0) {
-  for (const { from, to, row } of tracks) {
+  for (const { from, to, event } of tracks) {
     if (from.some((each) => each > at)) yield 'a mark begins later'
     if (!timer && result?.form !== 'margin' && to.some((each) => each > at + step)) yield 'a mark ends later'
-    if (row.some((each) => isLater(trace, each, at))) yield 'a tooltip has a later event'
+    if (event.some((each) => isLater(trace, each, at))) yield 'a tooltip has a later event'
   }
   if (labels.some((_, n) => tracks.every(({ label }) => !label.includes(n)))) yield 'a label has no mark'
 }
@@ -48,11 +48,11 @@ function* laterMessages(diagram, at: number) {
   const shapes = shapesOf(diagram, { shownUntil: at })
   for (const { target } of shapes.filter((shape) => shape.target)) {
     if (target.message?.sentAt > at || (target.message?.isLost && target.message.endsAt > at)) yield 'a later message'
-    if (target.row !== undefined && isLater(diagram.excerpt.trace, target.row, at)) yield 'a later event'
+    if (target.event !== undefined && isLater(diagram.excerpt.trace, target.event, at)) yield 'a later event'
   }
   const laterEnds = diagram.rows.filter(({ entry }) => entry.kind === 'end' && entry.at > at)
   const bars = shapes.filter(({ key }) => key.startsWith('bar ')).map(({ attributes }) => attributes)
-  if (bars.some(({ y, height }) => laterEnds.some((row) => y + height >= row.y))) yield 'a later end'
+  if (bars.some(({ y, height }) => laterEnds.some((event) => y + height >= event.y))) yield 'a later end'
 }
 
 describe.each(examples)('$id', ({ id, scenario }) => {

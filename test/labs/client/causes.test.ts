@@ -2,12 +2,12 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/labs/shared/client/events/decidingSetting.ts'
 import * as kind from '../../../src/simulation/client/trace/events.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
-import { causeText, chain, dark, rowOf } from '../../support/client/events.ts'
+import { causeText, chain, dark, eventOf } from '../../support/client/events.ts'
 import { runningTimers } from '../../support/client/lanes.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { causesOf, sentence } from '../../support/results.ts'
@@ -19,7 +19,7 @@ const FAULT = '0 happened: Fault: broker 1 is offline. [Packets that are sent to
 describe('why', () => {
   test('a setup timeout leads to the poll, the SYNs, the attempt and the fault', () => {
     const trace = traceOf(dark('2.7', 11_000))
-    expect(chain(trace, rowOf(trace, kind.CLOSE))).toEqual([
+    expect(chain(trace, eventOf(trace, kind.CLOSE))).toEqual([
       '10047 happened: The attempt to reach broker 1 times out after 10,047 ms. [The setup timeout is 10 s. The client checks it when a poll returns.]',
       '9996 looked: The client checks its connections every 50 ms. [reconnect.backoff.ms sets this interval. So the client can notice a timeout up to 51 ms late.]',
       '7000 happened: 7 SYNs to broker 1 are lost. [This is the last SYN of the attempt.]',
@@ -30,7 +30,7 @@ describe('why', () => {
 
   test('a setup timeout that is detected late names the long poll', () => {
     const trace = traceOf(presetScenario('dead-leader'), 2)
-    expect(chain(trace, rowOf(trace, kind.CLOSE))[1]).toBe(
+    expect(chain(trace, eventOf(trace, kind.CLOSE))[1]).toBe(
       '0 looked: The client waits for network events for up to 30 s. [The poll does not end early when a connection or a request times out. It lasts until the first of the client’s other timers expires (request.timeout.ms).]',
     )
   })
@@ -42,7 +42,7 @@ describe('why', () => {
 
   test('a full backlog: no SYN got through', () => {
     const trace = backlog(132_000)
-    expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
+    expect(chain(trace, eventOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
       '131000 happened: The kernel gives up connecting to broker 1. Before Linux 6.5, it gave up after 127 s. [The last connection request (SYN) did not get an answer. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
       '67000 happened: 11 SYNs to broker 1 get no response. [The broker ignores this SYN because its listen backlog is full. This is the last SYN of the attempt.]',
       '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
@@ -52,7 +52,7 @@ describe('why', () => {
 
   test('a send() that times out while the backlog is full', () => {
     const trace = backlog(61_000)
-    expect(chain(trace, rowOf(trace, kind.UNBLOCKED)).slice(1)).toEqual([
+    expect(chain(trace, eventOf(trace, kind.UNBLOCKED)).slice(1)).toEqual([
       '35000 happened: 10 SYNs to broker 1 get no response. [The broker ignores this SYN because its listen backlog is full. The kernel keeps trying to connect.]',
       '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       '0 armed: send() waits for metadata for up to 60 s (max.block.ms).',
@@ -63,7 +63,7 @@ describe('why', () => {
   test('a SYN that arrives while an earlier SYN-ACK is in transit', () => {
     const kernel = { release: '3.7', synRetries: 1, linearTimeouts: 0 } as const
     const trace = traceOf(clientScenario(1, 4000, [['2.6']], { latency: 2000, kernel }))
-    expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))[1]).toBe(
+    expect(chain(trace, eventOf(trace, kind.KERNEL_TIMEOUT))[1]).toBe(
       '1000 happened: SYN 2 also reaches broker 1. [The answer to an earlier SYN is still on its way.]',
     )
   })
@@ -76,21 +76,21 @@ describe('why', () => {
     const kernel = { release: '3.7', synRetries: 2, linearTimeouts: 0, userTimeout } as const
     const scenario = clientScenario(1, 20_000, [['2.6']], { kernel, faults: [{ ...fault(1, 'black hole'), ...at }] })
     const trace = traceOf(scenario)
-    const end = rowOf(trace, 'at' in at ? kind.DROPPED : kind.KERNEL_TIMEOUT)
+    const end = eventOf(trace, 'at' in at ? kind.DROPPED : kind.KERNEL_TIMEOUT)
     expect(decidingSettingOf(trace, end, scenario, 0).setting?.key).toBe(owner)
   })
 
   test('a data timeout reports the last ICMP error', () => {
     const kernel = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 3 } as const
     const trace = traceOf(clientScenario(1, 5000, [['2.6']], { kernel, faults: [fault(1, 'unreachable', 3)] }))
-    expect(sentence(trace, rowOf(trace, kind.DROPPED))).toBe(
+    expect(sentence(trace, eventOf(trace, kind.DROPPED))).toBe(
       'The kernel gives up on the connection to broker 1 (EHOSTUNREACH). It sent the data again, but never got an acknowledgment. The host was last reported as unreachable.',
     )
   })
 
   test('a kernel timeout does not depend on a poll', () => {
     const trace = traceOf(dark('2.6', 132_000))
-    expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
+    expect(chain(trace, eventOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
       '131000 happened: The kernel gives up connecting to broker 1. Before Linux 6.5, it gave up after 127 s. [The last connection request (SYN) did not get an answer. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
       '67000 happened: 11 SYNs to broker 1 are lost. [This is the last SYN of the attempt.]',
       '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
@@ -100,7 +100,7 @@ describe('why', () => {
 
   test('a TimeoutException leads to the lost SYNs', () => {
     const trace = traceOf(dark('2.6', 61_000))
-    expect(chain(trace, rowOf(trace, kind.UNBLOCKED))).toEqual([
+    expect(chain(trace, eventOf(trace, kind.UNBLOCKED))).toEqual([
       '60000 happened: send() times out after 60 s. [Its future and callback get a TimeoutException.]',
       '35000 happened: 10 SYNs to broker 1 are lost. [The kernel keeps trying to connect.]',
       '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
@@ -111,16 +111,18 @@ describe('why', () => {
 
   test('a retransmission: the SYN before it', () => {
     const trace = traceOf(dark('2.6', 1_500))
-    const second = rowOf(trace, kind.SYN) + 1
-    const row = [...Array(trace.rows - second).keys()].map((n) => n + second).find((r) => kindOf(trace, r) === kind.SYN)
-    expect(chain(trace, row ?? -1)[1]).toBe(
+    const second = eventOf(trace, kind.SYN) + 1
+    const event = [...Array(trace.eventCount - second).keys()]
+      .map((n) => n + second)
+      .find((r) => kindOf(trace, r) === kind.SYN)
+    expect(chain(trace, event ?? -1)[1]).toBe(
       '0 armed: SYN 1 gets no response by 1000 ms. [The kernel then sends the SYN again.]',
     )
   })
 
   test('delayed metadata leads to the fault that delayed it', () => {
     const trace = traceOf(presetScenario('two-dead-of-three'), 1)
-    const reasons = chain(trace, rowOf(trace, kind.METADATA, 'updated'))
+    const reasons = chain(trace, eventOf(trace, kind.METADATA, 'updated'))
     expect(reasons[0]).toContain('The client receives metadata')
     expect(reasons.find((line) => line.includes('metadata update fails'))).toContain('retry.backoff.ms')
     expect(reasons.at(-1)).toMatch(/^0 happened: Fault: broker/)
@@ -136,8 +138,8 @@ describe('why', () => {
       },
     )
     const trace = traceOf(scenario)
-    const rows = [...Array(trace.rows).keys()].filter((row) => kindOf(trace, row) === kind.CHOSEN)
-    expect(chain(trace, rows.at(-1) ?? -1).slice(1)).toEqual([
+    const events = [...Array(trace.eventCount).keys()].filter((event) => kindOf(trace, event) === kind.CHOSEN)
+    expect(chain(trace, events.at(-1) ?? -1).slice(1)).toEqual([
       expect.stringMatching(
         /^\d+ happened: The client receives metadata that expires after 2 s\. \[metadata\.max\.age\.ms sets this age\.\]$/,
       ),
@@ -150,7 +152,7 @@ describe('why', () => {
       faults: [fault(1, 'mute')],
     })
     const trace = traceOf(scenario)
-    const reasons = chain(trace, rowOf(trace, kind.CLOSE))
+    const reasons = chain(trace, eventOf(trace, kind.CLOSE))
     expect(reasons[0]).toContain('A request to broker 1 times out after 1001 ms. [The request timeout is 1 s.')
     expect(reasons).toContain('3 happened: Broker 1 receives API_VERSIONS request 0 and never responds.')
     expect(reasons.at(-1)).toContain('Fault: broker 1 stops responding')
@@ -183,13 +185,13 @@ describe('why', () => {
     ],
   ])('%s leads to its fault', (_, scenario, what, expected) => {
     const trace = traceOf(scenario)
-    expect(chain(trace, rowOf(trace, what)).at(-1)).toContain(`Fault: ${expected}`)
+    expect(chain(trace, eventOf(trace, what)).at(-1)).toContain(`Fault: ${expected}`)
   })
 })
 
 test('a shuffle names the first node', () => {
   const trace = traceOf(clientScenario(3, 50, [['2.6']]))
-  expect(sentence(trace, rowOf(trace, kind.DRAW, 'shuffle'))).toMatch(
+  expect(sentence(trace, eventOf(trace, kind.DRAW, 'shuffle'))).toMatch(
     /^The shuffled list of brokers starts with broker \d\.$/,
   )
 })
@@ -228,26 +230,28 @@ describe('running timers', () => {
 const bottoms = new Set([kind.FAULT, kind.HEALED, kind.RUN, kind.LIMIT, kind.DRAW])
 
 /** The problems in an event's sentence or chain of causes. */
-function faultsOf(trace: Trace, row: number): string[] {
-  const reasons = causesOf(trace, row)
-  const rows = reasons.filter(({ link }) => link !== 'looked').map((reason) => reason.row)
-  const above = rows.slice(0, -1)
-  const texts = [sentence(trace, row), ...reasons.map(causeText)]
+function faultsOf(trace: Trace, event: EventIndex): string[] {
+  const reasons = causesOf(trace, event)
+  const events = reasons.filter(({ link }) => link !== 'looked').map((reason) => reason.event)
+  const above = events.slice(0, -1)
+  const texts = [sentence(trace, event), ...reasons.map(causeText)]
   return [
-    ...(rows[0] === row ? [] : ['the chain does not begin with its row']),
+    ...(events[0] === event ? [] : ['the chain does not begin with its event']),
     ...(above.every((r, i) => i === 0 || r < (above[i - 1] as number)) ? [] : ['the chain does not only go back']),
-    ...(bottoms.has(kindOf(trace, reasons.at(-1)?.row ?? row)) ? [] : [`the chain of row ${row} ends in the air`]),
+    ...(bottoms.has(kindOf(trace, reasons.at(-1)?.event ?? event))
+      ? []
+      : [`the chain of event ${event} ends in the air`]),
     ...texts.filter((text) => text.length < 8 || /undefined|NaN|Infinity|\bever\b(?! find)/.test(text)),
   ]
 }
 
-test('every row of every run has a sentence, and a chain that only goes back', () => {
+test('every event of every run has a sentence, and a chain that only goes back', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
       for (const input of runInputsOf(scenario, 600)) {
         const { trace } = run(input)
-        const rows = Array.from({ length: trace.rows }, (_, row) => row)
-        expect(rows.flatMap((row) => faultsOf(trace, row))).toEqual([])
+        const events = Array.from({ length: trace.eventCount }, (_, event) => event)
+        expect(events.flatMap((event) => faultsOf(trace, event))).toEqual([])
       }
     }),
     { numRuns: sampledRuns(25) },

@@ -136,7 +136,7 @@ describe('the result for a leader is when the first attempt fails', () => {
   test('not within the run', () => {
     const scenario = leader(5_000, ['3.9'])
     const result = connectionResult(traceOf(scenario), scenario)
-    expect(result).toMatchObject({ headline: undefined, row: -1 })
+    expect(result).toMatchObject({ headline: undefined, event: -1 })
     expect(outcomeText(scenario)).toMatch(/no connection to its leader for at least 5 s/)
   })
 

@@ -6,7 +6,7 @@ import { kindOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.t
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/labs/shared/client/events/decidingSetting.ts'
 import * as kind from '../../../src/simulation/client/trace/events.ts'
-import { dark, rowOf } from '../../support/client/events.ts'
+import { dark, eventOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
 
@@ -67,20 +67,20 @@ describe('what decides a wait', () => {
     ['a TCP handshake', clientScenario(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
   ])('%s', (_, scenario, what, word, expected) => {
     const trace = traceOf(scenario)
-    const { owner, setting } = decidingSettingOf(trace, rowOf(trace, what, word), scenario, 0)
+    const { owner, setting } = decidingSettingOf(trace, eventOf(trace, what, word), scenario, 0)
     expect(setting ? `${owner} ${setting.key} = ${setting.value} (${setting.origin})` : owner).toBe(expected)
   })
 })
 
 describe('the details of a wait', () => {
-  const says = (scenario: Scenario, row: (trace: Trace) => number, variant = 0): string => {
+  const says = (scenario: Scenario, event: (trace: Trace) => number, variant = 0): string => {
     const trace = traceOf(scenario, variant)
-    const { owner, setting, description: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
+    const { owner, setting, description: more = [] } = decidingSettingOf(trace, event(trace), scenario, variant)
     return `${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`
   }
   const state = (to: string) => (trace: Trace) =>
-    [...Array(trace.rows).keys()].findLast(
-      (row) => kindOf(trace, row) === kind.STATE && wordAt(trace, row, 'to') === to,
+    [...Array(trace.eventCount).keys()].findLast(
+      (event) => kindOf(trace, event) === kind.STATE && wordAt(trace, event, 'to') === to,
     ) ?? -1
 
   test('a reconnect backoff is decided by its maximum once it has grown that far', () => {
@@ -90,11 +90,13 @@ describe('the details of a wait', () => {
   })
 
   test('immediate metadata has no wait to explain', () => {
-    expect(says(clientScenario(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
+    expect(says(clientScenario(1, 50, [['3.9']]), (trace) => eventOf(trace, kind.METADATA, 'updated'))).toBe(
+      'client : ',
+    )
   })
 
   test('a timeout that is detected late names both settings', () => {
-    const late = (trace: Trace) => rowOf(trace, kind.CLOSE)
+    const late = (trace: Trace) => eventOf(trace, kind.CLOSE)
     expect(says(presetScenario('dead-leader'), late, 2)).toBe(
       'setting socket.connection.setup.timeout.ms: The timeout expires at 10,000 ms, but the client notices that 20,001 ms later. The client is in a network poll that starts at 0 ms and waits for request.timeout.ms=30000.',
     )
@@ -131,6 +133,6 @@ describe('the details of a wait', () => {
   })
 
   test('the setting behind its timeout decides a poll', () => {
-    expect(says(dark('2.7', 11_000), (trace) => rowOf(trace, kind.POLL))).toBe('setting reconnect.backoff.ms: ')
+    expect(says(dark('2.7', 11_000), (trace) => eventOf(trace, kind.POLL))).toBe('setting reconnect.backoff.ms: ')
   })
 })

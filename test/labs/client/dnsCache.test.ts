@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
@@ -32,7 +32,7 @@ test.each([
   ['3.9', 0, '24 s', 24], ['3.9', 100, '24 s', 100], ['3.9', -1, '24 s', undefined], ['2.1.0', 0, '24 s', undefined],
 ])('Kafka %s with a TTL of %s finds a broker that is back at %s after %s s', (kafka, dnsCacheTtl, backAt, seconds) => {
   const [trace] = runScenario(scenarioOf(backAt, [{ kafka }], dnsCacheTtl === undefined ? {} : { dnsCacheTtl })).traces
-  const foundAt = rowsOfKind(trace, CONNECTED).map((row) => timeOfRow(trace, row) / 1000).find((at) => at > 4)
+  const foundAt = eventsOfKind(trace, CONNECTED).map((event) => timeOf(trace, event) / 1000).find((at) => at > 4)
   if (seconds === undefined) return expect(foundAt).toBeUndefined()
   // Each query of DNS waits for the end of a reconnect backoff of up to 1 s.
   expect(foundAt).toBeGreaterThanOrEqual(seconds)
@@ -44,9 +44,9 @@ test.each([
   [UNREACHABLE, { by: 'ARP' }],
 ])('Why names the cache only after the broker is back (%#)', (kind, oldAddress) => {
   const { model, scenario, traces } = runScenario(scenarioOf('20 s', [{ kafka: '3.9' }], {}, oldAddress))
-  const rows = rowsOfKind(traces[0], kind)
-  const [first, last] = [rows[0], rows[rows.length - 1]].map((row) =>
-    model.events.causes(traces[0], row, scenario, 0).map(({ description }) => toPlainText(description)),
+  const events = eventsOfKind(traces[0], kind)
+  const [first, last] = [events[0], events[events.length - 1]].map((event) =>
+    model.events.causes(traces[0], event, scenario, 0).map(({ description }) => toPlainText(description)),
   )
   expect(first.join()).not.toContain(KEY)
   expect(last.slice(-2)).toEqual([expect.stringContaining(KEY), expect.stringContaining('broker 1 stops')])

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { decidingSettingOf } from '../../../src/labs/shared/client/events/decidingSetting.ts'
@@ -26,61 +26,62 @@ const leader = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(2, until, variants, { faults: [fault(1, 'black hole')], workload: leads })
 
 /** The n-th event of a kind. For state changes, `state` filters by the new state. */
-function rowOf(trace: Trace, what: number, nth = 0, state?: string): number {
-  const found = Array.from({ length: trace.rows }, (_, row) => row).filter(
-    (row) => kindOf(trace, row) === what && (state === undefined || wordAt(trace, row, 'to') === state),
+function eventOf(trace: Trace, what: number, nth = 0, state?: string): EventIndex {
+  const found = Array.from({ length: trace.eventCount }, (_, event) => event).filter(
+    (event) => kindOf(trace, event) === what && (state === undefined || wordAt(trace, event, 'to') === state),
   )[nth]
-  if (found === undefined) throw new Error('no such row')
+  if (found === undefined) throw new Error('no such event')
   return found
 }
 
-describe('the sentence of a row', () => {
-  test.each<readonly [name: string, scenario: Scenario, row: (trace: Trace) => number, says: string]>([
+describe('the sentence of an event', () => {
+  test.each<readonly [name: string, scenario: Scenario, event: (trace: Trace) => number, says: string]>([
     [
       'send() of 0.8.2 is bounded by its own setting',
       dark(50, ['0.8.2']),
-      (trace) => rowOf(trace, kind.BLOCKED),
+      (trace) => eventOf(trace, kind.BLOCKED),
       'send() waits for metadata for up to 60 s (metadata.fetch.timeout.ms).',
     ],
     [
       'the backoff of 0.8.2 has ended when the kernel times out',
       leader(140_000, ['0.8.2']),
-      (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
+      (trace) => eventOf(trace, kind.STATE, 0, 'DISCONNECTED'),
       'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff counts from the start of the attempt, so it already ended at 10 ms.',
     ],
     [
       'the backoff of 0.8.2 outlasts a refused attempt',
       clientScenario(1, 200, [['0.8.2']], { faults: [fault(1, 'refuse')] }),
-      (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
+      (trace) => eventOf(trace, kind.STATE, 0, 'DISCONNECTED'),
       'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff counts from the start of the attempt, so it ends at 111 ms.',
     ],
     [
       'the backoff of 0.9 starts at the disconnect',
       leader(140_000, ['0.9']),
-      (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
+      (trace) => eventOf(trace, kind.STATE, 0, 'DISCONNECTED'),
       'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff ends at 131,050 ms.',
     ],
     [
       '0.8.2 waits for a response without a timeout',
       mute(1_000, ['0.8.2']),
       (trace) =>
-        rowOf(
+        eventOf(
           trace,
           kind.POLL,
-          Array.from({ length: trace.rows }, (_, r) => r).filter((r) => kindOf(trace, r) === kind.POLL).length - 1,
+          Array.from({ length: trace.eventCount }, (_, r) => r).filter((r) => kindOf(trace, r) === kind.POLL).length -
+            1,
         ),
       'The network poll waits without a timeout. A metadata request without a timeout is in flight.',
     ],
     [
       'the KIP-19 draft times out a single request',
       mute(40_000, ['kip-19-draft']),
-      (trace) => rowOf(trace, kind.EXPIRED),
+      (trace) => eventOf(trace, kind.EXPIRED),
       'METADATA request 0 to broker 1 times out (request.timeout.ms). The connection stays open.',
     ],
     [
       'the KIP-19 draft polls until the first deadline',
       mute(40_000, ['kip-19-draft']),
-      (trace) => previousPoll(trace, previousPoll(trace, rowOf(trace, kind.EXPIRED))),
+      (trace) => previousPoll(trace, previousPoll(trace, eventOf(trace, kind.EXPIRED))),
       'The network poll waits up to 30 s. At the end of this wait, the first in-flight request reaches request.timeout.ms.',
     ],
     [
@@ -88,18 +89,18 @@ describe('the sentence of a row', () => {
       clientScenario(1, 40_000, [['kip-19-draft', { 'request.timeout.ms': 1_000 }]], {
         faults: [fault(1, 'pause', 0, 5_000)],
       }),
-      (trace) => rowOf(trace, kind.RECEIVE),
+      (trace) => eventOf(trace, kind.RECEIVE),
       'The response from broker 1 to METADATA request 0 arrives after the timeout. The client discards it.',
     ],
     [
       'an attempt without a setup timeout',
       dark(200, ['0.9']),
-      (trace) => rowOf(trace, kind.CONNECT),
+      (trace) => eventOf(trace, kind.CONNECT),
       'The client opens a connection to broker 1. The attempt has no setup timeout, and it has a kernel timeout of 131 s.',
     ],
-  ])('%s', (_, scenario, row, says) => {
+  ])('%s', (_, scenario, event, says) => {
     const trace = traceOf(scenario)
-    expect(sentence(trace, row(trace))).toBe(says)
+    expect(sentence(trace, event(trace))).toBe(says)
   })
 })
 
@@ -183,50 +184,50 @@ describe('differences', () => {
 })
 
 describe('deciding settings and causes', () => {
-  const owner = (scenario: Scenario, row: (trace: Trace) => number): string => {
+  const owner = (scenario: Scenario, event: (trace: Trace) => number): string => {
     const trace = traceOf(scenario)
-    const found = decidingSettingOf(trace, row(trace), scenario, 0)
+    const found = decidingSettingOf(trace, event(trace), scenario, 0)
     return `${found.owner} ${found.setting?.key ?? ''}: ${found.description ? toPlainText(found.description) : ''}`
   }
 
-  test.each<readonly [name: string, scenario: Scenario, row: (trace: Trace) => number, says: string]>([
+  test.each<readonly [name: string, scenario: Scenario, event: (trace: Trace) => number, says: string]>([
     [
       'the first connect waited for retry.backoff.ms',
       dark(200, ['0.8.2']),
-      (trace) => rowOf(trace, kind.CHOSEN),
+      (trace) => eventOf(trace, kind.CHOSEN),
       'setting retry.backoff.ms: ',
     ],
     [
       'the connect after a kernel timeout waits for the next poll',
       dark(140_000, ['0.8.2']),
-      (trace) => rowOf(trace, kind.CHOSEN, 1),
+      (trace) => eventOf(trace, kind.CHOSEN, 1),
       'setting retry.backoff.ms: ',
     ],
     [
       '0.9 waits for the reconnect backoff of its leader',
       leader(270_000, ['0.9']),
-      (trace) => rowOf(trace, kind.STATE, 2, 'CONNECTING'),
+      (trace) => eventOf(trace, kind.STATE, 2, 'CONNECTING'),
       'setting reconnect.backoff.ms: ',
     ],
     [
       'a request of 0.8.2 stays in flight',
       mute(9_000, ['0.8.2']),
-      (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
+      (trace) => eventOf(trace, kind.STATE, 0, 'CONNECTED'),
       'world : The client is still waiting when the simulation ends. Neither a setup timeout nor a request timeout applies to this wait. Since Kafka 0.9, the client closes the connection after connections.max.idle.ms (9 min by default).',
     ],
     [
       'a request of 0.9 would time out',
       mute(9_000, ['0.9']),
-      (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
+      (trace) => eventOf(trace, kind.STATE, 0, 'CONNECTED'),
       'setting request.timeout.ms: The client is still waiting when the simulation ends. The timeout would expire at 30,202 ms. The client would notice that in its next network poll.',
     ],
-  ])('%s', (_, scenario, row, says) => expect(owner(scenario, row)).toBe(says))
+  ])('%s', (_, scenario, event, says) => expect(owner(scenario, event)).toBe(says))
 
   test('the causes of choosing the same node again in 0.8.2', () => {
     const trace = traceOf(dark(140_000, ['0.8.2']))
-    const row = rowOf(trace, kind.CHOSEN, 1)
-    expect(timeOfRow(trace, row)).toBeGreaterThan(131_000)
-    expect(causesOf(trace, row).map((cause) => `${cause.link}: ${causeText(cause)}`)).toEqual([
+    const event = eventOf(trace, kind.CHOSEN, 1)
+    expect(timeOf(trace, event)).toBeGreaterThan(131_000)
+    expect(causesOf(trace, event).map((cause) => `${cause.link}: ${causeText(cause)}`)).toEqual([
       'happened: The client chooses broker 1 for a metadata request. [The client needs new metadata, and chooses a broker with leastLoadedNode. The client always goes through the brokers from the same starting point. It chooses the first broker that has the fewest in-flight requests and is not in backoff.]',
       'looked: The client waits for network events for up to 97 ms. [No broker is available, so the poll waits for the rest of the retry backoff (retry.backoff.ms).]',
       'happened: The caller requests a metadata update.',

@@ -13,7 +13,7 @@ import { fault } from '../../support/client/scenario.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { expectCausalAndRepeatable } from '../../support/traceProperties.ts'
 
-const ROWS = 1_500
+const EVENTS = 1_500
 const time = fc.oneof(fc.constant(0), fc.nat({ max: 4_000 }))
 
 const anyFault = fc
@@ -67,7 +67,7 @@ test.each(clientReleases.map(({ id }) => id))(
             world: world(2, 0, { faults, latency, jitter: true, workload }),
             variants: [{ name: kafka, kafka, config: { [client]: Object.fromEntries(values) } }],
           }
-          expectCausalAndRepeatable(clientInputOf(scenario, 0, ROWS))
+          expectCausalAndRepeatable(clientInputOf(scenario, 0, EVENTS))
         }
       }),
       { numRuns: sampledRuns(6) },

@@ -28,9 +28,9 @@ const startingWith = (scenario: Scenario, firstBroker: number): Scenario => with
 
 /** The indexes of the brokers that the client tries, in order. */
 const tried = (trace: Trace): number[] =>
-  Array.from({ length: trace.rows }, (_, row) => row)
-    .filter((row) => kindOf(trace, row) === CONNECT)
-    .map((row) => Number(/broker (\d)/.exec(trace.subjects[subjectOf(trace, row)].name)?.[1]) - 1)
+  Array.from({ length: trace.eventCount }, (_, event) => event)
+    .filter((event) => kindOf(trace, event) === CONNECT)
+    .map((event) => Number(/broker (\d)/.exec(trace.subjects[subjectOf(trace, event)].name)?.[1]) - 1)
 
 const choosing: readonly Workload[] = [
   { kind: 'send' },

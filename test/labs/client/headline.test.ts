@@ -24,8 +24,8 @@ test('the first preset has both outcomes of send() in its bands, and opens at th
     { outcome: 'record failed after 60 s', figure: '262 s', tone: 'kernel' },
     { outcome: 'send() succeeded', figure: '10 s', tone: 'setting' },
   ])
-  const { variant = 0, row = 0 } = firstEventOf(run) ?? {}
-  expect(sentence(run.traces[variant], row)).toMatch(/^The kernel gives up connecting/)
+  const { variant = 0, event = 0 } = firstEventOf(run) ?? {}
+  expect(sentence(run.traces[variant], event)).toMatch(/^The kernel gives up connecting/)
 })
 
 test.each<[name: string, preset: string, compared: Compared, reason: string]>([

@@ -3,7 +3,7 @@ import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { produceWorkload, produceWorld, sendAt } from '../../../src/labs/client/requests/presets/parts.ts'
 import { CLOSE } from '../../../src/simulation/client/trace/events.ts'
-import { rowTexts, traceOf } from '../../support/run.ts'
+import { eventTexts, traceOf } from '../../support/run.ts'
 
 const scenarioOf = (world: World, kafka: string, idle: number | undefined, until: number): Scenario => ({
   v: 1,
@@ -32,7 +32,7 @@ test.for<[string, Scenario, number[]]>([
   ['0.8.2 has none', scenarioOf(sending(0, 550_000), '0.8.2', undefined, 600_000), []],
 ])('connections.max.idle.ms: %s', ([, scenario, closedAt]) => {
   const trace = traceOf(scenario)
-  expect(rowTexts(trace, [CLOSE]).map((text) => Number.parseInt(text, 10))).toEqual(closedAt)
+  expect(eventTexts(trace, [CLOSE]).map((text) => Number.parseInt(text, 10))).toEqual(closedAt)
 })
 
 test.each(['0.9', '2.6', '4.4'])('in %s, writing out the default changes nothing', (kafka) => {

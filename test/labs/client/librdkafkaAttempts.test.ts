@@ -6,7 +6,7 @@ import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { listConnectionPhases } from '../../../src/labs/client/lanes/connectionPhases.ts'
 import { stateLane } from '../../../src/labs/client/lanes/state.ts'
@@ -43,7 +43,7 @@ test('the attempts reach each address of a name, whether or not the client retur
     const world = { nodes: [{ addresses }], faults: [{ kind: 'black hole', node: 0 }] }
     const config = { 'socket.connection.setup.timeout.ms': 1000, 'metadata.recovery.strategy': strategy }
     const trace = traceOf(scenarioWith('client', seed, 200_000, world, config))
-    const taken = rowsOfKind(trace, CONNECT).map((row) => fieldOf(trace, row, 'address'))
+    const taken = eventsOfKind(trace, CONNECT).map((event) => fieldOf(trace, event, 'address'))
     expect(new Set(taken).size).toBe(addresses)
     // A list that is only rotated never has an address twice in a row.
     expect(taken.some((address, n) => address === taken[n - 1])).toBe(true)
@@ -58,8 +58,8 @@ test('attempts within a second of a lookup take the addresses in turn', () =>
     }
     const config = { 'metadata.recovery.strategy': 'none', 'reconnect.backoff.max.ms': 100 }
     const trace = traceOf(scenarioWith('client', seed, 1000, world, config))
-    const rows = rowsOfKind(trace, CONNECT).filter((row) => timeOfRow(trace, row) < 1000)
-    expect(new Set(rows.slice(0, addresses).map((row) => fieldOf(trace, row, 'address'))).size).toBe(addresses)
+    const events = eventsOfKind(trace, CONNECT).filter((event) => timeOf(trace, event) < 1000)
+    expect(new Set(events.slice(0, addresses).map((event) => fieldOf(trace, event, 'address'))).size).toBe(addresses)
   }))
 
 test('a record without metadata fails after message.timeout.ms, and no measure says that a call blocks', () =>
@@ -94,7 +94,7 @@ test('the story, the cause and the parts of the wait say so if, and only if, an 
     const scenario = scenarioWith('client', seed, 20_000, silentCluster(kinds), { 'reconnect.backoff.ms': backoff })
     const run = withLanes(runOf(scenario))
     const [trace, { value }] = [run.traces[0], run.readings[0].metadata]
-    const overtakes = rowsOfKind(trace, CONNECT).filter((row) => timeOfRow(trace, row) < value).length > 1
+    const overtakes = eventsOfKind(trace, CONNECT).filter((event) => timeOf(trace, event) < value).length > 1
     const statements = run.model.statements(trace, scenario, 'metadata')
     const cause = statements.find(({ suspects }) => suspects.includes('reconnect.backoff.ms'))
     expect(toPlainText(cause?.text ?? []).includes('does not wait for a broker')).toBe(overtakes)

@@ -4,13 +4,13 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { setWorld } from '../../../src/base/scenario/edit/edit.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { firstMetadataRow } from '../../../src/labs/shared/client/results/headlineEvent.ts'
+import { firstMetadataEvent } from '../../../src/labs/shared/client/results/headlineEvent.ts'
 import { findProducerIdEvents } from '../../../src/labs/shared/client/results/producerId.ts'
 import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
@@ -24,7 +24,7 @@ const running = { ...presetScenario('two-dead-of-three'), seed: 4, until: 30_000
 const twoDead = setWorld(running, { workload: { kind: 'send', newProducer: true } })
 
 const arrivals = (trace: Trace) =>
-  [firstMetadataRow(trace), findProducerIdEvents(trace).received].map((row) => row >= 0 && timeOfRow(trace, row))
+  [firstMetadataEvent(trace), findProducerIdEvents(trace).received].map((event) => event >= 0 && timeOf(trace, event))
 
 function texts(scenario: Scenario): string[] {
   const run = runOf(scenario)
@@ -69,11 +69,11 @@ test('every event has a sentence and causes', () => {
   fc.assert(
     fc.property(anyNewProducer, (scenario) => {
       const trace = traceOf(scenario)
-      const causes = findProducerIdEvents(trace).steps.flatMap((row) => causesOf(trace, row))
+      const causes = findProducerIdEvents(trace).steps.flatMap((event) => causesOf(trace, event))
       const all = [
         ...texts(scenario),
         ...causes.map(({ description }) => toPlainText(description)),
-        ...Array.from({ length: trace.rows }, (_, row) => sentence(trace, row)),
+        ...Array.from({ length: trace.eventCount }, (_, event) => sentence(trace, event)),
       ]
       expect(all.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
     }),
@@ -124,8 +124,8 @@ test('an ID that arrives with the metadata is not the reason', () => {
 
 test('causes and timers explain a late ID', () => {
   const trace = traceOf(twoDead)
-  const { row = 0 } = firstEventOf(runOf(twoDead), [0]) ?? {}
-  expect(causesOf(trace, row).map(({ description }) => toPlainText(description))).toMatchInlineSnapshot(`
+  const { event = 0 } = firstEventOf(runOf(twoDead), [0]) ?? {}
+  expect(causesOf(trace, event).map(({ description }) => toPlainText(description))).toMatchInlineSnapshot(`
     [
       "The producer gets its producer ID from broker 3 (node 3).",
       "INIT_PRODUCER_ID request 4 to broker 3 (node 3) gets a response.",

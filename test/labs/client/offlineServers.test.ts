@@ -9,13 +9,13 @@ import { updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
-import { editedPreset, latestScenario, rowTexts } from '../../support/run.ts'
+import { editedPreset, eventTexts, latestScenario } from '../../support/run.ts'
 
 const ID = 'claim-127-times-m'
 const slider = inputOf(latestScenario(ID), 'offlineServers')
 const [min, max] = slider.range
 
-const triedIn = (trace): string[] => rowTexts(trace, [CONNECT]).map((text) => text.replace(/^\d+ CONNECT /, ''))
+const triedIn = (trace): string[] => eventTexts(trace, [CONNECT]).map((text) => text.replace(/^\d+ CONNECT /, ''))
 
 test.each(Array.from({ length: max - min + 1 }, (_, n) => min + n))(
   'each variant tries each of %i offline servers once',

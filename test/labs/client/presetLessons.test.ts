@@ -15,7 +15,7 @@ import {
   REFUSED,
   UNREACHABLE,
 } from '../../../src/simulation/client/trace/events.ts'
-import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
+import { eventTexts, presetScenario as of, traceOf, tracesOf } from '../../support/run.ts'
 
 /** When the first metadata arrives in each variant, in ms. Undefined if it does not arrive during the run. */
 const firstMetadata = (scenario: Scenario) =>
@@ -24,7 +24,7 @@ const firstMetadata = (scenario: Scenario) =>
 /** `0-10050 broker 1 setup timeout`: each attempt of a variant, and how it ended. */
 const attempts = (scenario: Scenario, variant: number): string[] => {
   const trace = traceOf(scenario, variant)
-  return connectionAttemptsIn(trace, trace.rows).map(
+  return connectionAttemptsIn(trace, trace.eventCount).map(
     ({ at, end, endAt, name, readyAt }) => `${at}-${end === 'open' ? '' : endAt} ${name} ${readyAt ? 'ready' : end}`,
   )
 }
@@ -46,7 +46,7 @@ describe('refused, unreachable or dropped', () => {
 
   test('each variant fails differently on the same broker, and then tries the other', () => {
     const ends = scenario.variants.map((_, i) =>
-      rowTexts(traceOf(scenario, i), [REFUSED, UNREACHABLE, KERNEL_TIMEOUT], 1),
+      eventTexts(traceOf(scenario, i), [REFUSED, UNREACHABLE, KERNEL_TIMEOUT], 1),
     )
     expect(ends).toEqual([
       ['2 REFUSED broker 1'],
@@ -108,7 +108,7 @@ describe('three addresses, the first one unreachable', () => {
 
   test('2.4.0 stays with the first; 2.6 needs the kernel’s time for the second, and 2.7 its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 131_107, 10_154])
-    const addresses = (variant: number) => rowTexts(traceOf(scenario, variant), [CONNECT], 1)
+    const addresses = (variant: number) => eventTexts(traceOf(scenario, variant), [CONNECT], 1)
     expect(addresses(0)).toEqual(['0 CONNECT broker 1 0', '131051 CONNECT broker 1 0', '262153 CONNECT broker 1 0'])
     expect(addresses(1).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '131101 CONNECT broker 1 1'])
     expect(addresses(2).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '10148 CONNECT broker 1 1'])
@@ -125,11 +125,11 @@ describe('TCP is up, and TLS never ends (G12)', () => {
 
   test('2.7 keeps the stalled connection, and 3.9 closes it after its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 10_156])
-    expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED, CLOSE])).toEqual([
+    expect(eventTexts(traceOf(scenario, 0), [CONNECT, CONNECTED, CLOSE])).toEqual([
       '0 CONNECT broker 1',
       '2 CONNECTED broker 1',
     ])
-    expect(rowTexts(traceOf(scenario, 1), [CONNECT, CLOSE])).toEqual([
+    expect(eventTexts(traceOf(scenario, 1), [CONNECT, CLOSE])).toEqual([
       '0 CONNECT broker 1',
       '10049 CLOSE broker 1',
       '10150 CONNECT broker 2',
@@ -145,7 +145,7 @@ describe('a stale connecting node (G7)', () => {
 
   test('no other node is tried until the kernel or the setup timeout ends the attempt', () => {
     const connects = scenario.variants.map((_, i) =>
-      rowTexts(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
+      eventTexts(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
     )
     // 2.4.0 and the draft continue immediately. 2.6 and 2.7 count the failed attempt as a failed update and wait for
     // retry.backoff.ms.
@@ -167,7 +167,7 @@ describe('a stale connecting node (G7)', () => {
 describe('backoff growth (G14)', () => {
   const waits = (scenario: Scenario, variant: number): number[] => {
     const trace = traceOf(scenario, variant)
-    const all = connectionAttemptsIn(trace, trace.rows)
+    const all = connectionAttemptsIn(trace, trace.eventCount)
     return all.slice(1, 11).map(({ at }, i) => at - (all[i]?.endAt ?? 0))
   }
 
@@ -210,7 +210,7 @@ describe('the draft against what shipped (G23)', () => {
       '30141-40188',
       '40188-',
     ])
-    expect(rowTexts(traceOf(scenario, 2), [CONNECT]).map((row) => row.split(' ')[0])).toEqual([
+    expect(eventTexts(traceOf(scenario, 2), [CONNECT]).map((row) => row.split(' ')[0])).toEqual([
       '0',
       '10148',
       '20296',
@@ -231,7 +231,7 @@ describe('0.8.2 never tries another server (G1)', () => {
   test('it retries the unreachable server, while 0.9 and 2.7 try another', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 204, 10_154])
     const exact = ofWorld('starved', { selectOvershootMs: 0 })
-    expect(rowTexts(traceOf(exact, 0), [CONNECT])).toEqual([
+    expect(eventTexts(traceOf(exact, 0), [CONNECT])).toEqual([
       '100 CONNECT broker 1',
       '127100 CONNECT broker 1',
       '254100 CONNECT broker 1',
@@ -243,7 +243,7 @@ describe('0.8.2 never tries another server (G1)', () => {
   test('it also retries a closed port, every 100 ms', () => {
     const refusing = edit.setUntil(edit.updateFault(scenario, 0, { kind: 'refuse' }), 1000)
     expect(firstMetadata(refusing)[0]).toBeUndefined()
-    expect(rowTexts(traceOf(refusing, 0), [CONNECT]).slice(0, 3)).toEqual([
+    expect(eventTexts(traceOf(refusing, 0), [CONNECT]).slice(0, 3)).toEqual([
       '101 CONNECT broker 1',
       '202 CONNECT broker 1',
       '303 CONNECT broker 1',
@@ -256,7 +256,7 @@ describe('0.9 fans out (G2)', () => {
 
   test('it connects to several within one millisecond, and the healthy server is among them', () => {
     expect(firstMetadata(scenario)).toEqual([204, 127_107, 20_302])
-    expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED]).slice(0, 5)).toEqual([
+    expect(eventTexts(traceOf(scenario, 0), [CONNECT, CONNECTED]).slice(0, 5)).toEqual([
       '101 CONNECT broker 4',
       '101 CONNECT broker 2',
       '101 CONNECT broker 5',
@@ -268,7 +268,7 @@ describe('0.9 fans out (G2)', () => {
   test('2.6 and 2.7 open one connection at a time', () => {
     for (const variant of [1, 2]) {
       const trace = traceOf(scenario, variant)
-      const all = connectionAttemptsIn(trace, trace.rows)
+      const all = connectionAttemptsIn(trace, trace.eventCount)
       for (const [i, { at }] of all.slice(1).entries()) expect(at).toBeGreaterThan(all[i]?.endAt ?? 0)
     }
   })
@@ -277,7 +277,7 @@ describe('0.9 fans out (G2)', () => {
 describe('every known broker has gone (G16)', () => {
   const scenario = of('rebootstrap')
   const rebootstraps = (of: Scenario, variant: number): string[] =>
-    rowTexts(traceOf(of, variant), [METADATA], 1).filter((row) => row.endsWith('rebootstrap'))
+    eventTexts(traceOf(of, variant), [METADATA], 1).filter((row) => row.endsWith('rebootstrap'))
 
   test('3.9 can rebootstrap after refusals, but only 4.0 does after dropped packets', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 11_548, undefined, 301_034])
@@ -292,7 +292,7 @@ describe('every known broker has gone (G16)', () => {
   test('with a backoff of 1 s, both brokers are in backoff after one refusal each', () => {
     const longer = edit.setSetting(scenario, 1, 'reconnect.backoff.ms', 1000)
     expect(rebootstraps(longer, 1)).toEqual(['306 METADATA client rebootstrap'])
-    expect(rowTexts(traceOf(longer, 1), [CONNECT]).slice(0, 3)).toEqual([
+    expect(eventTexts(traceOf(longer, 1), [CONNECT]).slice(0, 3)).toEqual([
       '0 CONNECT broker 1',
       '103 CONNECT broker 2',
       '306 CONNECT broker 3',
@@ -325,7 +325,7 @@ describe('a rolling restart', () => {
   test('after dropped packets it is found by the kernel’s next SYN', () => {
     const silent = edit.addFault(scenario, { at: 15_000, until: 25_000, kind: 'black hole', node: 0, on: true })
     const trace = traceOf(silent, 0)
-    const back = connectionAttemptsIn(trace, trace.rows).filter(
+    const back = connectionAttemptsIn(trace, trace.eventCount).filter(
       ({ name, readyAt }) => name === 'broker 1' && readyAt,
     )[1]
     expect(back?.synsLost).toBeGreaterThan(0)

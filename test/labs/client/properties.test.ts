@@ -6,12 +6,13 @@ import { FAULT, kinds } from '../../../src/base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldAt,
   fieldOf,
   kindOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../src/base/core/trace/trace.ts'
 import { word } from '../../../src/base/core/trace/words.ts'
 import { normalizeFault } from '../../../src/base/scenario/faultFields.ts'
@@ -50,7 +51,7 @@ const DISCONNECTS: readonly number[] = [KERNEL_TIMEOUT, REFUSED, UNREACHABLE, DR
 const LAB = { lab: 'client' }
 
 /** Enough events to check a property, and few enough for hundreds of runs. */
-const ROWS = 3_000
+const EVENTS = 3_000
 
 /** A network fault during heavy traffic. */
 const near = fc
@@ -107,7 +108,7 @@ function runsOf(scenario: Scenario) {
   const runs =
     knownRuns.get(key) ??
     scenario.variants.map((_, variant) => {
-      const input = clientInputOf(scenario, variant, ROWS)
+      const input = clientInputOf(scenario, variant, EVENTS)
       return { trace: run(input).trace, world: input.world }
     })
   knownRuns.set(key, runs)
@@ -124,14 +125,14 @@ function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientS
   )
 }
 
-function rowsOf(trace: Trace): number[] {
-  return Array.from({ length: trace.rows }, (_, row) => row)
+function eventsOf(trace: Trace): EventIndex[] {
+  return Array.from({ length: trace.eventCount }, (_, event) => event)
 }
 
 test('the same scenario gives the same trace twice', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const input of runInputsOf(scenario, ROWS)) expect(run(input).trace.digest).toBe(run(input).trace.digest)
+      for (const input of runInputsOf(scenario, EVENTS)) expect(run(input).trace.digest).toBe(run(input).trace.digest)
     }),
     { numRuns: sampledRuns(40) },
   )
@@ -140,7 +141,7 @@ test('the same scenario gives the same trace twice', () => {
 test('a run done in slices is the run done at once', () => {
   fc.assert(
     fc.property(anyClientScenario, fc.integer({ min: 1, max: 700 }), (scenario, slice) => {
-      for (const input of runInputsOf(scenario, ROWS)) {
+      for (const input of runInputsOf(scenario, EVENTS)) {
         const sliced = beginRun(input)
         while (!sliced.advance(slice));
         expect(sliced.finish().trace.digest).toBe(run(input).trace.digest)
@@ -152,22 +153,22 @@ test('a run done in slices is the run done at once', () => {
 
 test('time never runs backwards, and no effect comes before its cause', () => {
   // Calling expect for each event would take most of the test's time.
-  const isBroken = (trace: Trace, row: number): boolean =>
-    (row > 0 && timeOfRow(trace, row) < timeOfRow(trace, row - 1)) ||
-    !(causeOf(trace, row) < row) ||
-    !(armedByOf(trace, row) < row)
-  always((trace) => expect(rowsOf(trace).find((row) => isBroken(trace, row))).toBeUndefined())
+  const isBroken = (trace: Trace, event: EventIndex): boolean =>
+    (event > 0 && timeOf(trace, event) < timeOf(trace, event - 1)) ||
+    !(causeOf(trace, event) < event) ||
+    !(armedByOf(trace, event) < event)
+  always((trace) => expect(eventsOf(trace).find((event) => isBroken(trace, event))).toBeUndefined())
 })
 
 test('the states of a connection follow one another without a gap', () => {
   always((trace) => {
     const state = new Map<number, number>()
-    for (const row of rowsOf(trace)) {
-      if (kindOf(trace, row) !== STATE) continue
-      const connection = subjectOf(trace, row)
+    for (const event of eventsOf(trace)) {
+      if (kindOf(trace, event) !== STATE) continue
+      const connection = subjectOf(trace, event)
       const before = state.get(connection)
-      if (before !== undefined) expect(fieldOf(trace, row, 'from')).toBe(before)
-      state.set(connection, fieldOf(trace, row, 'to'))
+      if (before !== undefined) expect(fieldOf(trace, event, 'from')).toBe(before)
+      state.set(connection, fieldOf(trace, event, 'to'))
     }
   })
 })
@@ -175,12 +176,12 @@ test('the states of a connection follow one another without a gap', () => {
 test('a client has one socket to a node at a time', () => {
   always((trace) => {
     const open = new Set<number>()
-    for (const row of rowsOf(trace)) {
-      const connection = subjectOf(trace, row)
-      if (kindOf(trace, row) === CONNECT) {
+    for (const event of eventsOf(trace)) {
+      const connection = subjectOf(trace, event)
+      if (kindOf(trace, event) === CONNECT) {
         expect(open.has(connection)).toBe(false)
         open.add(connection)
-      } else if (kindOf(trace, row) === CLOSE || DISCONNECTS.includes(kindOf(trace, row))) {
+      } else if (kindOf(trace, event) === CLOSE || DISCONNECTS.includes(kindOf(trace, event))) {
         open.delete(connection)
       }
     }
@@ -191,15 +192,15 @@ test('a select returns when it said, or earlier; a consumer or Sender may sleep 
   always((trace, world) => {
     const sleeps = world.apiCall?.client === 'consumer'
     let wakesAt = 0
-    for (const row of rowsOf(trace)) {
-      if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 'retryAt'))
+    for (const event of eventsOf(trace)) {
+      if (sleeps && kindOf(trace, event) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, event, 'retryAt'))
       // Nothing polls until the next call is due.
-      if (world.apiCall?.consumer?.calls.some(({ at }) => at === timeOfRow(trace, row)))
-        wakesAt = Math.max(wakesAt, timeOfRow(trace, row))
-      if (kindOf(trace, row) === SLEEP) wakesAt = timeOfRow(trace, row) + fieldOf(trace, row, 'duration')
-      if (kindOf(trace, row) !== POLL) continue
-      expect(timeOfRow(trace, row)).toBeLessThanOrEqual(wakesAt)
-      wakesAt = fieldOf(trace, row, 'wakesAt')
+      if (world.apiCall?.consumer?.calls.some(({ at }) => at === timeOf(trace, event)))
+        wakesAt = Math.max(wakesAt, timeOf(trace, event))
+      if (kindOf(trace, event) === SLEEP) wakesAt = timeOf(trace, event) + fieldOf(trace, event, 'duration')
+      if (kindOf(trace, event) !== POLL) continue
+      expect(timeOf(trace, event)).toBeLessThanOrEqual(wakesAt)
+      wakesAt = fieldOf(trace, event, 'wakesAt')
     }
   })
 })
@@ -216,21 +217,22 @@ type Socket = {
 const freshSocket = (): Socket => ({ isOpen: true, tcpUp: false, syns: 0, halves: new Map() })
 
 /** Calls `law` for each socket event, before applying the event to the socket state. */
-function socketRows(trace: Trace, law: (socket: Socket, what: number, row: number) => void): void {
+function socketEvents(trace: Trace, law: (socket: Socket, what: number, event: EventIndex) => void): void {
   const sockets = new Map<number, Socket>()
-  const half = (row: number, field: number) => (fieldAt(trace, row, field) === word('request') ? 'request' : 'answer')
-  for (const row of rowsOf(trace)) {
-    const what = kindOf(trace, row)
-    const subject = subjectOf(trace, row)
+  const half = (event: EventIndex, field: number) =>
+    fieldAt(trace, event, field) === word('request') ? 'request' : 'answer'
+  for (const event of eventsOf(trace)) {
+    const what = kindOf(trace, event)
+    const subject = subjectOf(trace, event)
     if (what === CONNECT) sockets.set(subject, freshSocket())
     const socket = sockets.get(subject)
     if (!socket) continue
-    law(socket, what, row)
-    const correlation = fieldAt(trace, row, 1)
+    law(socket, what, event)
+    const correlation = fieldAt(trace, event, 1)
     if (what === SYN) socket.syns += 1
     else if (what === CONNECTED) socket.tcpUp = true
     else if (what === SEND) socket.halves.set(`request ${correlation}`, 'sent')
-    else if (what === LOST) socket.halves.set(`${half(row, 2)} ${correlation}`, 'lost')
+    else if (what === LOST) socket.halves.set(`${half(event, 2)} ${correlation}`, 'lost')
     else if (what === REACHED) socket.halves.set(`request ${correlation}`, 'arrived')
     else if (what === RECEIVE) socket.halves.set(`answer ${correlation}`, 'arrived')
     else if (what === CLOSE || DISCONNECTS.includes(what)) socket.isOpen = false
@@ -244,24 +246,24 @@ const wire = [CONNECTED, SEND, REACHED, LOST, RETRANSMIT, RECEIVE]
 
 test('nothing arrives, is lost or is sent again on a connection that is closed, nor before TCP is up', () => {
   onWire((trace) =>
-    socketRows(trace, ({ isOpen, tcpUp, syns }, what, row) => {
-      if (wire.includes(what)) expect(isOpen, `row ${row}`).toBe(true)
-      if (wire.includes(what) && what !== CONNECTED) expect(tcpUp, `row ${row}`).toBe(true)
+    socketEvents(trace, ({ isOpen, tcpUp, syns }, what, event) => {
+      if (wire.includes(what)) expect(isOpen, `event ${event}`).toBe(true)
+      if (wire.includes(what) && what !== CONNECTED) expect(tcpUp, `event ${event}`).toBe(true)
       if (what === CONNECTED) expect(syns).toBeGreaterThan(0)
-      if (what === SYN) expect(isOpen && !tcpUp, `row ${row}`).toBe(true)
+      if (what === SYN) expect(isOpen && !tcpUp, `event ${event}`).toBe(true)
     }),
   )
 })
 
 test('an answer comes once, after its request reached the broker, and a request reaches it once, after it was sent', () => {
   onWire((trace) =>
-    socketRows(trace, ({ halves }, what, row) => {
-      const correlation = fieldAt(trace, row, 1)
+    socketEvents(trace, ({ halves }, what, event) => {
+      const correlation = fieldAt(trace, event, 1)
       const [request, answer] = [halves.get(`request ${correlation}`), halves.get(`answer ${correlation}`)]
-      if (what === REACHED) expect(['sent', 'lost'], `row ${row}`).toContain(request)
+      if (what === REACHED) expect(['sent', 'lost'], `event ${event}`).toContain(request)
       if (what !== RECEIVE) return
-      expect(request, `row ${row}`).toBe('arrived')
-      expect(answer, `row ${row}`).not.toBe('arrived')
+      expect(request, `event ${event}`).toBe('arrived')
+      expect(answer, `event ${event}`).not.toBe('arrived')
     }),
   )
 })
@@ -269,15 +271,15 @@ test('an answer comes once, after its request reached the broker, and a request 
 test('a lost message arrives only after a retransmission', () => {
   onWire((trace) => {
     const again = new Set<string>()
-    socketRows(trace, ({ halves }, what, row) => {
-      const correlation = fieldAt(trace, row, 1)
+    socketEvents(trace, ({ halves }, what, event) => {
+      const correlation = fieldAt(trace, event, 1)
       if (what === RETRANSMIT) {
-        expect(halves.size, `row ${row}`).toBeGreaterThan(0)
-        again.add(`${subjectOf(trace, row)} ${correlation}`)
+        expect(halves.size, `event ${event}`).toBeGreaterThan(0)
+        again.add(`${subjectOf(trace, event)} ${correlation}`)
       }
       const half = { [REACHED]: 'request', [RECEIVE]: 'answer' }[what]
       if (half && halves.get(`${half} ${correlation}`) === 'lost')
-        expect(again.has(`${subjectOf(trace, row)} ${correlation}`), `row ${row}`).toBe(true)
+        expect(again.has(`${subjectOf(trace, event)} ${correlation}`), `event ${event}`).toBe(true)
     })
   })
 })
@@ -288,15 +290,15 @@ test('nothing crosses faster than its link', () => {
     const out = Math.min(...conditions.map(({ latencyOut }) => latencyOut))
     const back = Math.min(...conditions.map(({ latencyBack }) => latencyBack))
     const at = new Map<string, number>()
-    const since = (what: number, row: number, id: number | string) =>
-      timeOfRow(trace, row) - (at.get(`${subjectOf(trace, row)} ${what} ${id}`) ?? Number.NaN)
-    socketRows(trace, (_, what, row) => {
-      const id = what === CONNECT ? '' : fieldAt(trace, row, 1)
+    const since = (what: number, event: EventIndex, id: number | string) =>
+      timeOf(trace, event) - (at.get(`${subjectOf(trace, event)} ${what} ${id}`) ?? Number.NaN)
+    socketEvents(trace, (_, what, event) => {
+      const id = what === CONNECT ? '' : fieldAt(trace, event, 1)
       if ([CONNECT, SEND, REACHED].includes(what))
-        at.set(`${subjectOf(trace, row)} ${what} ${id}`, timeOfRow(trace, row))
-      if (what === CONNECTED) expect(since(CONNECT, row, '')).toBeGreaterThanOrEqual(out + back)
-      if (what === REACHED) expect(since(SEND, row, id), `row ${row}`).toBeGreaterThanOrEqual(out)
-      if (what === RECEIVE) expect(since(REACHED, row, id), `row ${row}`).toBeGreaterThanOrEqual(back)
+        at.set(`${subjectOf(trace, event)} ${what} ${id}`, timeOf(trace, event))
+      if (what === CONNECTED) expect(since(CONNECT, event, '')).toBeGreaterThanOrEqual(out + back)
+      if (what === REACHED) expect(since(SEND, event, id), `event ${event}`).toBeGreaterThanOrEqual(out)
+      if (what === RECEIVE) expect(since(REACHED, event, id), `event ${event}`).toBeGreaterThanOrEqual(back)
     })
   })
 })
@@ -305,34 +307,34 @@ test('a connection that a firewall forgot delivers nothing any more', () => {
   onWire((trace, { hosts }) => {
     const upAt = new Map<number, number>()
     const address = new Map<number, number>()
-    socketRows(trace, (_, what, row) => {
-      const subject = subjectOf(trace, row)
-      if (what === CONNECT) address.set(subject, fieldOf(trace, row, 'address'))
-      if (what === CONNECTED) upAt.set(subject, timeOfRow(trace, row))
+    socketEvents(trace, (_, what, event) => {
+      const subject = subjectOf(trace, event)
+      if (what === CONNECT) address.set(subject, fieldOf(trace, event, 'address'))
+      if (what === CONNECTED) upAt.set(subject, timeOf(trace, event))
       if (what !== REACHED && what !== RECEIVE) return
       const forgotten = hosts[trace.subjects[subject]?.host ?? -1]?.resets.find(
         (reset) =>
           reset.what === 'forgotten by the path' &&
           (reset.address ?? address.get(subject)) === address.get(subject) &&
           reset.at > (upAt.get(subject) ?? 0) &&
-          reset.at <= timeOfRow(trace, row),
+          reset.at <= timeOf(trace, event),
       )
-      expect(forgotten, `row ${row}`).toBeUndefined()
+      expect(forgotten, `event ${event}`).toBeUndefined()
     })
   })
 })
 
 test('each loss has a fault as its cause', () => {
   onWire((trace) =>
-    socketRows(trace, (_, what, row) => {
-      if (what === LOST) expect(kindOf(trace, causeOf(trace, row)), `row ${row}`).toBe(FAULT)
+    socketEvents(trace, (_, what, event) => {
+      if (what === LOST) expect(kindOf(trace, causeOf(trace, event)), `event ${event}`).toBe(FAULT)
     }),
   )
 })
 
 test('the random runs have enough network events of each kind to test the properties', () => {
   const counts = new Map<number, number>()
-  onWire((trace) => socketRows(trace, (_, what) => void counts.set(what, (counts.get(what) ?? 0) + 1)))
+  onWire((trace) => socketEvents(trace, (_, what) => void counts.set(what, (counts.get(what) ?? 0) + 1)))
   for (const what of [...wire, SYN, DROPPED])
     expect(counts.get(what) ?? 0, kinds[what]?.name).toBeGreaterThan(sampledRuns(50))
 })

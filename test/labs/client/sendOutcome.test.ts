@@ -11,7 +11,7 @@ import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
 import { cellOf } from '../../../src/analysis/results/table.ts'
-import { hasKind, rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, hasKind } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { symptomOf } from '../../../src/labs/shared/client/events/symptoms.ts'
 import { UNBLOCKED } from '../../../src/simulation/client/trace/events.ts'
@@ -32,16 +32,16 @@ const LABS = ['client', 'requests']
 /** What the page and the exports say about a variant. */
 function textOf(run: Run, variant: number): string {
   const trace = run.traces[variant]
-  const ends = rowsOfKind(trace, UNBLOCKED, CALLBACK, THREW).slice(0, 50)
+  const ends = eventsOfKind(trace, UNBLOCKED, CALLBACK, THREW).slice(0, 50)
   const card = clusterIn(run.scenario, variant).nodes[0].cardAt(trace.until)
   const { blocked } = run.readings[variant]
   return [
     blocked && stateReading(run.scenario, blocked, '#'),
-    blocked && !hasKind(trace, blocked.row, THREW) && `${blocked.name} ${cellOf(run, variant, 'blocked').value}`,
+    blocked && !hasKind(trace, blocked.event, THREW) && `${blocked.name} ${cellOf(run, variant, 'blocked').value}`,
     ...otherOutcomesOf(run, variant).map(({ words }) => words.join('')),
-    ...ends.flatMap((row) => [symptomOf(trace, row), run.model.events.sentence(trace, row)]),
+    ...ends.flatMap((event) => [symptomOf(trace, event), run.model.events.sentence(trace, event)]),
     JSON.stringify([card.sections.map(({ rows }) => rows.map(({ text }) => text)), reportOf(run).variants[variant]]),
-    JSON.stringify(ends.map((row) => milestonesIn(withLanes(run), variant).ofRow(row))),
+    JSON.stringify(ends.map((event) => milestonesIn(withLanes(run), variant).ofEvent(event))),
   ].join('\n')
 }
 
@@ -49,7 +49,7 @@ function expectTrueTexts(run: Run): void {
   for (const [variant, trace] of run.traces.entries()) {
     const text = textOf(run, variant)
     expect(text.match(FAILS)).toBeNull()
-    if (rowsOfKind(trace, THREW).length === 0) expect(text.match(THROWS)).toBeNull()
+    if (eventsOfKind(trace, THREW).length === 0) expect(text.match(THROWS)).toBeNull()
   }
 }
 

@@ -10,7 +10,7 @@ import { presetScenario, traceOf } from '../../support/run.ts'
 
 const sentences = (scenario: Scenario): string[] => {
   const trace = traceOf(scenario)
-  return Array.from({ length: trace.rows }, (_, row) => sentence(trace, row))
+  return Array.from({ length: trace.eventCount }, (_, event) => sentence(trace, event))
 }
 
 /** A 3.9 client requests metadata from one broker that has this fault. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { armedByOf, hasRule, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { armedByOf, eventsOfKind, hasRule, timeOf } from '../../../src/base/core/trace/trace.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { HEARTBEAT_EXPIRED, PROCESS } from '../../../src/simulation/cluster/trace/events.ts'
@@ -13,7 +13,7 @@ const SESSION = 'broker.session.timeout.ms'
 const cut = { kind: 'cut controller', at: 5000 }
 
 const waitsIn = ({ trace }) =>
-  rowsOfKind(trace, HEARTBEAT_EXPIRED).map((row) => timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row)))
+  eventsOfKind(trace, HEARTBEAT_EXPIRED).map((event) => timeOf(trace, event) - timeOf(trace, armedByOf(trace, event)))
 const expiriesOf = (scenario, id) =>
   expectTimerLaws(scenario).groups[0].periods.filter(({ timer, end }) => timer === id && end === 'expired')
 
@@ -70,7 +70,7 @@ test.each(seeds(sampledRuns(10)))('seed %i: a controlled shutdown waits for a co
     workload: { controllers: 1, recordEvery: 5000 },
     faults: [{ kind, at: 4000, ...(isBack && { until: at + below(250_000) }) }, fault('shut down', 0, at)],
   })
-  const [, exit] = rowsOfKind(trace, PROCESS)
+  const [, exit] = eventsOfKind(trace, PROCESS)
   expect(hasRule(trace, exit, SHUTDOWN_TIMEOUT)).toBe(!isBack)
   expect(expiriesOf(scenario, 'controlled-shutdown').map(({ endedAt }) => endedAt)).toEqual(
     isBack ? [] : [at + 300_000],

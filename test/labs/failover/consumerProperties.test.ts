@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, kindOf, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { readRun } from '../../../src/labs/failover/consumers/results/readRun.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
@@ -18,13 +18,13 @@ function deliveriesAboveHighWatermark({ trace, records, input }) {
   const batches = groupBy(records, ({ batch }) => batch)
   const logs = input.assignments.map((_, partition) => indexLogs(trace, partition))
   const highest = logs.map(() => 0)
-  return rowsOfKind(trace, HIGH_WATERMARK, DELIVERED).filter((row) => {
-    const partition = fieldOf(trace, row, 'partition')
-    if (kindOf(trace, row) === DELIVERED) return fieldOf(trace, row, 'to') > highest[partition]
-    const log = batchesOf(logs[partition]?.(subjectAt(trace, row).host, timeOfRow(trace, row)))
+  return eventsOfKind(trace, HIGH_WATERMARK, DELIVERED).filter((event) => {
+    const partition = fieldOf(trace, event, 'partition')
+    if (kindOf(trace, event) === DELIVERED) return fieldOf(trace, event, 'to') > highest[partition]
+    const log = batchesOf(logs[partition]?.(subjectAt(trace, event).host, timeOf(trace, event)))
     highest[partition] = Math.max(
       highest[partition],
-      log.slice(0, fieldOf(trace, row, 'offset')).flatMap((batch) => batches.get(batch)).length,
+      log.slice(0, fieldOf(trace, event, 'offset')).flatMap((batch) => batches.get(batch)).length,
     )
     return false
   })
@@ -37,19 +37,19 @@ test.each(seeds(Number(process.env.CONSUMER_CASES ?? sampledRuns(60))))('scenari
   expect(deliveriesAboveHighWatermark(read)).toEqual([])
   const unread = read.stored
     .flat()
-    .filter(({ record, row }) => row < 0 && timeOfRow(trace, record.ended) < trace.until - 5000)
+    .filter(({ record, event }) => event < 0 && timeOf(trace, record.ended) < trace.until - 5000)
   expect(unread.length, JSON.stringify(scenario)).toBe(0)
   expect(trace.totals.isGroupChanging, JSON.stringify(scenario)).toBe(0)
 
   const wait = model.waits(trace, scenario, 0).find(({ measure }) => measure === 'readGap')
   if (wait) expect(wait.parts.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(readings.readGap.value)
   const texts = [
-    ...[...Array(trace.rows).keys()]
-      .filter((row) => subjectAt(trace, row).kind === 'node')
-      .map((row) => model.events.sentence(trace, row) || 'undefined'),
-    ...Object.entries(readings).map(([id, { row }]) => [
+    ...[...Array(trace.eventCount).keys()]
+      .filter((event) => subjectAt(trace, event).kind === 'node')
+      .map((event) => model.events.sentence(trace, event) || 'undefined'),
+    ...Object.entries(readings).map(([id, { event }]) => [
       model.statements(trace, scenario, id),
-      row > 0 && model.events.causes(trace, row, scenario, 0),
+      event > 0 && model.events.causes(trace, event, scenario, 0),
     ]),
     [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)].map(
       ({ labels }) => labels,

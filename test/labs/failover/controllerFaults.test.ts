@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
-import { rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { describeFault } from '../../../src/base/scenario/faultTexts.ts'
 import { realFailover } from '../../../src/entry/cli/confirm/failover.ts'
 import { listRealRunObstacles } from '../../../src/entry/cli/confirm/obstacles.ts'
@@ -39,9 +39,9 @@ test('writes continue without a controller', () => {
 test('a broker that is killed with the controller is fenced a whole session after the election', () => {
   const { sessions, trace, scenario, readings } = run({ workload: ELECTION, faults: [fault('kill', 0, 5000), kill()] })
   expect(sessions('fenced')).toEqual([16_001])
-  expect(rowsOfKind(trace, FAULT).map((row) => subjectAt(trace, row).kind)).toEqual(['broker', 'controller'])
-  const causes = model.events.causes(trace, readings.outage.row, scenario, 0)
-  expect(causes.map(({ row }) => model.events.sentence(trace, row))).toContain('A controller is killed.')
+  expect(eventsOfKind(trace, FAULT).map((event) => subjectAt(trace, event).kind)).toEqual(['broker', 'controller'])
+  const causes = model.events.causes(trace, readings.outage.event, scenario, 0)
+  expect(causes.map(({ event }) => model.events.sentence(trace, event))).toContain('A controller is killed.')
 })
 
 test.each([
@@ -99,8 +99,8 @@ test('a run ends early only after the fault of a controller', () => {
   const scenario = scenarioOf({ until: 300_000, faults: [kill({ at: 60_000 })] })
   const input = model.compile(scenario, 0)
   const { trace } = runToEnd(simulateFailover(input, scenario.until, true))
-  expect(rowsOfKind(trace, QUORUM)).toHaveLength(2)
-  expect(timeOfRow(trace, trace.rows - 1)).toBeLessThan(80_000)
+  expect(eventsOfKind(trace, QUORUM)).toHaveLength(2)
+  expect(timeOf(trace, trace.eventCount - 1)).toBeLessThan(80_000)
 })
 
 test('a link keeps the controller', () => {

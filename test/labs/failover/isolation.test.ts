@@ -2,7 +2,7 @@
 
 import '../../support/smallReview.ts'
 import { expect, test } from 'vitest'
-import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, hasRule, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { APPENDED } from '../../../src/simulation/client/trace/producerEvents.ts'
@@ -32,9 +32,9 @@ test.each(seeds(sampledRuns(150)))('case %i: with acks=all and a minimum ISR of 
     faults: [isolation, ...faults],
   })
   expect(values.lost).toBe(0)
-  const contacts = rowsOfKind(trace, HEARTBEAT, ROLE, COPIED)
-    .filter((row) => subjectAt(trace, row).host === 0)
-    .map((row) => timeOfRow(trace, row))
+  const contacts = eventsOfKind(trace, HEARTBEAT, ROLE, COPIED)
+    .filter((event) => subjectAt(trace, event).host === 0)
+    .map((event) => timeOf(trace, event))
   expect(contacts.filter((at) => isolation.at < at && at < isolation.until)).toEqual([])
 })
 
@@ -78,9 +78,9 @@ const withShortLag = (kafka, config = {}, world = {}) =>
   })
 
 const appendTimesOf = (trace, broker) =>
-  rowsOfKind(trace, APPENDED)
-    .filter((row) => subjectAt(trace, row).host === broker)
-    .map((row) => timeOfRow(trace, row))
+  eventsOfKind(trace, APPENDED)
+    .filter((event) => subjectAt(trace, event).host === broker)
+    .map((event) => timeOf(trace, event))
 
 test.each(seeds(sampledRuns(60)))('case %i: up to Kafka 2.6, the appends end with the check of the ISR', (seed) => {
   const { below, pick } = dice(seed)
@@ -115,8 +115,8 @@ test('a leader that still has its session shrinks the ISR when it reaches ZooKee
   const { values, trace } = withShortLag('2.6', { 'zookeeper.session.timeout.ms': 40_000 }, { faults })
   expect(values).toMatchObject({ lost: 0, failed: 0 })
   expect(values.outage).toBeGreaterThan(3000)
-  const shrinks = rowsOfKind(trace, PARTITION).filter((row) => hasRule(trace, row, SHRINK_RESUMES))
-  expect(shrinks.map((row) => timeOfRow(trace, row) >= 28_000)).toEqual([true])
+  const shrinks = eventsOfKind(trace, PARTITION).filter((event) => hasRule(trace, event, SHRINK_RESUMES))
+  expect(shrinks.map((event) => timeOf(trace, event) >= 28_000)).toEqual([true])
 })
 
 test('a leader that waits for ZooKeeper blocks fetches too, so a consumer finds the new leader after its request timeout', () => {
@@ -138,6 +138,6 @@ test.each(seeds(sampledRuns(60)))(
     const world = { faults: [fault('isolate', 0, at, until)] }
     const { trace, lost } = runFile({ lab: 'failover', seed, until: until + 20_000, world, variants: [variant] })
     // The broker needs up to 2.4 s to learn of its successor, and the producer then asks for metadata.
-    expect(timeOfRow(trace, lost.at(-1))).toBeLessThan(until + 4000)
+    expect(timeOf(trace, lost.at(-1))).toBeLessThan(until + 4000)
   },
 )

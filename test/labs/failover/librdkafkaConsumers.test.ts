@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
 import { memoize } from '../../../src/base/core/memoize.ts'
-import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind } from '../../../src/base/core/trace/trace.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { groupKinds } from '../../../src/labs/failover/consumerFaults.ts'
 import { compileWithGroup } from '../../../src/labs/failover/consumers/compile.ts'
@@ -114,7 +114,7 @@ test.each(cases)(
 
 test.each(seeds(sampledRuns(12)))('a group without faults loses no session: %d', (seed) => {
   const { trace } = observe(scenarioOf(seed, { hasFaults: false }).scenario)
-  expect(rowsOfKind(trace, LOST, REMOVED)).toEqual([])
+  expect(eventsOfKind(trace, LOST, REMOVED)).toEqual([])
 })
 
 test.each(cases.slice(0, sampledRuns(8)))(

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { statedCostsOf } from '../../../src/analysis/causes/statedCosts.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { STATE } from '../../../src/simulation/group/trace/events.ts'
@@ -68,10 +68,10 @@ test('a cooperative member joins during a long batch, so the others take over a 
     scenarioOf(faults, { 'partition.assignment.strategy': 'cooperative-sticky' }, workload),
     { extend: false },
   )
-  const [rebalance] = rowsOfKind(traces[0], STATE).filter(
-    (row) => wordAt(traces[0], row, 'state') === 'CompletingRebalance',
+  const [rebalance] = eventsOfKind(traces[0], STATE).filter(
+    (event) => wordAt(traces[0], event, 'state') === 'CompletingRebalance',
   )
-  expect(timeOfRow(traces[0], rebalance)).toBeLessThan(14_000)
+  expect(timeOf(traces[0], rebalance)).toBeLessThan(14_000)
   expect(readings[0].rebalances.value).toBe(1)
 })
 

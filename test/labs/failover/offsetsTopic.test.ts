@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind } from '../../../src/base/core/trace/trace.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { lacksOffsetsTopic } from '../../../src/labs/failover/scenario/offsetsTopic.ts'
 import { DELIVERED } from '../../../src/simulation/cluster/trace/consumerEvents.ts'
@@ -29,7 +29,7 @@ test.each(seeds(sampledRuns(40)))('seed %i: a group reads unless a stated factor
     workload: { consumers: 1 + below(3), partitions: 1 + below(3), recordEvery: 1000 },
     faults: pick([[], [fault('kill', 0, 3000, 5000)], [{ kind: 'restart consumers', at: 3000 }]]),
   })
-  expect(rowsOfKind(trace, DELIVERED).length === 0).toBe(factor > nodes)
+  expect(eventsOfKind(trace, DELIVERED).length === 0).toBe(factor > nodes)
   expect(String(library.run(scenario).caveats).includes('cannot create the offsets topic')).toBe(factor > nodes)
   expect(values.failed).toBe(0)
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, kindOf, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts'
@@ -13,11 +13,11 @@ import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, seeds } from './random.ts'
 import { fault, run } from './run.ts'
 
-/** The rows of a kind for a partition. */
-const rowsIn = (trace, partition, ...of) =>
+/** The events of a kind for a partition. */
+const eventsIn = (trace, partition, ...of) =>
   of
-    .flatMap((kind) => rowsOfKind(trace, kind))
-    .filter((row) => fieldOf(trace, row, 'partition') === partition)
+    .flatMap((kind) => eventsOfKind(trace, kind))
+    .filter((event) => fieldOf(trace, event, 'partition') === partition)
     .sort((a, b) => a - b)
 
 /** More brokers in zones, and controllers that fail too. */
@@ -57,21 +57,21 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
     if (!input.producer.config.acknowledged) return expect(records.length).toBeGreaterThan(0)
     for (const [partition, replicas] of input.assignments.entries()) {
       const logAt = indexLogs(trace, partition)
-      const appends = rowsIn(trace, partition, APPENDED, KNOWN_AGAIN)
-      const changes = rowsIn(trace, partition, ROLE, PARTITION)
+      const appends = eventsIn(trace, partition, APPENDED, KNOWN_AGAIN)
+      const changes = eventsIn(trace, partition, ROLE, PARTITION)
       for (const { batch, ended } of records.filter((each) => each.isAcknowledged && each.partition === partition)) {
-        const own = appends.filter((row) => row < ended && fieldOf(trace, row, 'batch') === batch)
+        const own = appends.filter((event) => event < ended && fieldOf(trace, event, 'batch') === batch)
         expect(own).not.toEqual([])
         if (!input.config.waitsForIsr) continue
         // At some point between the append and the response, a whole ISR of the minimum size has the batch.
-        const holds = (broker, row) => batchesOf(logAt(broker, timeOfRow(trace, row))).includes(batch)
-        const isOf = (row) =>
-          kindOf(trace, row) === PARTITION || subjectAt(trace, row).host === subjectAt(trace, own.at(-1)).host
-        const known = changes.filter((row) => row < ended && isOf(row))
-        const before = known.findLast((row) => row < own[0] && kindOf(trace, row) === ROLE) ?? -1
+        const holds = (broker, event) => batchesOf(logAt(broker, timeOf(trace, event))).includes(batch)
+        const isOf = (event) =>
+          kindOf(trace, event) === PARTITION || subjectAt(trace, event).host === subjectAt(trace, own.at(-1)).host
+        const known = changes.filter((event) => event < ended && isOf(event))
+        const before = known.findLast((event) => event < own[0] && kindOf(trace, event) === ROLE) ?? -1
         const isrs = [
           ...(before < 0 ? [replicas] : []),
-          ...known.filter((row) => row >= before).map((row) => fromBits(fieldOf(trace, row, 'isr'))),
+          ...known.filter((event) => event >= before).map((event) => fromBits(fieldOf(trace, event, 'isr'))),
         ]
         const least = Math.min(input.config.minIsr, replicas.length)
         expect(isrs.some((isr) => isr.length >= least && isr.every((broker) => holds(broker, ended)))).toBe(true)
@@ -82,14 +82,14 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
   test('the measures equal what is in the logs at the end', () => {
     const { trace, input, records, values } = result()
     const batches = input.assignments.flatMap((replicas, partition) => {
-      const leaders = rowsIn(trace, partition, PARTITION).map((row) => fieldOf(trace, row, 'leader'))
+      const leaders = eventsIn(trace, partition, PARTITION).map((event) => fieldOf(trace, event, 'leader'))
       return batchesOf(
         indexLogs(trace, partition)(leaders.findLast((each) => each !== NO_LEADER) ?? replicas[0], trace.until),
       )
     })
     const copiesOf = ({ batch }) => batches.filter((each) => each === batch).length
     const isSettled = ({ ended }) =>
-      input.producer.config.acknowledged || timeOfRow(trace, ended) < trace.until - input.latency - 1
+      input.producer.config.acknowledged || timeOf(trace, ended) < trace.until - input.latency - 1
     const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
     expect(values).toMatchObject({
       lost: records.filter((each) => each.isAcknowledged && isSettled(each) && copiesOf(each) === 0).length,
@@ -107,12 +107,12 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
       expect([outage.from, ...parts.map(({ to }) => to)]).toEqual([...parts.map(({ from }) => from), outage.to])
     }
     const lanes = [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)]
-    const drawn = lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => [...row].filter((each) => each >= 0)))
-    for (const row of new Set([...drawn, ...seeds(20).map((n) => Math.floor((n * trace.rows) / 21))])) {
+    const drawn = lanes.flatMap(({ tracks }) => tracks.flatMap(({ event }) => [...event].filter((each) => each >= 0)))
+    for (const event of new Set([...drawn, ...seeds(20).map((n) => Math.floor((n * trace.eventCount) / 21))])) {
       const texts = [
-        model.events.sentence(trace, row),
-        model.events.causes(trace, row, scenario, 0),
-        model.events.decided(trace, row, scenario, 0),
+        model.events.sentence(trace, event),
+        model.events.causes(trace, event, scenario, 0),
+        model.events.decided(trace, event, scenario, 0),
       ]
       expect(texts[0]).toMatch(/^\S.*\.$/)
       expect(JSON.stringify(texts)).not.toMatch(/undefined|NaN/)

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { resultWithConsumers } from '../../../src/entry/cli/confirm/consumers.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { finalLogOf } from '../../../src/labs/failover/trace/rows.ts'
@@ -32,9 +32,9 @@ test.each(seeds(sampledRuns(60)))('case %i: reads stop from one first delivery o
   })
   const log = finalLogOf(trace, 0).flatMap((batch) => records.filter((record) => record.batch === batch))
   const firstReadAt = new Map()
-  for (const row of rowsOfKind(trace, DELIVERED))
-    for (const record of log.slice(fieldOf(trace, row, 'from'), fieldOf(trace, row, 'to')))
-      if (!firstReadAt.has(record)) firstReadAt.set(record, timeOfRow(trace, row))
+  for (const event of eventsOfKind(trace, DELIVERED))
+    for (const record of log.slice(fieldOf(trace, event, 'from'), fieldOf(trace, event, 'to')))
+      if (!firstReadAt.has(record)) firstReadAt.set(record, timeOf(trace, event))
   expect(values.readGap).toBe(longestGapOf([...firstReadAt.values()], trace.until))
 })
 

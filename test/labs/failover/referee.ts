@@ -22,14 +22,14 @@ function runOf(file, detail, nth) {
   }))
   const workload = { ...file.world.workload, detail }
   const scenario = parse({ ...file, lab: 'failover', seed: nth + 1, world: { ...file.world, workload, faults } })
-  const run = runScenario(scenario, { extend: false, rowLimit: limits.rowsHeadless })
-  const [{ ended, reduction, rows }] = run.traces
+  const run = runScenario(scenario, { extend: false, eventLimit: limits.eventsHeadless })
+  const [{ ended, reduction, eventCount }] = run.traces
   const longestParts = waitsIn(run, 0)
     .toReversed()
     .map(({ measure, parts }) => [measure, sharesOf(parts)[0]?.rule.setting ?? 'one without a timeout'])
   return {
     ended,
-    rows,
+    eventCount,
     weight: reduction?.records ?? 1,
     readings: run.readings[0],
     longestParts: Object.fromEntries(longestParts),
@@ -63,5 +63,5 @@ export function compareWithExact(file, cases) {
     if (unit === 'ms' && median(was) > 2000 && usual.length > 0 && !found.some((part) => usual.includes(part)))
       differences.push(`${id}: the longest part is ${found[0]} instead of ${usual[0]}`)
   }
-  return { differences, values, rows: [exact[0].rows, reduced[0].rows], weight: reduced[0].weight }
+  return { differences, values, events: [exact[0].eventCount, reduced[0].eventCount], weight: reduced[0].weight }
 }

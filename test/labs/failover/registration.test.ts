@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hasRule, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, hasRule, timeOf } from '../../../src/base/core/trace/trace.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { PROCESS } from '../../../src/simulation/cluster/trace/events.ts'
 import { REGISTRATION_TIMEOUT } from '../../../src/simulation/cluster/trace/rules.ts'
@@ -24,9 +24,9 @@ test.each(seeds(sampledRuns(20)))('seed %i: each process exits at its timeout, u
     workload: { controllers: 1, replicas: 1, recordEvery: 1000, startupTime },
     faults: [fault('kill', 0, 2000, startsAt), { kind: 'kill controller', at: 3000, until: 4000 + below(60_000) }],
   })
-  const exits = rowsOfKind(trace, PROCESS).filter((row) => hasRule(trace, row, REGISTRATION_TIMEOUT))
+  const exits = eventsOfKind(trace, PROCESS).filter((event) => hasRule(trace, event, REGISTRATION_TIMEOUT))
   const lifetime = startupTime + timeout
   const count = Math.floor((sessions('registered')[0] - startsAt) / lifetime)
-  expect(exits.map((row) => timeOfRow(trace, row))).toEqual(seeds(count).map((n) => startsAt + n * lifetime))
+  expect(exits.map((event) => timeOf(trace, event))).toEqual(seeds(count).map((n) => startsAt + n * lifetime))
   expect(readings.outage.atLeast).toBe(false)
 })

@@ -1,5 +1,5 @@
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
@@ -23,6 +23,8 @@ function runParsed({ scenario, problems }) {
   const readings = engine.measure(trace, input)
   const values = Object.fromEntries(Object.entries(readings).map(([id, { value }]) => [id, value]))
   const sessions = (state) =>
-    rowsOfKind(trace, SESSION).flatMap((row) => (wordAt(trace, row, 'state') === state ? timeOfRow(trace, row) : []))
+    eventsOfKind(trace, SESSION).flatMap((event) =>
+      wordAt(trace, event, 'state') === state ? timeOf(trace, event) : [],
+    )
   return { ...failoverRun(trace, input), scenario, readings, values, sessions }
 }

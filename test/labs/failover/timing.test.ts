@@ -50,6 +50,6 @@ test('a run with the limit of the command stops after 750,000 records', () => {
     workload: { partitions: 12, recordEvery: 1 },
     config: { 'linger.ms': 100 },
   })
-  const { trace } = runToEnd(engine.begin(compile(scenario, 0, limits.rowsHeadless), scenario.until))
+  const { trace } = runToEnd(engine.begin(compile(scenario, 0, limits.eventsHeadless), scenario.until))
   expect([trace.ended, trace.until]).toEqual(['rows', 750_000 / 12])
 })

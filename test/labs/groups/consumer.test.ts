@@ -18,7 +18,7 @@ function simulate(kafka: string, protocol: GroupProtocol, faults: readonly Fault
   const world: GroupWorld = {
     seed: 1,
     until: 15_000,
-    rowLimit: 100_000,
+    eventLimit: 100_000,
     latency: 1,
     partitions: 12,
     recordEvery: 50,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
+import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { FAULT, RUN } from '../../../src/base/core/trace/eventKinds.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import type { Value } from '../../../src/base/kafka/settings/types.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -20,7 +20,7 @@ const shortPolls = { 'max.poll.interval.ms': 20_000 }
 /** A fault of consumer 2 from 10 s to 100 s. */
 const fault = (kind: GroupFaultKind): Fault => ({ kind, node: 1, at: 10_000, until: 100_000, on: true })
 const newConsumer: Fault = { kind: 'start', node: 2, at: 20_000, on: true }
-const rowsOf = (trace: Trace): number[] => [...Array(trace.rows).keys()]
+const eventsOf = (trace: Trace): EventIndex[] => [...Array(trace.eventCount).keys()]
 
 function explain(kafka: string, group: Settings, ...faults: Fault[]) {
   const world = worldWithGroup(3, { partitions: 6, recordEvery: 1000 }, faults)
@@ -28,9 +28,9 @@ function explain(kafka: string, group: Settings, ...faults: Fault[]) {
   const scenario: Scenario = { v: 1, lab: 'groups', title: '', seed: 1, until: 120_000, world, variants }
   const trace = traceOf(scenario)
   function find(text: string): number {
-    const row = rowsOf(trace).findIndex((n) => timeOfRow(trace, n) > 0 && events.sentence(trace, n).includes(text))
-    expect(row, text).toBeGreaterThan(0)
-    return row
+    const event = eventsOf(trace).findIndex((n) => timeOf(trace, n) > 0 && events.sentence(trace, n).includes(text))
+    expect(event, text).toBeGreaterThan(0)
+    return event
   }
   return {
     scenario,
@@ -67,12 +67,12 @@ test.each<[string, Settings]>([
     'move coordinator',
   ] as const) {
     const { trace, scenario } = explain(kafka, settings, fault(kind), newConsumer)
-    for (const sentence of new Set(rowsOf(trace).map((row) => events.sentence(trace, row)))) {
+    for (const sentence of new Set(eventsOf(trace).map((event) => events.sentence(trace, event)))) {
       expect(sentence).toMatch(/^(?!.*(undefined|NaN|Infinity|\bever))[A-Z].*\.$/)
     }
-    for (const row of notableRows(trace)) {
-      const chain = events.causes(trace, row, scenario, 0).map((link) => kindOf(trace, link.row))
-      expect(chain.includes(FAULT) || chain.includes(RUN), events.sentence(trace, row)).toBe(true)
+    for (const event of notableEvents(trace)) {
+      const chain = events.causes(trace, event, scenario, 0).map((link) => kindOf(trace, link.event))
+      expect(chain.includes(FAULT) || chain.includes(RUN), events.sentence(trace, event)).toBe(true)
     }
   }
 })
@@ -135,7 +135,7 @@ describe('the chain of causes', () => {
 describe('the timers', () => {
   test('the session of a crashed consumer expires at its removal', () => {
     const { trace, find, timers } = explain('3.9', { 'auto.commit.interval.ms': 100 }, fault('crash'))
-    const deadline = timeOfRow(trace, find('removes consumer 2'))
+    const deadline = timeOf(trace, find('removes consumer 2'))
     expect(timers(deadline - 1)[0]).toMatchObject({ name: 'consumer 2: session', deadline })
     expect(timers(deadline).filter(({ name }) => name.startsWith('consumer 2'))).toEqual([])
   })

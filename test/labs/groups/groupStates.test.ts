@@ -1,7 +1,7 @@
 // With the consumer protocol, a group is Assigning until it has a new target, and only then Reconciling.
 
 import { expect, test } from 'vitest'
-import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { longest } from '../../../src/drawing/cluster/words.ts'
@@ -14,7 +14,7 @@ test.each([1, 2, 3, 4])('after a removal, the card and the state machine have bo
   const scenario = { ...withOnlyVariant(presetOf('consumer-crash').scenario, 2), seed }
   const [trace] = runOf(scenario).traces
   const [coordinator] = clusterIn(scenario).nodes
-  const [removedAt, targetAt] = [REMOVED, TARGET].map((kind) => timeOfRow(trace, rowsOfKind(trace, kind).at(-1)))
+  const [removedAt, targetAt] = [REMOVED, TARGET].map((kind) => timeOf(trace, eventsOfKind(trace, kind).at(-1)))
   const { steps } = groupMachines(trace, 'consumer', COORDINATOR_SUBJECT).at(-1)
   for (const [at, state] of [
     [removedAt, 'Assigning'],

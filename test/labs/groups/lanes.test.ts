@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LaneGroup } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, hasRule, subjectAt, timeOf } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { foldsOf } from '../../../src/drawing/timeline/axis/folds.ts'
@@ -36,7 +36,7 @@ function worldOf(faults: readonly Fault[], { consumers = 3, partitions = 3, unti
 function draw(world: GroupWorld) {
   const { trace } = run(world)
   const { builder, opens } = groupLanes(trace, world)
-  const removals = rowsOfKind(trace, REMOVED).map((row) => timeOfRow(trace, row))
+  const removals = eventsOfKind(trace, REMOVED).map((event) => timeOf(trace, event))
   return { group: buildLanes(builder), opens, removals, states: nodeStatesOf(trace, world) }
 }
 
@@ -55,8 +55,8 @@ describe('gaps', () => {
     ['each long batch is its own gap', 'a+0 a*5 a+7 a*7 a+9', ['5-7', '7-9']],
   ])('%s', (_, steps, expected) => {
     const finder = new GapFinder(1, 100)
-    for (const [row, [consumer, action, at]] of steps.split(' ').entries())
-      finder.read(Number(at), row, 'ab'.indexOf(consumer), action === '+' ? [0] : [], action === '*')
+    for (const [event, [consumer, action, at]] of steps.split(' ').entries())
+      finder.read(Number(at), event, 'ab'.indexOf(consumer), action === '+' ? [0] : [], action === '*')
     expect(finder.finish().map(({ from, to }) => `${from}-${to}`)).toEqual(expected)
   })
 })
@@ -82,7 +82,7 @@ describe('consumer lanes', () => {
 
   test.each([
     ['steady time is skipped', worldOf([], { until: DAY })],
-    ['heartbeats are no longer recorded', { ...worldOf([]), rowLimit: 1000 }],
+    ['heartbeats are no longer recorded', { ...worldOf([]), eventLimit: 1000 }],
     ['the coordinator moves', worldOf([fault('move coordinator', 10_000, 90_000, 0)])],
   ])('no session seems to expire while %s', (_, world) => {
     const { group } = draw(world)
@@ -103,8 +103,8 @@ describe('consumer lanes', () => {
   test('a new member that waits for 5 min is removed, and does not seem to leave', () => {
     const world = worldOf([fault('slow batch', 10_000, 410_000, 0), fault('start', 15_000)])
     const { trace } = run({ ...world, config: { ...world.config, maxPollInterval: 1_000_000 } })
-    const removals = rowsOfKind(trace, REMOVED).filter((row) => subjectAt(trace, row).name === 'consumer 2')
-    expect(removals.map((row) => hasRule(trace, row, NEW_MEMBER_TIMEOUT))).toEqual([true])
+    const removals = eventsOfKind(trace, REMOVED).filter((event) => subjectAt(trace, event).name === 'consumer 2')
+    expect(removals.map((event) => hasRule(trace, event, NEW_MEMBER_TIMEOUT))).toEqual([true])
   })
 
   test.each([

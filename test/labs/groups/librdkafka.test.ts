@@ -107,9 +107,9 @@ test.each(seeds(sampledRuns(120)))('group %i recovers, and its texts name nothin
   const [[trace], [{ unread, lag }]] = [traces, readings]
   expect([trace.ended, Boolean(unread.atLeast), lag.isHealthy]).toEqual(['until', false, true])
   const texts = JSON.stringify([
-    seeds(trace.rows - 1).map((row) => [
-      model.events.sentence(trace, row),
-      model.events.causes(trace, row, scenario, 0),
+    seeds(trace.eventCount - 1).map((event) => [
+      model.events.sentence(trace, event),
+      model.events.causes(trace, event, scenario, 0),
     ]),
     Object.keys(readings[0]).map((id) => model.statements(trace, scenario, id).map(({ text }) => text)),
     model.timers(scenario, 0).map(({ absence }) => absence),

@@ -39,16 +39,16 @@ const withSessionLimits: Edit = (scenario) => ({
 })
 
 /** The headline, its reason, the figures, the sentences of Why and the event that is selected first. */
-function firstScreen(scenario: Scenario, rowLimit?: number): string {
-  const run = runOf(scenario, rowLimit)
+function firstScreen(scenario: Scenario, eventLimit?: number): string {
+  const run = runOf(scenario, eventLimit)
   const first = firstEventOf(run)
   return [
-    ...Object.values(headlineTextsOf(scenario, undefined, rowLimit)),
+    ...Object.values(headlineTextsOf(scenario, undefined, eventLimit)),
     bandsLine(run),
     ...withTable(run).analysis.answers.flatMap(({ explanations }) =>
       Object.values(explanations).map((each) => toPlainText(each.sentence)),
     ),
-    first && sentence(run.traces[first.variant], first.row),
+    first && sentence(run.traces[first.variant], first.event),
   ].join('\n')
 }
 

@@ -4,13 +4,13 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import {
+  eventsOfKind,
   fieldOf,
   hasKind,
   restFieldsOf,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../src/base/core/trace/trace.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
@@ -58,16 +58,16 @@ const anyScenario = fc
 function expiriesOf(trace: Trace, start: string) {
   const expiries = []
   let [leader, isNew, requests] = ['', false, []]
-  for (const row of rowsOfKind(trace, ROLE, SENT, TICK)) {
-    const [{ name }, at] = [subjectAt(trace, row), timeOfRow(trace, row)]
-    if (hasKind(trace, row, ROLE) && wordAt(trace, row, 'to') === 'Leader')
+  for (const event of eventsOfKind(trace, ROLE, SENT, TICK)) {
+    const [{ name }, at] = [subjectAt(trace, event), timeOf(trace, event)]
+    if (hasKind(trace, event, ROLE) && wordAt(trace, event, 'to') === 'Leader')
       [leader, isNew] = [name, at > 0 || start === 'elected']
     if (name !== leader) continue
-    if (isSent(trace, row, 'BeginQuorumEpoch')) requests.push(fieldOf(trace, row, 'to'))
-    if (!hasKind(trace, row, TICK)) continue
-    const idle = restFieldsOf(trace, row).length > 0 ? 'Skipped' : 'Not needed'
+    if (isSent(trace, event, 'BeginQuorumEpoch')) requests.push(fieldOf(trace, event, 'to'))
+    if (!hasKind(trace, event, TICK)) continue
+    const idle = restFieldsOf(trace, event).length > 0 ? 'Skipped' : 'Not needed'
     // A new leader announces itself at once, and only then starts the timer.
-    if (!isNew) expiries.push({ row, at, verdict: requests.length > 0 ? 'Sent again' : idle })
+    if (!isNew) expiries.push({ event, at, verdict: requests.length > 0 ? 'Sent again' : idle })
     ;[isNew, requests] = [false, []]
   }
   return expiries
@@ -82,7 +82,7 @@ function lanesOf(scenario, view = {}) {
 const verdictsOf = (periods) =>
   periods
     .filter(({ end }) => end === 'expired')
-    .map(({ endRow, endedAt, verdict }) => ({ row: endRow, at: endedAt, verdict: verdict.texts.at(-1) }))
+    .map(({ endEvent, endedAt, verdict }) => ({ event: endEvent, at: endedAt, verdict: verdict.texts.at(-1) }))
 
 test('the drawn periods are the expiries of the trace, and their verdicts follow the rule of the release', () => {
   const law = fc.property(anyScenario, fc.nat({ max: UNTIL }), (scenario, playhead) => {
@@ -98,18 +98,18 @@ test('the drawn periods are the expiries of the trace, and their verdicts follow
     expect(verdictsOf(soFar.periods)).toEqual(expiries.filter(({ at }) => at <= playhead))
     expect(soFar.fetches.gaps.filter(({ to }) => to > playhead)).toEqual([])
 
-    const dots = [...fetches.tracks[0].row]
+    const dots = [...fetches.tracks[0].event]
     if (behavior.beginQuorumEpoch !== 'stale voters') {
       expect(dots).toEqual([])
       expect(expiries.filter(({ verdict }) => verdict === 'Not needed')).toEqual([])
       return
     }
     const half = Math.trunc(config.fetchTimeout / 2)
-    for (const { row, at, verdict } of expiries) {
-      const last = dots.findLast((dot) => dot < row && subjectAt(trace, dot) === subjectAt(trace, row))
-      const isRecent = last !== undefined && at - timeOfRow(trace, last) < half
+    for (const { event, at, verdict } of expiries) {
+      const last = dots.findLast((dot) => dot < event && subjectAt(trace, dot) === subjectAt(trace, event))
+      const isRecent = last !== undefined && at - timeOf(trace, last) < half
       if (verdict === 'Not needed') expect(isRecent, `a Fetch before ${at} ms`).toBe(true)
-      if (isRecent) expect(restFieldsOf(trace, row)).not.toContain(fieldOf(trace, last, 'from'))
+      if (isRecent) expect(restFieldsOf(trace, event)).not.toContain(fieldOf(trace, last, 'from'))
     }
   })
   fc.assert(law, { numRuns: sampledRuns(150) })

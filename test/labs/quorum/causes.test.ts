@@ -3,28 +3,28 @@
 import { expect, it } from 'vitest'
 import { wasFaultEncountered } from '../../../src/analysis/results/notes/faultEffect.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { kindOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { kindOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/simulation/quorum/trace/events.ts'
-import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
+import { causeTexts, roleChangeEvent, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
 import { modelOf } from '../../support/run.ts'
 
 /** The first event of a kind. */
 function first({ trace }: VariantRun, kind: number): number {
-  let row = 0
-  while (row < trace.rows && kindOf(trace, row) !== kind) row++
-  return row
+  let event = 0
+  while (event < trace.eventCount && kindOf(trace, event) !== kind) event++
+  return event
 }
 
 const sentences = ({ trace }: VariantRun, kind: number, at: number): string[] =>
-  Array.from({ length: trace.rows }, (_, row) => row)
-    .filter((row) => kindOf(trace, row) === kind && timeOfRow(trace, row) === at)
-    .map((row) => sentence(trace, row))
+  Array.from({ length: trace.eventCount }, (_, event) => event)
+    .filter((event) => kindOf(trace, event) === kind && timeOf(trace, event) === at)
+    .map((event) => sentence(trace, event))
 
 it('names the Fetches that check-quorum missed, when one was last heard, and how many it takes', () => {
   const five = variantRun(runPreset('five'), 'A')
-  const reasons = causeTexts(five, roleChangeRow(five, 'n1', 1500)).slice(1)
+  const reasons = causeTexts(five, roleChangeEvent(five, 'n1', 1500)).slice(1)
   expect(reasons.slice(0, 4)).toEqual([
     '0 n5’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n5.',
     '0 n4’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n4.',
@@ -37,31 +37,31 @@ it('names the Fetches that check-quorum missed, when one was last heard, and how
 
 it('names a Fetch that was in transit when check-quorum expired', () => {
   const edge = variantRun(runPreset('edge'), 'D')
-  expect(causeTexts(edge, roleChangeRow(edge, 'n1', 1750))).toContain(
+  expect(causeTexts(edge, roleChangeEvent(edge, 'n1', 1750))).toContain(
     '1500 n2’s Fetch 2 reaches n1 too late, at 1750 ms. n1 last handled a Fetch from n2 at 250 ms.',
   )
 })
 
 it('tells that a BeginQuorumEpoch came while the fetch timer ran, and that it resets nothing', () => {
   const beacon = variantRun(runPreset('beacon'), 'B')
-  expect(causeTexts(beacon, roleChangeRow(beacon, 'n2', 2000))).toContain(
+  expect(causeTexts(beacon, roleChangeEvent(beacon, 'n2', 2000))).toContain(
     '1010 BeginQuorumEpoch does not reset the fetch timer. n2 receives it from n1.',
   )
 })
 
 it('explains the origin of an epoch that makes the leader step down', () => {
   const back = variantRun(runPreset('return'), 'B')
-  expect(causeTexts(back, roleChangeRow(back, 'n1', 9020))[1]).toBe(
+  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9020))[1]).toBe(
     '9010 n3 rejects n1’s BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9020 ms). The leader of epoch 5 is unknown.',
   )
-  expect(causeTexts(back, roleChangeRow(back, 'n1', 9020)).join('\n')).toMatch(
+  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9020)).join('\n')).toMatch(
     /7985 n3 becomes a candidate in epoch 5 after a backoff/,
   )
 })
 
 it('says who rejected a pre-vote, and why', () => {
   const slow = variantRun(runPreset('slow'), 'C')
-  expect(causeTexts(slow, roleChangeRow(slow, 'n2', 900))[0]).toMatch(
+  expect(causeTexts(slow, roleChangeEvent(slow, 'n2', 900))[0]).toMatch(
     /^n2 loses the pre-vote and becomes a follower of n1 in epoch 1.*n1 rejected the request because it is the leader in epoch 1/,
   )
   expect(sentences(slow, SENT, 800).join('\n')).toContain(
@@ -94,8 +94,8 @@ it('gives the reason and the end of a busy loop', () => {
 
 it('says in the details whether an election was necessary', () => {
   const edge = variantRun(runPreset('edge'), 'B')
-  for (const { row } of electionsOf(edge.trace, edge.world))
-    expect(causeTexts(edge, row)[0]).toContain('The election is unnecessary.')
+  for (const { event } of electionsOf(edge.trace, edge.world))
+    expect(causeTexts(edge, event)[0]).toContain('The election is unnecessary.')
 })
 
 it.each([
@@ -103,7 +103,7 @@ it.each([
   ['beacon', 2000, true],
 ])('a BeginQuorumEpoch without effect is in either the chain or the note: %s', (link, at, isInChain) => {
   const preset = runPreset(link)
-  const event = [preset.traces[1], roleChangeRow(variantRun(preset, 'B'), 'n2', at), preset.scenario, 1] as const
+  const event = [preset.traces[1], roleChangeEvent(variantRun(preset, 'B'), 'n2', at), preset.scenario, 1] as const
   const texts = [
     modelOf({ lab: 'quorum' })
       .events.causes(...event)
@@ -122,7 +122,7 @@ it('blames the cut that is still active when cuts overlap', () => {
     runPreset('cutoff', (scenario) => ({ ...scenario, world: { ...scenario.world, faults } })),
     'A',
   )
-  expect(causeTexts(cut, roleChangeRow(cut, 'n2', 2000)).at(-1)).toMatch(
+  expect(causeTexts(cut, roleChangeEvent(cut, 'n2', 2000)).at(-1)).toMatch(
     /^100 Fault: all links to and from n1 are cut\./,
   )
   expect([0, 1].map((fault) => wasFaultEncountered(modelOf({ lab: 'quorum' }).events, cut.trace, fault))).toEqual([

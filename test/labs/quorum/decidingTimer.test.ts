@@ -4,20 +4,20 @@ import { expect, it } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { MISSED, SPIN } from '../../../src/simulation/quorum/trace/events.ts'
-import { roleChangeRow, runPreset, variantRun } from '../../support/quorum/run.ts'
+import { roleChangeEvent, runPreset, variantRun } from '../../support/quorum/run.ts'
 import { decidedBy } from '../../support/results.ts'
 
 /** What decided an event in a preset's variant, as `owner; lead; key = value; says`. */
 function decided(
   link: string,
   letter: 'A' | 'B' | 'C' | 'D',
-  rowOf: (ran: ReturnType<typeof variantRun>) => number,
+  eventOf: (ran: ReturnType<typeof variantRun>) => number,
 ): string {
   const question = runPreset(link)
   const ran = variantRun(question, letter)
   const { owner, lead, setting, description } = decidedBy(
     ran.trace,
-    rowOf(ran),
+    eventOf(ran),
     question.scenario,
     'ABCD'.indexOf(letter),
   )
@@ -26,13 +26,13 @@ function decided(
     .join('; ')
 }
 
-const role = (node: string, at: number) => (ran: ReturnType<typeof variantRun>) => roleChangeRow(ran, node, at)
+const role = (node: string, at: number) => (ran: ReturnType<typeof variantRun>) => roleChangeEvent(ran, node, at)
 const first =
   (kind: number) =>
   ({ trace }: { trace: Trace }) => {
-    let row = 0
-    while (row < trace.rows && kindOf(trace, row) !== kind) row++
-    return row
+    let event = 0
+    while (event < trace.eventCount && kindOf(trace, event) !== kind) event++
+    return event
   }
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
@@ -88,6 +88,6 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     first(SPIN),
     `setting; ${FETCH} = 600; Fetch 2 to n1 is in flight. The thread checks again and again, without sleeping.`,
   ],
-])('%s (%s %s)', (_, link, letter, rowOf, description) => {
-  expect(decided(link, letter, rowOf)).toBe(description)
+])('%s (%s %s)', (_, link, letter, eventOf, description) => {
+  expect(decided(link, letter, eventOf)).toBe(description)
 })

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { laneBuffers } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { causeOf, fieldOf, kindOf, rowsOfKind, subjectOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, fieldOf, kindOf, subjectOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { quorumLanes } from '../../../src/labs/quorum/lanes/quorum.ts'
@@ -67,7 +67,7 @@ describe('one lost response at the defaults of 3.9.0', () => {
   })
 
   test('has lanes whose buffers can be transferred', () => {
-    expect(laneBuffers(group)).toEqual(group.state.tracks.map(({ row }) => row.buffer))
+    expect(laneBuffers(group)).toEqual(group.state.tracks.map(({ event }) => event.buffer))
   })
 })
 
@@ -93,18 +93,18 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
       for (const { tracks } of states) expect([...tracks[0].from, trace.until]).toEqual([0, ...tracks[0].to])
   })
 
-  test('every message leads to the row that sent it, and arrives when that says', () => {
+  test('every message leads to the event that sent it, and arrives when that says', () => {
     for (const { messages, trace } of all)
-      for (const { at, endsAt, row, from, to, isLost } of messages) {
-        expect([kindOf(trace, row), subjectOf(trace, row), timeOfRow(trace, row)]).toEqual([kind.SENT, from, at])
-        expect(trace.subjects[to].node).toBe(fieldOf(trace, row, 'to'))
-        if (!isLost) expect(endsAt).toBe(fieldOf(trace, row, 'arrivesAt'))
+      for (const { at, endsAt, event, from, to, isLost } of messages) {
+        expect([kindOf(trace, event), subjectOf(trace, event), timeOf(trace, event)]).toEqual([kind.SENT, from, at])
+        expect(trace.subjects[to].node).toBe(fieldOf(trace, event, 'to'))
+        if (!isLost) expect(endsAt).toBe(fieldOf(trace, event, 'arrivesAt'))
       }
   })
 
   test('as many messages arrive as the trace says', () => {
     for (const { messages, trace } of all) {
-      const arrivals = rowsOfKind(trace, kind.ARRIVED).filter((row) => causeOf(trace, row) >= 0)
+      const arrivals = eventsOfKind(trace, kind.ARRIVED).filter((event) => causeOf(trace, event) >= 0)
       expect(messages.filter(({ isLost, endsAt }) => !isLost && endsAt <= trace.until)).toHaveLength(arrivals.length)
     }
   })

@@ -19,7 +19,7 @@ function restless(voters: number, change: Partial<QuorumWorld> = {}): QuorumWorl
     ...plainly,
     config: { ...config, fetchTimeout: ms(0) },
     behavior: quorumBehaviors['kraft-3.9'],
-    rowLimit: 2 * CHUNK_SIZE,
+    eventLimit: 2 * CHUNK_SIZE,
     ...change,
   }
 }
@@ -51,7 +51,7 @@ test('the routine periods of a long run are folded, but not that of its margin',
   const input = { quorum: { ...worldWithVoters(3), until: instant(3_600_000) }, seed: 1 }
   const { trace } = run(input)
   const { periods } = buildLanes(engine.lanes(trace, input).builder)
-  const { row } = engine.measure(trace, input).margin
+  const { event } = engine.measure(trace, input).margin
   expect(periods.length).toBeLessThan(1000)
-  expect(periods.filter(({ endRow, routine }) => endRow === row && !routine)).toHaveLength(1)
+  expect(periods.filter(({ endEvent, routine }) => endEvent === event && !routine)).toHaveLength(1)
 })

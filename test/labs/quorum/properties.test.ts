@@ -8,7 +8,7 @@ import { totalLengthOf } from '../../../src/base/core/range.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { LIMIT, RUN } from '../../../src/base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/quorum/engine.ts'
 import { quorumCauses } from '../../../src/labs/quorum/events/causes.ts'
 import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/results/elections.ts'
@@ -75,7 +75,7 @@ const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((
       events: fc.array(events(voters), { maxLength: 2 }),
     })
     .map(({ era, fetch, request, latency, start, cuts, losses: lost, events: done }): QuorumWorld => {
-      const plainly = worldWithVoters(voters, { until: instant(UNTIL), rowLimit: 4_000 })
+      const plainly = worldWithVoters(voters, { until: instant(UNTIL), eventLimit: 4_000 })
       return {
         ...plainly,
         behavior: quorumBehaviors[era],
@@ -100,15 +100,15 @@ const check = (law: (trace: Trace, world: QuorumWorld) => void, runs = 60): void
 test('a margin is the deadline before minus the arrival of a successful response, and more than 0', () => {
   check((trace) => {
     const deadlines = new Map<number, number>()
-    const resets = new Map(quorumHistory(trace).resets.map((reset) => [reset.row, reset]))
-    for (let row = 0; row < trace.rows; row++) {
-      if (kindOf(trace, row) !== FETCH_TIMER) continue
-      const reset = resets.get(row)
+    const resets = new Map(quorumHistory(trace).resets.map((reset) => [reset.event, reset]))
+    for (let event = 0; event < trace.eventCount; event++) {
+      if (kindOf(trace, event) !== FETCH_TIMER) continue
+      const reset = resets.get(event)
       if (reset) {
-        expect(reset.left).toBe((deadlines.get(subjectOf(trace, row)) ?? Number.NaN) - reset.at)
+        expect(reset.left).toBe((deadlines.get(subjectOf(trace, event)) ?? Number.NaN) - reset.at)
         expect(reset.left).toBeGreaterThan(0)
       }
-      deadlines.set(subjectOf(trace, row), fieldOf(trace, row, 'deadline'))
+      deadlines.set(subjectOf(trace, event), fieldOf(trace, event, 'deadline'))
     }
   })
 })
@@ -148,17 +148,17 @@ test('the times without a leader and with several lie inside the run, and apart'
 const isWhole = (text: string): boolean =>
   text.length > 1 && !/undefined|NaN|Infinity|\bnode -?\d|\s{2}|\s\./.test(text)
 
-test('each row has a whole sentence, and each cause lies before what it explains', () => {
+test('each event has a whole sentence, and each cause lies before what it explains', () => {
   check((trace, world) => {
-    for (let row = 0; row < trace.rows; row++) {
-      expect(sentence(trace, row)).toSatisfy(isWhole)
-      if (kindOf(trace, row) !== ROLE && row % 23 > 0) continue
-      const chain = quorumCauses(trace, row, world)
-      const last = kindOf(trace, chain.at(-1)?.row ?? row)
+    for (let event = 0; event < trace.eventCount; event++) {
+      expect(sentence(trace, event)).toSatisfy(isWhole)
+      if (kindOf(trace, event) !== ROLE && event % 23 > 0) continue
+      const chain = quorumCauses(trace, event, world)
+      const last = kindOf(trace, chain.at(-1)?.event ?? event)
       expect([RUN, HAPPENED, LIMIT]).toContain(last)
       for (const { description, at } of chain) {
         expect(toPlainText(description)).toSatisfy(isWhole)
-        expect(at).toBeLessThanOrEqual(timeOfRow(trace, row))
+        expect(at).toBeLessThanOrEqual(timeOf(trace, event))
       }
     }
   }, 15)
@@ -166,10 +166,10 @@ test('each row has a whole sentence, and each cause lies before what it explains
 
 test('results, elections and conditions are complete, and no timer expires early', () => {
   check((trace, world) => {
-    const { headline, row } = quorumResult(trace, world)
+    const { headline, event } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
-    expect(row).toBeLessThan(trace.rows)
+    expect(event).toBeLessThan(trace.eventCount)
     for (const each of electionsOf(trace, world)) expect(describeElectionReason(trace, each)).toSatisfy(isWhole)
     for (const voter of world.voters)
       for (const { spare } of conditionsOf(world, 1, voter)) expect(Number.isFinite(spare)).toBe(true)

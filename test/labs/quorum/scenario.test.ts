@@ -128,7 +128,7 @@ describe('extreme values run to the end', () => {
       expect(problemsOf(scenario)).toEqual([])
       scenario.variants.forEach((_variant, i) => {
         const { trace } = run(runInputOf(scenario, i, 20_000))
-        expect(trace.rows).toBeGreaterThan(0)
+        expect(trace.eventCount).toBeGreaterThan(0)
       })
     }
   })
@@ -251,7 +251,7 @@ test('any scenario runs to its end or its event limit', () => {
   fc.assert(
     fc.property(anyQuorumScenario, (scenario) => {
       scenario.variants.forEach((_, variant) => {
-        expect(run(runInputOf(scenario, variant, 3000)).trace.rows).toBeGreaterThan(0)
+        expect(run(runInputOf(scenario, variant, 3000)).trace.eventCount).toBeGreaterThan(0)
       })
     }),
     { numRuns: sampledRuns(80) },

@@ -18,16 +18,16 @@ const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, 
 /** The sentence for the last event of a story. */
 function said(tell: (story: QuorumTraceBuilder) => number): string {
   const story = new QuorumTraceBuilder(3)
-  const row = tell(story)
-  return plainly(fullText(story.finish(), row))
+  const event = tell(story)
+  return plainly(fullText(story.finish(), event))
 }
 
-describe('every kind of row that only a quorum has', () => {
+describe('every kind of event that only a quorum has', () => {
   it('has a sentence of its own', () => {
     const own = Object.values(kind)
     for (const what of own) {
       const fields = kinds[what]?.fields.map(([, type]) => (type === 'word' ? word('Fetch') : 1)) ?? []
-      const text = said((story) => story.row(1, what, fields))
+      const text = said((story) => story.writeEvent(1, what, fields))
       expect(text, kinds[what]?.name).toMatch(/^[A-Zn].*\.$/)
     }
   })
@@ -125,7 +125,7 @@ describe('a change of state', () => {
   it('by check-quorum says that no majority has fetched', () => {
     const text = said((story) => {
       addStableLeader(story, 3)
-      const timer = story.row(1, kind.QUORUM_TIMER, [3000])
+      const timer = story.writeEvent(1, kind.QUORUM_TIMER, [3000])
       story.at = 3000
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
     })
@@ -189,9 +189,9 @@ describe('a message', () => {
 
   it('that makes its receiver a follower is not described as having no effect', () => {
     const text = said((story) => {
-      const row = story.arrived(2, 'BeginQuorumEpoch', 1)
-      story.role(2, 'Unattached', 'Follower', 1, 1, { cause: row })
-      return row
+      const event = story.arrived(2, 'BeginQuorumEpoch', 1)
+      story.role(2, 'Unattached', 'Follower', 1, 1, { cause: event })
+      return event
     })
     expect(text).toBe('n2 receives BeginQuorumEpoch 1 from n1.')
   })
@@ -215,7 +215,7 @@ describe('a message', () => {
 
   it('with an error names it and the leader', () => {
     const text = said((story) =>
-      story.row(1, kind.SENT, [word('Fetch answer'), 2, 1, 2, word('NOT_LEADER_OR_FOLLOWER'), 30, 3, 0, NONE]),
+      story.writeEvent(1, kind.SENT, [word('Fetch answer'), 2, 1, 2, word('NOT_LEADER_OR_FOLLOWER'), 30, 3, 0, NONE]),
     )
     expect(text).toBe(
       'n1 rejects n2’s Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is n3.',
@@ -227,7 +227,7 @@ describe('leader events', () => {
   it('say whom a tick was for, and who was skipped as its slot was busy', () => {
     const text = said((story) => {
       story.sent(1, 'BeginQuorumEpoch', 2)
-      return story.row(1, kind.TICK, [1000, 2, 3])
+      return story.writeEvent(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
       'It is time for n1 to announce itself to n2 and n3 with BeginQuorumEpoch. It skips n3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
@@ -235,16 +235,16 @@ describe('leader events', () => {
   })
 
   it('say that no voter needs BeginQuorumEpoch', () => {
-    expect(said((story) => story.row(1, kind.TICK, [1000]))).toMatch(
+    expect(said((story) => story.writeEvent(1, kind.TICK, [1000]))).toMatch(
       /does not need to send BeginQuorumEpoch. Every voter has fetched/,
     )
   })
 
   it('say how long a Fetch waits and why it completes', () => {
     const story = new QuorumTraceBuilder(3)
-    const parked = story.row(1, kind.PARKED, [2, 4, 500])
+    const parked = story.writeEvent(1, kind.PARKED, [2, 4, 500])
     story.at = 500
-    const answered = story.row(1, kind.UNPARKED, [2, 4], { armedBy: parked })
+    const answered = story.writeEvent(1, kind.UNPARKED, [2, 4], { armedBy: parked })
     const trace = story.finish()
     expect(plainly(sentence(trace, parked))).toBe(
       'n2’s Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.',
@@ -266,7 +266,7 @@ describe('a timer', () => {
     const text = said((story) => {
       const armedBy = story.sent(2, 'Fetch', 1)
       story.at = 1000
-      return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
+      return story.writeEvent(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(text).toBe(
       'n2’s Fetch 1 to n1 times out after 1000 ms. The next request can be sent. The limit is controller.quorum.request.timeout.ms.',
@@ -274,7 +274,7 @@ describe('a timer', () => {
   })
 
   it('that the loop waits for is named by its rule', () => {
-    expect(said((story) => story.row(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
+    expect(said((story) => story.writeEvent(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
       'n2’s Raft thread waits for a message until 2000 ms. A follower’s thread wakes up when its fetch timer expires.',
     )
   })
@@ -284,8 +284,8 @@ describe('why a timer expired', () => {
   /** The sentences in the chain of causes of a story's last event. */
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
-    const row = tell(story)
-    return quorumCauses(story.finish(), row, worldWithVoters(3)).map((link) =>
+    const event = tell(story)
+    return quorumCauses(story.finish(), event, worldWithVoters(3)).map((link) =>
       plainly(
         textOfLink(link)
           .map((part) => (typeof part === 'string' ? part : part.text))
@@ -320,9 +320,9 @@ describe('why a timer expired', () => {
       const fetch = story.sent(2, 'Fetch', 1, [1, 1, 1], 250)
       story.at = 250
       const got = story.arrived(1, 'Fetch', 2, fetch)
-      const parked = story.row(1, kind.PARKED, [2, 1, 750], { cause: got })
+      const parked = story.writeEvent(1, kind.PARKED, [2, 1, 750], { cause: got })
       story.at = 750
-      const answered = story.row(1, kind.UNPARKED, [2, 1], { cause: parked, armedBy: parked })
+      const answered = story.writeEvent(1, kind.UNPARKED, [2, 1], { cause: parked, armedBy: parked })
       story.sent(1, 'Fetch answer', 2, [1, 0, 1], 250, { cause: answered })
       story.at = 1000
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
@@ -347,7 +347,7 @@ describe('why a timer expired', () => {
       const answer = story.sent(1, 'Fetch answer', 2, [1, 0, 1], Number.POSITIVE_INFINITY)
       story.missed(1, 'Fetch answer', 2, answer, fault)
       story.at = 1000
-      return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
+      return story.writeEvent(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(chain.slice(1)).toEqual(['n1’s Fetch response 1 to n2 is lost.', 'Fault: the link from n1 to n2 is cut.'])
   })
@@ -357,7 +357,7 @@ describe('why a timer expired', () => {
       const timers = addStableLeader(story, 3)
       story.at = 500
       const fault = story.fault(1, 'pause', 1990)
-      story.row(1, kind.HAPPENED, [word('pause'), 0], { cause: fault })
+      story.writeEvent(1, kind.HAPPENED, [word('pause'), 0], { cause: fault })
       story.at = 1990
       const resumed = story.happened(1, 'resume')
       story.sent(1, 'Fetch answer', 2, [1, 0, 1], 10, { cause: resumed })

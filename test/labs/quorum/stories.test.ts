@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { RandomSource } from '../../../src/base/core/engine/randomSource.ts'
 import { totalLengthOf } from '../../../src/base/core/range.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
-import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { words } from '../../../src/base/core/trace/words.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import { marginsOf, quorumHistory, tightestReset } from '../../../src/labs/quorum/results/history.ts'
@@ -124,8 +124,8 @@ describe('G15: one lost response where Q = F = 2000', () => {
 })
 
 describe('why a fetch timer expired after one lost response', () => {
-  const because = ({ trace, world }: Story, row = fetchTimeouts(trace)[0]?.row ?? -1) =>
-    causeTexts({ trace, world }, row)
+  const because = ({ trace, world }: Story, event = fetchTimeouts(trace)[0]?.event ?? -1) =>
+    causeTexts({ trace, world }, event)
   const lost = play('kraft-3.9.0', 3, { losses: [lostAnswer], until: instant(2500) })
 
   it('names the Fetch that held the slot, its setting, and that the election was unnecessary', () => {
@@ -140,7 +140,7 @@ describe('why a fetch timer expired after one lost response', () => {
 
   it('omits those reasons for other events', () => {
     const [reset] = quorumHistory(lost.trace).resets
-    expect(because(lost, reset?.row).join()).not.toMatch(/retry|unnecessary/)
+    expect(because(lost, reset?.event).join()).not.toMatch(/retry|unnecessary/)
     const slow = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
     expect(because(slow).join()).not.toContain('retry')
     expect(because(slow)[0]).toMatch(/unnecessary/)
@@ -264,18 +264,18 @@ describe('a margin', () => {
     ({ trace }) => {
       const deadline = new Map<number, number>()
       const left = new Map<number, number>()
-      for (let row = 0; row < trace.rows; row++) {
-        if (kindOf(trace, row) !== FETCH_TIMER) continue
-        const subject = subjectOf(trace, row)
-        left.set(row, (deadline.get(subject) ?? Number.NaN) - timeOfRow(trace, row))
-        deadline.set(subject, fieldOf(trace, row, 'deadline'))
+      for (let event = 0; event < trace.eventCount; event++) {
+        if (kindOf(trace, event) !== FETCH_TIMER) continue
+        const subject = subjectOf(trace, event)
+        left.set(event, (deadline.get(subject) ?? Number.NaN) - timeOf(trace, event))
+        deadline.set(subject, fieldOf(trace, event, 'deadline'))
       }
       const { resets } = quorumHistory(trace)
       expect(resets.length).toBeGreaterThan(3)
       for (const reset of resets) {
-        expect(reset.left).toBe(left.get(reset.row))
+        expect(reset.left).toBe(left.get(reset.event))
         expect(reset.left).toBeGreaterThan(0)
-        expect(timeOfRow(trace, causeOf(trace, reset.row))).toBe(reset.at)
+        expect(timeOf(trace, causeOf(trace, reset.event))).toBe(reset.at)
       }
     },
   )

@@ -9,8 +9,8 @@ test.each(timerCases('quorum'))('the periods and the roles of %s agree with its 
   const { run, groups } = expectTimerLaws(scenario)
   for (const [variant, { periods, state }] of groups.entries()) {
     const { margin } = run.readings[variant]
-    if (margin?.row >= 0) {
-      const { timer, deadline, endedAt, routine } = periods.find(({ endRow }) => endRow === margin.row)
+    if (margin?.event >= 0) {
+      const { timer, deadline, endedAt, routine } = periods.find(({ endEvent }) => endEvent === margin.event)
       expect([timer, Math.max(0, deadline - endedAt), routine]).toEqual(['fetch', margin.value, undefined])
     }
     const gaps = listLeaderlessGaps(run.traces[variant], quorumWorldOf(scenario, variant))

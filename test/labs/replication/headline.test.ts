@@ -93,7 +93,9 @@ test('any two variants and any schedule have well-formed texts that report a los
       )
       const event = firstEventOf(run)
       if (event)
-        expect(model.events.causes(traces[event.variant], event.row, scenario, event.variant)[0].row).toBe(event.row)
+        expect(model.events.causes(traces[event.variant], event.event, scenario, event.variant)[0].event).toBe(
+          event.event,
+        )
     },
   )
   fc.assert(property, { numRuns: sampledRuns(150) })

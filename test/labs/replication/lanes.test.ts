@@ -52,13 +52,13 @@ test('an error after the append and an unknown outcome have labels', () => {
   expect(marks(lane(lanesOf('zombie-leader', 2), 'producer'), 'span')).toContain('9-14 m1 · unknown')
 })
 
-test('every mark leads to a row, and spans of a strip follow one another', () => {
+test('every mark leads to an event, and spans of a strip follow one another', () => {
   for (const { lanes } of ['kafka-1555-case-1', 'last-replica-standing', 'kip-279-fast-failover'].flatMap((id) =>
     [0, 1, 2].map((variant) => lanesOf(id, variant)),
   ))
     for (const { tracks } of lanes)
       for (const track of tracks) {
-        expect([...track.row].every((row) => row >= 0)).toBe(true)
+        expect([...track.event].every((event) => event >= 0)).toBe(true)
         for (let i = 1; i < track.from.length; i++) expect(track.from[i]).toBe(track.to[i - 1])
       }
 })

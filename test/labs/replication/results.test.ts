@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { Comparison, describeFirstDifference } from '../../../src/analysis/results/story/firstDifference.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/simulation/replication/trace/events.ts'
 import { causesOf, decidedBy, sentence, variantResult } from '../../support/results.ts'
@@ -15,10 +15,10 @@ const runPreset = (id: string) => {
   return { scenario, traces }
 }
 
-const rowsOf = ({ rows }: Trace): number[] => Array.from({ length: rows }, (_, row) => row)
+const eventsOf = ({ eventCount }: Trace): EventIndex[] => Array.from({ length: eventCount }, (_, event) => event)
 
-const rowOf = (trace: Trace, kind: number): number =>
-  Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === kind) ?? -1
+const eventOf = (trace: Trace, kind: number): EventIndex =>
+  Array.from({ length: trace.eventCount }, (_, event) => event).find((event) => kindOf(trace, event) === kind) ?? -1
 
 const verdict = (id: string, variant: number) => {
   const { scenario, traces } = runPreset(id)
@@ -31,14 +31,14 @@ describe('a result counts lost acknowledged records', () => {
       headline,
       unit,
       of,
-      row,
+      event,
       facts: [sentence],
     } = verdict('kip-101-two-crashes', 1)
     expect([headline, unit, of]).toEqual([1, 'of 1 acknowledged', 'lost'])
     expect(toPlainText(sentence)).toBe(
       'm0 is acknowledged at step 5. m0 is lost at step 9. C is elected without it in a clean election. C truncated m0 at step 8.',
     )
-    expect(row).toBe(rowOf(runPreset('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
+    expect(event).toBe(eventOf(runPreset('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
   })
 
   test('with acks=0 records are called sent', () => {
@@ -49,7 +49,7 @@ describe('a result counts lost acknowledged records', () => {
     expect(unit).toBe('of 2 sent')
     expect(toPlainText(description)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
     const [trace] = runPreset('kafka-1555-case-1').traces
-    for (const row of rowsOf(trace)) expect(sentence(trace, row)).not.toContain('acknowledged')
+    for (const event of eventsOf(trace)) expect(sentence(trace, event)).not.toContain('acknowledged')
   })
 
   test('the count is 0 if nothing is lost and writes continue', () => {
@@ -109,7 +109,7 @@ describe('the setting that decides, by its name in the release', () => {
   ])('%s, variant %i, kind %i', (id, variant, kind, setting, value) => {
     const { scenario, traces } = runPreset(id)
     const trace = traces[variant]!
-    const found = decidedBy(trace, rowOf(trace, kind), scenario, variant)
+    const found = decidedBy(trace, eventOf(trace, kind), scenario, variant)
     expect([found.setting?.key, found.setting?.value]).toEqual([setting, value])
     expect(found.owner).toBe(setting === undefined ? 'client' : 'setting')
   })
@@ -129,7 +129,7 @@ test('the first difference is at a step', () => {
 describe('why', () => {
   test('the causes of a loss include the election, truncation, crashes and acknowledgment', () => {
     const trace = runPreset('kip-101-two-crashes').traces[1] as Trace
-    const description = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.description))
+    const description = causesOf(trace, eventOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.description))
     const expected = [
       'The acknowledged record m0 is lost because the new leader C lacks it.',
       'C becomes the leader with an empty log.',
@@ -146,8 +146,8 @@ describe('why', () => {
 
   test('each link has a source', () => {
     const trace = runPreset('last-replica-standing').traces[3] as Trace
-    for (let row = 0; row < trace.rows; row++)
-      for (const { source, description } of causesOf(trace, row))
+    for (let event = 0; event < trace.eventCount; event++)
+      for (const { source, description } of causesOf(trace, event))
         expect([toPlainText(description) !== '', source !== '']).toEqual([true, true])
   })
 })

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { stepTableIn } from '../../../src/analysis/results/steps/stepRun.ts'
-import { timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { partitionReleases } from '../../../src/base/kafka/releases.ts'
 import { stepsBlock } from '../../../src/drawing/image/steps.ts'
 import { cellsOf, drawHeadings, drawRows } from '../../../src/drawing/steps/draw.ts'
@@ -126,7 +126,7 @@ function checkWords(run, layout): void {
   const shapes = drawRows(layout, rows, { palette })
   expect(new Set(shapes.map(({ key }) => key)).size).toBe(shapes.length)
   for (const cell of rows.rows.flatMap((row) => cellsOf(layout, row, rows.lastStep))) {
-    expect(timeOfRow(run.traces[0], cell.content.row)).toBeLessThanOrEqual(cell.first * 1000)
+    expect(timeOf(run.traces[0], cell.content.event)).toBeLessThanOrEqual(cell.first * 1000)
     const said = textsIn(shapes, cell).map(({ text }) => text)
     if (cell.content.texts) expect(cell.content.texts).toContain(said.join(' '))
   }

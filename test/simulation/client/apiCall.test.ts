@@ -2,7 +2,15 @@
 // each release's client settings. The one-way latency is 1 ms, and a select returns 1 ms late.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../src/base/core/trace/trace.ts'
 import type { Config } from '../../../src/base/kafka/settings/types.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -39,15 +47,16 @@ function run(
   return traceOf(scenario)
 }
 
-const rowsOf = (trace: Trace, kind: number): number[] =>
-  Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
+const eventsOf = (trace: Trace, kind: number): EventIndex[] =>
+  Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) => kindOf(trace, event) === kind)
 
 /** The outcome, such as `60001 TimeoutException api-timed-out`, and the start time of each attempt. */
 function ended(trace: Trace): [string, number[]] {
-  const row = rowsOf(trace, UNBLOCKED)[0] ?? -1
-  const attempts = rowsOf(trace, ATTEMPT).filter((each) => wordAt(trace, each, 'what') !== 'metadata')
-  const how = row < 0 ? 'blocks' : `${timeOfRow(trace, row)} ${wordAt(trace, row, 'outcome')} ${ruleOf(trace, row)?.id}`
-  return [how, attempts.map((each) => timeOfRow(trace, each))]
+  const event = eventsOf(trace, UNBLOCKED)[0] ?? -1
+  const attempts = eventsOf(trace, ATTEMPT).filter((each) => wordAt(trace, each, 'what') !== 'metadata')
+  const how =
+    event < 0 ? 'blocks' : `${timeOf(trace, event)} ${wordAt(trace, event, 'outcome')} ${ruleOf(trace, event)?.id}`
+  return [how, attempts.map((each) => timeOf(trace, each))]
 }
 
 const consumer: ApiWorkload = { kind: 'consumer', known: false }
@@ -73,8 +82,8 @@ describe('partitionsFor() of a consumer', () => {
 
   test('a request for an unreachable node is never sent, and the next attempt goes to another', () => {
     const trace = run('2.0', { ...consumer }, [darkBroker, { ...darkBroker, node: 1, on: false }], {}, 2)
-    const unsent = rowsOf(trace, ATTEMPTED).filter((row) => wordAt(trace, row, 'outcome') === 'unsent')
-    const nodes = rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 'node'))
+    const unsent = eventsOf(trace, ATTEMPTED).filter((event) => wordAt(trace, event, 'outcome') === 'unsent')
+    const nodes = eventsOf(trace, ATTEMPT).map((event) => fieldOf(trace, event, 'node'))
     expect(nodes.length).toBe(unsent.length + 1)
     expect(ended(trace)[0]).toMatch(/ response api-returns$/)
   })
@@ -109,7 +118,7 @@ describe('listTopics() of an admin client', () => {
       ...strategy,
     }
     const trace = run(kafka, { ...admin, known: false }, [mute], settings)
-    const times = rowsOf(trace, ATTEMPT).map((row) => timeOfRow(trace, row))
+    const times = eventsOf(trace, ATTEMPT).map((event) => timeOf(trace, event))
     expect(new Set(times).size < times.length).toBe(overlaps)
   })
 
@@ -126,7 +135,7 @@ describe('listTopics() of an admin client', () => {
       2,
       late,
     )
-    expect(new Set(rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 'node'))).size).toBe(tried)
+    expect(new Set(eventsOf(trace, ATTEMPT).map((event) => fieldOf(trace, event, 'node'))).size).toBe(tried)
   })
 
   test('it times out with the defaults of 4.4, although metadata calls pile up at a broker that refuses', () => {
@@ -135,7 +144,7 @@ describe('listTopics() of an admin client', () => {
 
   test('its loop closes the connection of a call whose time is over, and nobody polls it afterwards', () => {
     const trace = run('2.7', admin, [mute], {})
-    expect(rowsOf(trace, CLOSE).map((row) => timeOfRow(trace, row))).toEqual([60_001])
-    expect(timeOfRow(trace, trace.rows - 1)).toBe(60_001)
+    expect(eventsOf(trace, CLOSE).map((event) => timeOf(trace, event))).toEqual([60_001])
+    expect(timeOf(trace, trace.eventCount - 1)).toBe(60_001)
   })
 })

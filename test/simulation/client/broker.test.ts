@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { run } from '../../../src/entry/library/index.ts'
@@ -30,7 +30,7 @@ function scenarioOf(settings: Settings = {}, faults: readonly Fault[] = [], brok
   }
 }
 
-const timesOf = (trace: Trace, kind: number): number[] => rowsOfKind(trace, kind).map((row) => timeOfRow(trace, row))
+const timesOf = (trace: Trace, kind: number): number[] => eventsOfKind(trace, kind).map((event) => timeOf(trace, event))
 
 const ALL = [1005, 2005, 3005, 4005, 5005]
 /** The client closes the connection at 3006 ms, while the broker works on the third request. */
@@ -55,10 +55,10 @@ test.each([0, 1000])(
   (service) => {
     const scenario = scenarioOf({ acks: '0' }, [fault(1, 'answer error', 0)])
     const trace = traceOf({ ...scenario, world: { ...scenario.world, service } })
-    const [dropped] = rowsOfKind(trace, DROPPED)
+    const [dropped] = eventsOfKind(trace, DROPPED)
     expect(wordAt(trace, dropped, 'error')).toBe('EOF')
-    const rejected = rowsOfKind(trace, REACHED).find((row) => wordAt(trace, row, 'api') === 'PRODUCE')
-    expect(timeOfRow(trace, dropped) - timeOfRow(trace, rejected ?? 0)).toBe(service + 1)
+    const rejected = eventsOfKind(trace, REACHED).find((event) => wordAt(trace, event, 'api') === 'PRODUCE')
+    expect(timeOf(trace, dropped) - timeOf(trace, rejected ?? 0)).toBe(service + 1)
   },
 )
 
@@ -82,7 +82,7 @@ test.each<[string, Settings, number, string]>([
   ['a delivery timeout', { 'delivery.timeout.ms': 4000, 'request.timeout.ms': 4000 }, CALLBACK, 'earlier request'],
 ])('the causes of %s name the earlier requests', (_, settings, kind, says) => {
   const { model, traces } = runOf(scenarioOf(settings))
-  const row = rowsOfKind(traces[0], kind).at(kind === CLOSE ? 0 : -1) as number
-  const chain = model.events.causes(traces[0], row).map(({ description }) => toPlainText(description))
+  const event = eventsOfKind(traces[0], kind).at(kind === CLOSE ? 0 : -1) as number
+  const chain = model.events.causes(traces[0], event).map(({ description }) => toPlainText(description))
   expect(chain.join('\n')).toContain(says)
 })

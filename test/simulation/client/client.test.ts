@@ -28,7 +28,7 @@ import {
   UNBLOCKED,
 } from '../../../src/simulation/client/trace/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
-import { rowTexts, run } from '../../support/run.ts'
+import { eventTexts, run } from '../../support/run.ts'
 
 describe('the draft of KIP-601, which never shipped', () => {
   /**
@@ -84,13 +84,13 @@ describe('the draft of KIP-601, which never shipped', () => {
       },
       caller: { pollTimeout: FOREVER, leader: undefined, maxBlock: undefined },
       calls,
-      rowLimit: 100_000,
+      eventLimit: 100_000,
     }
     const random: RandomSource = {
       draw: (_at, _name, _node, _k, argument, compute) => (compute === uniformIntBelow ? offset % argument : argument),
       order: (_at, _name, keys) => [...keys],
     }
-    return rowTexts(runClient(world, random).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
+    return eventTexts(runClient(world, random).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
   }
 
   test('G23: each late attempt is closed and the next one starts in the same poll', () => {
@@ -183,41 +183,41 @@ describe('what a fault does to a client', () => {
     ],
   ])('%s', (_, kafka, faults, until, lines) => {
     const { trace } = against(kafka, 1, until, faults)
-    expect(rowTexts(trace, outcomes)).toEqual(lines)
+    expect(eventTexts(trace, outcomes)).toEqual(lines)
   })
 
   test('a mute broker swallows the API versions request: its timeout is the only end', () => {
     const { trace } = against('3.9', 1, 61_000, [fault(1, 'mute')])
     // With an exact clock, the client polls at 30002 ms, when the 30000 ms timeout is not yet exceeded. The next poll
     // is a full timeout later.
-    expect(rowTexts(trace, [CLOSE])).toEqual(['60002 CLOSE broker 1'])
+    expect(eventTexts(trace, [CLOSE])).toEqual(['60002 CLOSE broker 1'])
   })
 
   test('a paused broker answers when it goes on', () => {
     const { trace } = against('3.9', 1, 6_000, [fault(1, 'pause', 0, 5_000)])
-    expect(rowTexts(trace, [METADATA], 1).slice(0, 1)).toEqual(['5003 METADATA client updated'])
+    expect(eventTexts(trace, [METADATA], 1).slice(0, 1)).toEqual(['5003 METADATA client updated'])
   })
 
   test('an answer under way is lost with its link', () => {
     const { trace } = against('3.9', 1, 40, [{ ...fault(1, 'cut link', 6, 7), way: 'from broker' }], { latency: 3 })
-    expect(rowTexts(trace, [LOST], 3)).toEqual([])
+    expect(eventTexts(trace, [LOST], 3)).toEqual([])
     const cut = against('3.9', 1, 40, [{ ...fault(1, 'cut link', 10, 13), way: 'from broker' }], { latency: 3 })
-    expect(rowTexts(cut.trace, [LOST], 3)).toEqual(['12 LOST broker 1 API_VERSIONS 0 answer'])
+    expect(eventTexts(cut.trace, [LOST], 3)).toEqual(['12 LOST broker 1 API_VERSIONS 0 answer'])
   })
 })
 
 describe('what the caller of send() sees', () => {
   test('a TimeoutException at max.block.ms, while the client goes on trying', () => {
     const { trace, end } = against('2.6', 1, 140_000, [fault(1, 'black hole')])
-    expect(rowTexts(trace, [UNBLOCKED], 3)).toEqual(['60000 UNBLOCKED caller send() TimeoutException 60000'])
-    expect(rowTexts(trace, [KERNEL_TIMEOUT])).toEqual(['131000 KERNEL_TIMEOUT broker 1'])
+    expect(eventTexts(trace, [UNBLOCKED], 3)).toEqual(['60000 UNBLOCKED caller send() TimeoutException 60000'])
+    expect(eventTexts(trace, [KERNEL_TIMEOUT])).toEqual(['131000 KERNEL_TIMEOUT broker 1'])
     expect(end.connections.map((c: { state: string }) => c.state)).toEqual(['CONNECTING'])
   })
 
   test('nothing else where the metadata is there in time', () => {
     const { trace } = against('4.4', 2, 1_000, [])
-    expect(rowTexts(trace, [UNBLOCKED], 3)).toEqual(['6 UNBLOCKED caller send() metadata 6'])
-    expect(rowTexts(trace, [COMPLETED])).toEqual([])
+    expect(eventTexts(trace, [UNBLOCKED], 3)).toEqual(['6 UNBLOCKED caller send() metadata 6'])
+    expect(eventTexts(trace, [COMPLETED])).toEqual([])
   })
 })
 
@@ -226,7 +226,7 @@ describe('limits', () => {
     const scenario = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
       faults: [fault(1, 'black hole')],
     })
-    const polls = rowTexts(run(clientInputOf(scenario, 0)).trace, [POLL])
+    const polls = eventTexts(run(clientInputOf(scenario, 0)).trace, [POLL])
     expect(polls.slice(0, 3)).toEqual(['0 POLL client', '1 POLL client', '2 POLL client'])
   })
 

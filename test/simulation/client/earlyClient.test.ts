@@ -19,7 +19,7 @@ import {
   UNBLOCKED,
 } from '../../../src/simulation/client/trace/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
-import { rowTexts } from '../../support/run.ts'
+import { eventTexts } from '../../support/run.ts'
 
 /**
  * A fixed random source. Brokers stay in numeric order. Scan i starts at `offsets[i]`, and later scans use the last
@@ -55,7 +55,7 @@ function did(kafka: string, faults: readonly Fault[], until: number, world: Worl
   })
   const scenario = { ...asked, variants: asked.variants.map((variant) => ({ ...variant, knobs })) }
   const kinds = [CONNECT, REFUSED, KERNEL_TIMEOUT, DROPPED, CLOSE, SEND, UNBLOCKED]
-  return rowTexts(runClient(compile(scenario, 0), frozen(offsets)).trace, kinds)
+  return eventTexts(runClient(compile(scenario, 0), frozen(offsets)).trace, kinds)
 }
 
 const dead = (...brokers: number[]): Fault[] => brokers.map((broker) => fault(broker, 'black hole'))
@@ -186,5 +186,5 @@ test('without a retry backoff, a loop that would spin polls again 1 ms later', (
     faults: dead(1),
   })
   const { trace } = runClient(compile(scenario, 0), frozen([0]))
-  expect([trace.ended, rowTexts(trace, [METADATA]).length]).toEqual(['until', 1])
+  expect([trace.ended, eventTexts(trace, [METADATA]).length]).toEqual(['until', 1])
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
-import { causeOf, kindOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { causeOf, type EventIndex, kindOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { World } from '../../../src/base/scenario/scenario.ts'
 import {
@@ -20,7 +20,7 @@ import {
   UNREACHABLE,
 } from '../../../src/simulation/client/trace/events.ts'
 import { clientScenario, type VariantSpec } from '../../support/client/scenario.ts'
-import { rowTexts, traceOf } from '../../support/run.ts'
+import { eventTexts, traceOf } from '../../support/run.ts'
 
 const WIRE = [
   SYN,
@@ -55,7 +55,7 @@ function wire(
     faults: faults.map(faultOf),
     ...world,
   })
-  return rowTexts(traceOf(scenario), kinds, 6).map((row) => row.replace(' broker 1', ''))
+  return eventTexts(traceOf(scenario), kinds, 6).map((row) => row.replace(' broker 1', ''))
 }
 
 // 0 ms: SYN sent. 10 ms: SYN-ACK sent. 20 ms: connected, request sent.
@@ -206,20 +206,20 @@ function blamed(faults: readonly Partial<Fault>[], what: number, { until = 1000,
     ...world,
   })
   const trace = traceOf(scenario)
-  const row = Array.from({ length: trace.rows }, (_, r) => r).find((r) => kindOf(trace, r) === what) ?? -1
-  const cause = causesOf(trace, row).find((each) => kindOf(trace, each) === FAULT)
+  const event = Array.from({ length: trace.eventCount }, (_, r) => r).find((r) => kindOf(trace, r) === what) ?? -1
+  const cause = causesOf(trace, event).find((each) => kindOf(trace, each) === FAULT)
   return cause === undefined ? undefined : wordAt(trace, cause, 'what')
 }
 
-function causesOf(trace: Trace, row: number): number[] {
+function causesOf(trace: Trace, event: EventIndex): number[] {
   const causes: number[] = []
-  for (let cause = causeOf(trace, row); cause >= 0; cause = causeOf(trace, cause)) causes.push(cause)
+  for (let cause = causeOf(trace, event); cause >= 0; cause = causeOf(trace, cause)) causes.push(cause)
   return causes
 }
 
 const brief = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 0 } as const
 
-describe('each row is blamed on the fault that made it', () => {
+describe('each event is blamed on the fault that made it', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Partial<Fault>[], number, Fault['kind']]>([
     ['an answer that is lost one way, not the cut of the other', [{ at: 35, kind: 'cut link', way: 'to broker' }, { at: 35, kind: 'slow link' }, { at: 45, kind: 'black hole' }], LOST, 'black hole'],

@@ -7,7 +7,7 @@ import type { Workload } from '../../../src/base/scenario/scenario.ts'
 import { clientBehaviorOf } from '../../../src/labs/shared/client/behavior/resolveConnections.ts'
 import { CONNECT, METADATA } from '../../../src/simulation/client/trace/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
-import { rowTexts, traceOf } from '../../support/run.ts'
+import { eventTexts, traceOf } from '../../support/run.ts'
 
 describe.each<Workload>([
   { kind: 'send' },
@@ -17,7 +17,7 @@ describe.each<Workload>([
 ])('on a healthy cluster with the workload $kind', (workload) => {
   test.each(clientReleases)('$id gets metadata at once', ({ id }) => {
     const trace = traceOf(clientScenario(3, 1000, [[id]], { workload }))
-    const update = rowTexts(trace, [METADATA], 1).find((text) => text.endsWith('updated'))
+    const update = eventTexts(trace, [METADATA], 1).find((text) => text.endsWith('updated'))
     // Before 0.10.2, the client waits for retry.backoff.ms before it connects, and again before it sends the request.
     const backoffs = clientBehaviorOf({ kafka: id }).procedure === 'poll before 0.10.2' ? 200 : 0
     expect(Number(update?.split(' ')[0])).toBeLessThanOrEqual(backoffs + 15)
@@ -34,7 +34,7 @@ describe.each<Workload>([{ kind: 'send' }, { kind: 'consumer', known: false }, {
     ])('%s tries %i of them', (kafka, count) => {
       const nodes = [{ ...defaultBrokerNode(1), addresses: 3 }]
       const trace = traceOf(clientScenario(1, 2000, [[kafka]], { nodes, workload, faults: [fault(1, 'refuse')] }))
-      expect(new Set(rowTexts(trace, [CONNECT], 1).map((text) => text.split(' ').at(-1))).size).toBe(count)
+      expect(new Set(eventTexts(trace, [CONNECT], 1).map((text) => text.split(' ').at(-1))).size).toBe(count)
     })
   },
 )

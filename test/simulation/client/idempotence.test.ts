@@ -6,7 +6,7 @@ import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { ProduceWorkload } from '../../../src/labs/shared/client/scenario/types.ts'
 import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { rowTexts, traceOf } from '../../support/run.ts'
+import { eventTexts, traceOf } from '../../support/run.ts'
 
 const SHORT = { 'request.timeout.ms': 1_000 }
 
@@ -17,7 +17,7 @@ function ran([kafka, config]: VariantSpec, faults: readonly Fault[], change: Par
 }
 
 /** The number of batches that the broker appended, and the number of duplicates that it detected. */
-const counts = (trace: Trace) => [APPENDED, KNOWN_AGAIN].map((kind) => rowTexts(trace, [kind]).length)
+const counts = (trace: Trace) => [APPENDED, KNOWN_AGAIN].map((kind) => eventTexts(trace, [kind]).length)
 
 /** Longer than request.timeout.ms, so the second record's first attempt times out but is still written. */
 const slow = [fault(1, 'pause', 50, 2_500)]
@@ -35,7 +35,7 @@ describe('what arrives twice', () => {
   ])('%s', (_, asked, expected) => {
     const trace = ran(asked, slow)
     expect(counts(trace)).toEqual(expected)
-    expect(rowTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok'])
+    expect(eventTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok'])
   })
 
   test('each partition has its own sequence, and only written batches are deduplicated', () => {
@@ -47,7 +47,7 @@ describe('what arrives twice', () => {
 describe('batches that come back together', () => {
   const calls = [0, 100, 110, 120].map((at) => ({ at, what: 'send' }) as const)
   const drained = (asked: VariantSpec): string[] =>
-    rowTexts(ran(asked, slow, { recordsPerBatch: 1, calls }), [BATCH], 3)
+    eventTexts(ran(asked, slow, { recordsPerBatch: 1, calls }), [BATCH], 3)
       .filter((line) => line.endsWith('RETRYING IN_FLIGHT'))
       .map((line) => line.split(' ').at(-3) ?? '')
 

@@ -2,7 +2,7 @@
 // of real clients.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { model } from '../../../src/labs/client/requests/model.ts'
@@ -34,16 +34,16 @@ const consumer = (calls: readonly (ConsumerMethod | ConsumerCall)[]): ClientWork
 })
 
 const secondsAt = (trace: Trace, kind: number): number[] =>
-  rowsOfKind(trace, kind).map((row) => Math.round(timeOfRow(trace, row) / 1000))
+  eventsOfKind(trace, kind).map((event) => Math.round(timeOf(trace, event) / 1000))
 
 /** The outcome of each call, and how many seconds it took. */
 const endsOf = (trace: Trace): string =>
-  rowsOfKind(trace, UNBLOCKED)
-    .map((row) => `${wordAt(trace, row, 'outcome')} ${Math.round(fieldOf(trace, row, 'waited') / 1000)}`)
+  eventsOfKind(trace, UNBLOCKED)
+    .map((event) => `${wordAt(trace, event, 'outcome')} ${Math.round(fieldOf(trace, event, 'waited') / 1000)}`)
     .join(', ')
 
 const rootCauseOf = (trace: Trace, kind: number): string =>
-  String(model.events.causes(trace, rowsOfKind(trace, kind).at(-1) ?? 0).at(-1)?.description)
+  String(model.events.causes(trace, eventsOfKind(trace, kind).at(-1) ?? 0).at(-1)?.description)
 
 const newTopic = produceWorkload([sendAt()], { topicKnown: false })
 
@@ -101,7 +101,7 @@ describe('a producer', () => {
   ])('of %s names the error of a missing topic: %s', (kafka, isNamed) => {
     const trace = run(newTopic, [fault('no topic')], kafka)
     expect(
-      model.events.sentence(trace, rowsOfKind(trace, CALLBACK)[0]).includes('UnknownTopicOrPartitionException'),
+      model.events.sentence(trace, eventsOfKind(trace, CALLBACK)[0]).includes('UnknownTopicOrPartitionException'),
     ).toBe(isNamed)
   })
 

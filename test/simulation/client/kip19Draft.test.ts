@@ -14,7 +14,7 @@ import {
 import { APPENDED, CALLBACK, CLOSED } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, type ProducerOptions, send } from '../../support/client/producer.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { rowTexts } from '../../support/run.ts'
+import { eventTexts } from '../../support/run.ts'
 
 const ROUND = [CONNECT, CLOSE, KERNEL_TIMEOUT, CALLBACK]
 const mute = [fault(1, 'mute')]
@@ -23,7 +23,7 @@ const second = { 'request.timeout.ms': 1_000 }
 
 /** The times of CONNECT, CLOSE and CALLBACK events, with each record's outcome. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
-  rowTexts(idealProducerTrace(options), kinds, 2)
+  eventTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
     .slice(0, count)
 
@@ -36,7 +36,7 @@ describe('the draft of KIP-19', () => {
 
   /** The events of these kinds, with the fields that identify their subject. */
   const all = (options: Omit<ProducerOptions, 'kafka'>, what: readonly number[]): string[] =>
-    rowTexts(idealProducerTrace({ ...draft, ...options }), what, 2).map((line) =>
+    eventTexts(idealProducerTrace({ ...draft, ...options }), what, 2).map((line) =>
       line.replace(/ (broker \d|caller|client)/, ''),
     )
 
@@ -121,7 +121,7 @@ describe('the draft of KIP-19', () => {
       producer: { retries: 1 },
       faults: [fault(1, 'pause', 0, 1_500)],
     })
-    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
+    expect(eventTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
       '1500 APPENDED broker 1 0 0 0 1',
       '1500 APPENDED broker 1 0 0 1 2',
       '1500 CALLBACK caller 0 ok',

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { scaleToInt, uniform } from '../../../src/base/core/random.ts'
-import { causeOf, hasRule, rowsOfKind, ruleOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, hasRule, ruleOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { parse, run } from '../../../src/entry/library/index.ts'
 import { errorOf } from '../../../src/labs/shared/client/results/batchError.ts'
 import {
@@ -63,22 +63,22 @@ const SCANS_MS = 1000 + 100 + 1000 + 10
 describe.each(arrayOf(sampledRuns(200), (number) => number))('generated case %i', (number) => {
   test('each record ends on its own, and no call blocks', () => {
     const { trace, timeout } = generated(number)
-    expect(rowsOfKind(trace, AWAITS, AWAITS_MEMORY, BLOCKED)).toEqual([])
+    expect(eventsOfKind(trace, AWAITS, AWAITS_MEMORY, BLOCKED)).toEqual([])
     outcomesOf(trace).forEach((outcome, record) => {
       const { from, to } = recordLifetimeOf(trace, record)
       expect(to - from, `record ${record}`).toBeLessThanOrEqual(timeout + SCANS_MS)
       const { ended } = recordIndexOf(trace)
-      if (rowsOfKind(trace, THREW).includes(ended[record])) expect(to).toBe(from)
+      if (eventsOfKind(trace, THREW).includes(ended[record])) expect(to).toBe(from)
       expect(outcome).not.toMatch(/Exception/)
     })
-    const expired = rowsOfKind(trace, BATCH).filter((row) => hasRule(trace, row, BATCH_EXPIRED))
-    for (const [record, row] of recordIndexOf(trace).ended.entries()) {
+    const expired = eventsOfKind(trace, BATCH).filter((event) => hasRule(trace, event, BATCH_EXPIRED))
+    for (const [record, event] of recordIndexOf(trace).ended.entries()) {
       const { from, to } = recordLifetimeOf(trace, record)
-      if (expired.includes(causeOf(trace, row))) expect(to - from).toBeGreaterThanOrEqual(timeout)
+      if (expired.includes(causeOf(trace, event))) expect(to - from).toBeGreaterThanOrEqual(timeout)
     }
     // NOT_LEADER_OR_FOLLOWER uses no retry, so it fails no record.
-    const failed = rowsOfKind(trace, BATCH).filter((row) => wordAt(trace, row, 'to') === 'FAILED')
-    expect(failed.map((row) => errorOf(trace, row))).not.toContain('NOT_LEADER_OR_FOLLOWER')
+    const failed = eventsOfKind(trace, BATCH).filter((event) => wordAt(trace, event, 'to') === 'FAILED')
+    expect(failed.map((event) => errorOf(trace, event))).not.toContain('NOT_LEADER_OR_FOLLOWER')
   })
 })
 
@@ -89,7 +89,7 @@ test('a moved leader fails no record with retries=0', () => {
 
 test('a request ends with its oldest record', () => {
   const trace = requests([{ kind: 'mute', node: 0, at: 1200 }], { 'message.timeout.ms': 5000 })
-  expect(rowsOfKind(trace, CLOSE).map((row) => ruleOf(trace, row).id)).toContain('produce-expired')
+  expect(eventsOfKind(trace, CLOSE).map((event) => ruleOf(trace, event).id)).toContain('produce-expired')
 })
 
 test('only the records that are older than the timeout fail', () => {
@@ -114,7 +114,7 @@ test('a missing topic fails its records after 30 s, and then each call', () => {
 
 test('a call for the partitions of a missing topic ends with the first response', () => {
   const trace = requests([{ kind: 'no topic', node: 0, at: 0 }], {}, { calls: [{ what: 'partitionsFor', at: 0 }] })
-  const outcomes = rowsOfKind(trace, PARTITIONS).map((row) => wordAt(trace, row, 'outcome'))
+  const outcomes = eventsOfKind(trace, PARTITIONS).map((event) => wordAt(trace, event, 'outcome'))
   expect(outcomes).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
 })
 
@@ -138,7 +138,7 @@ test('a queue that is rejected for twice as long takes about twice the events, a
   const [short, long] = [20_000, 40_000].map((until) =>
     requests([{ kind: 'answer error', node: 0, at: 0, until }], {}, { calls: [sends(until / 50, 50)] }),
   )
-  expect(long.rows).toBeLessThan(2.3 * short.rows)
+  expect(long.eventCount).toBeLessThan(2.3 * short.eventCount)
   expect(new Set(outcomesOf(long))).toEqual(new Set(['ok']))
   expect(new Set(recordIndexOf(long).copies)).toEqual(new Set([1]))
 })

@@ -18,7 +18,7 @@ import {
 } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { sentence } from '../../support/results.ts'
-import { rowTexts, traceOf } from '../../support/run.ts'
+import { eventTexts, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 /** Batches of 1000 bytes and records of 900 bytes, so a batch holds 1 record. */
@@ -44,11 +44,11 @@ const send = (at: number, count = 1): ProduceCall => ({ at, what: 'send', ...(co
 
 /** The time, record and outcome of each completion. */
 const came = (trace: Trace): string[] =>
-  rowTexts(trace, [CALLBACK, THREW], 2).map((line) => line.replace(' CALLBACK caller', '').replace(' caller', ''))
+  eventTexts(trace, [CALLBACK, THREW], 2).map((line) => line.replace(' CALLBACK caller', '').replace(' caller', ''))
 
 /** When each record was appended to a batch, such as `5 record 2`. */
 const appends = (trace: Trace): string[] =>
-  rowTexts(trace, [APPEND], 1).map((line) => line.replace(/ APPEND .* (\d+)$/, ' record $1'))
+  eventTexts(trace, [APPEND], 1).map((line) => line.replace(/ APPEND .* (\d+)$/, ' record $1'))
 
 const mute = [fault(1, 'mute', 50)]
 
@@ -100,10 +100,10 @@ describe('where the budget goes', () => {
 
   test('it says who holds the memory, and how many wait before', () => {
     const trace = ran(['3.9'], 300, { faults: mute, calls: [send(0), send(100, 2), send(200, 2)] })
-    const rows = Array.from({ length: trace.rows }, (_, row) => row).filter(
-      (row) => kindOf(trace, row) === AWAITS_MEMORY,
+    const events = Array.from({ length: trace.eventCount }, (_, event) => event).filter(
+      (event) => kindOf(trace, event) === AWAITS_MEMORY,
     )
-    expect(rows.map((row) => sentence(trace, row).replace(/\u202f/g, ' '))).toEqual([
+    expect(events.map((event) => sentence(trace, event).replace(/\u202f/g, ' '))).toEqual([
       'send() of record 3 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, and the buffer has 0 free. Batch 1 is the oldest batch that still holds memory.',
       'send() of record 4 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, and the buffer has 0 free. 1 earlier call is waiting. Batch 1 is the oldest batch that still holds memory.',
     ])
@@ -124,9 +124,9 @@ describe('when memory comes back', () => {
   test('a retry keeps it', () => {
     const error: Fault = { ...fault(1, 'answer error', 50, 700), error: 'NOT_ENOUGH_REPLICAS' }
     const trace = ran(['3.9'], 2_000, { faults: [error], calls: [send(0), send(100, 2), send(200)] })
-    const retried = rowTexts(trace, [BATCH], 3).filter((line) => line.endsWith('RETRYING'))
+    const retried = eventTexts(trace, [BATCH], 3).filter((line) => line.endsWith('RETRYING'))
     expect(retried.length).toBeGreaterThan(2)
-    const [freed] = rowTexts(trace, [FREED], 1)
+    const [freed] = eventTexts(trace, [FREED], 1)
     expect(Number(freed?.split(' ')[0])).toBeGreaterThan(700)
   })
 
@@ -146,7 +146,7 @@ describe('when memory comes back', () => {
     const trace = inFlight(kafka)
     const at = (line: string | undefined) => Number(line?.split(' ')[0])
     const failed = at(came(trace).find((line) => line.endsWith('1 TimeoutException')))
-    const freed = at(rowTexts(trace, [FREED], 1)[0])
+    const freed = at(eventTexts(trace, [FREED], 1)[0])
     expect(failed).toBe(1_600)
     if (sameInstant) expect(freed).toBe(failed)
     else expect(freed).toBeGreaterThan(failed)
@@ -168,7 +168,7 @@ describe('close() while a send() waits for memory', () => {
   ])('%s', (_, kafka, expected) => {
     const trace = closed(kafka)
     expect(came(trace).filter((line) => / 3 /.test(line))).toEqual([expected])
-    expect(rowTexts(trace, [CLOSED])).toHaveLength(1)
+    expect(eventTexts(trace, [CLOSED])).toHaveLength(1)
   })
 })
 
@@ -239,10 +239,10 @@ test('the intervals of each record are contiguous, and memory use never exceeds 
 function mostTaken(trace: Trace, recordSize: number): number {
   let open = 0
   let most = 0
-  for (let row = 0; row < trace.rows; row++) {
-    if (kindOf(trace, row) !== BATCH) continue
-    if (wordAt(trace, row, 'from') === 'ABSENT') most = Math.max(most, ++open)
-    if (['SUCCEEDED', 'FAILED', 'ABORTED'].includes(wordAt(trace, row, 'to'))) open--
+  for (let event = 0; event < trace.eventCount; event++) {
+    if (kindOf(trace, event) !== BATCH) continue
+    if (wordAt(trace, event, 'from') === 'ABSENT') most = Math.max(most, ++open)
+    if (['SUCCEEDED', 'FAILED', 'ABORTED'].includes(wordAt(trace, event, 'to'))) open--
   }
   return most * Math.max(SMALL['batch.size'], recordSize)
 }

@@ -13,7 +13,7 @@ import type { Call, ClientWorld, HostCondition } from '../../../src/simulation/c
 import { leastLoadedNode, type NodeSelectionContext } from '../../../src/simulation/client/leastLoadedNode.ts'
 import { CLOSE, CONNECT, POLL, RECEIVE, SEND, STATE } from '../../../src/simulation/client/trace/events.ts'
 import { clientScenario } from '../../support/client/scenario.ts'
-import { rowTexts, run } from '../../support/run.ts'
+import { eventTexts, run } from '../../support/run.ts'
 
 const input = compileConnections(clientScenario(2, 900, [['3.9']], { workload: { kind: 'leader', node: 0 } }), 0)
 const { config, metadata } = input.world
@@ -34,7 +34,7 @@ function scripted(id: BehaviorId, change: Partial<ClientWorld>, broker: Partial<
 }
 
 const timesOf = (trace: Trace, kind: number): number[] =>
-  rowTexts(trace, [kind]).map((text) => Number.parseInt(text, 10))
+  eventTexts(trace, [kind]).map((text) => Number.parseInt(text, 10))
 const call = (at: number, what: 'ready' | 'close' | 'disconnect', node = 1): Call => ({ at: instant(at), what, node })
 const send = (timeout: number): Call => ({ at: instant(0), what: 'send', node: 1, timeout: ms(timeout) })
 
@@ -89,7 +89,7 @@ test.each<[BehaviorId, string]>([
   ['client-0.11.0.3', 'broker 1'],
 ])('if brokers 2 and 1 disconnect in one poll, %s handles %s first', (id, first) => {
   const trace = scripted(id, { calls: [call(0, 'ready', 2), call(0, 'ready', 1)] }, { listener: 'refuses' })
-  expect(rowTexts(trace, [STATE], 2).find((text) => text.endsWith('DISCONNECTED'))).toContain(first)
+  expect(eventTexts(trace, [STATE], 2).find((text) => text.endsWith('DISCONNECTED'))).toContain(first)
 })
 
 test.each([

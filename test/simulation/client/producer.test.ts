@@ -22,7 +22,7 @@ import {
   send,
 } from '../../support/client/producer.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { rowTexts } from '../../support/run.ts'
+import { eventTexts } from '../../support/run.ts'
 
 const ROUND = [CONNECT, CLOSE, KERNEL_TIMEOUT, CALLBACK]
 const mute = [fault(1, 'mute')]
@@ -38,14 +38,14 @@ const none = (kafka: string): NonNullable<ProducerOptions['settings']> => ({
 
 /** The times of CONNECT, CLOSE and CALLBACK events, with each record's outcome. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
-  rowTexts(idealProducerTrace(options), kinds, 2)
+  eventTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
     .slice(0, count)
 
 /** The send time and batch of each PRODUCE request. */
 function sends(options: ProducerOptions): string[] {
   const trace = idealProducerTrace(options)
-  return rowTexts(trace, [SEND], 2).flatMap((line) => (line.includes('PRODUCE') ? [line.split(' ')[0] ?? ''] : []))
+  return eventTexts(trace, [SEND], 2).flatMap((line) => (line.includes('PRODUCE') ? [line.split(' ')[0] ?? ''] : []))
 }
 
 describe('golden scenarios', () => {
@@ -186,7 +186,7 @@ describe('what the brokers keep', () => {
       producer: { retries: 2 },
       world: { service: 1_500, selectOvershootMs: 1 },
     })
-    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
+    expect(eventTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
       '0 APPENDED broker 1 0 0 0 1',
       // Each retry waits for the METADATA request that is ahead of it on the new connection.
       '2552 APPENDED broker 1 0 0 1 2',
@@ -204,7 +204,7 @@ describe('what the brokers keep', () => {
       leaders: [leadersFrom(0, 1, 1), leadersFrom(50, 2, 2)],
       calls: [send(60)],
     })
-    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
+    expect(eventTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
       '105 APPENDED broker 2 0 0 0 1',
       '106 CALLBACK caller 0 ok',
     ])
@@ -220,12 +220,12 @@ describe('what the brokers keep', () => {
       leaders: [leadersFrom(0, 1, 1), leadersFrom(50, 2, 3)],
       calls: [send(0)],
     })
-    expect(rowTexts(trace, [HELD], 1)).toEqual(['0 HELD partition 0 0', '20004 HELD partition 0 0'])
+    expect(eventTexts(trace, [HELD], 1)).toEqual(['0 HELD partition 0 0', '20004 HELD partition 0 0'])
   })
 
   test('what was on the wire when the client closed its connection is written all the same, unless the leader stops first', () => {
     const closing = (faults: readonly Fault[]): string[] =>
-      rowTexts(
+      eventTexts(
         idealProducerTrace({
           kafka: '3.9',
           until: 1_000,
@@ -251,7 +251,7 @@ describe('what the brokers keep', () => {
       faults: [fault(1, 'pause', 0, 3_000)],
       world: { selectOvershootMs: 1 },
     })
-    expect(rowTexts(trace, [APPENDED, CALLBACK], 2)).toEqual([
+    expect(eventTexts(trace, [APPENDED, CALLBACK], 2)).toEqual([
       '1001 CALLBACK caller 0 TimeoutException',
       '3000 APPENDED broker 1 0 0',
     ])
@@ -260,7 +260,7 @@ describe('what the brokers keep', () => {
 
 describe('what the application sees', () => {
   const app = (options: ProducerOptions): string[] =>
-    rowTexts(idealProducerTrace(options), [CALLBACK, THREW, FLUSHED, FORCE, CLOSED], 2).map((line) =>
+    eventTexts(idealProducerTrace(options), [CALLBACK, THREW, FLUSHED, FORCE, CLOSED], 2).map((line) =>
       line.replace(' caller', ''),
     )
   const unknown = { topicKnown: false } as const

@@ -6,18 +6,19 @@ import { ms } from '../../../src/base/core/time.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   kindOf,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { CLOSE, COMPLETED, POLL, SEND } from '../../../src/simulation/client/trace/events.ts'
 import { APPENDED, CALLBACK, CLOSED, PRODUCER_ID } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { close, type ProducerOptions, producerOrder, send } from '../../support/client/producer.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { rowTexts, run } from '../../support/run.ts'
+import { eventTexts, run } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 function traceOf(options: ProducerOptions, isNew = false): Trace {
@@ -25,15 +26,16 @@ function traceOf(options: ProducerOptions, isNew = false): Trace {
   return run({ ...input, world: { ...input.world, producer: { ...input.world.producer!, isNew } } }).trace
 }
 
-const allRows = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_, row) => row)
-const rowsOf = (trace: Trace, kind: number): number[] => allRows(trace).filter((row) => kindOf(trace, row) === kind)
-const timesOf = (trace: Trace, kind: number): number[] => rowsOf(trace, kind).map((row) => timeOfRow(trace, row))
-const outcomes = (trace: Trace) => rowTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))
+const allEvents = (trace: Trace): EventIndex[] => Array.from({ length: trace.eventCount }, (_, event) => event)
+const eventsOf = (trace: Trace, kind: number): EventIndex[] =>
+  allEvents(trace).filter((event) => kindOf(trace, event) === kind)
+const timesOf = (trace: Trace, kind: number): number[] => eventsOf(trace, kind).map((event) => timeOf(trace, event))
+const outcomes = (trace: Trace) => eventTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))
 
 /** The batches in a partition's log. */
 const logOf = (trace: Trace, partition = 0): number[] =>
-  rowsOf(trace, APPENDED).flatMap((row) =>
-    fieldOf(trace, row, 'partition') === partition ? fieldOf(trace, row, 'batch') : [],
+  eventsOf(trace, APPENDED).flatMap((event) =>
+    fieldOf(trace, event, 'partition') === partition ? fieldOf(trace, event, 'batch') : [],
   )
 
 describe('the producer ID', () => {
@@ -95,17 +97,17 @@ describe('sequence numbers', () => {
 
   test('1 retry is in flight at a time', () => {
     const trace = traceOf({ ...batches, faults: failing('NOT_ENOUGH_REPLICAS') })
-    const kinds = rowTexts(trace, [SEND, COMPLETED]).map((line) => line.split(' ')[1])
+    const kinds = eventTexts(trace, [SEND, COMPLETED]).map((line) => line.split(' ')[1])
     expect(kinds.slice(-6)).toEqual(['SEND', 'COMPLETED', 'SEND', 'COMPLETED', 'SEND', 'COMPLETED'])
   })
 
   test.each(['3.1', '3.9'])('the busy loop of %s takes few events and notices a timeout immediately', (kafka) => {
     const faults = [...failing('NOT_ENOUGH_REPLICAS'), fault(1, 'mute', 300)]
     const trace = traceOf({ ...batches, kafka, partitions: 3, faults, until: 31_000 })
-    const polls = rowsOf(trace, POLL)
-    expect(polls.map((row) => ruleOf(trace, row).id)).toContain('wait-busy')
+    const polls = eventsOf(trace, POLL)
+    expect(polls.map((event) => ruleOf(trace, event).id)).toContain('wait-busy')
     expect(polls.length).toBeLessThan(200)
-    const sentAt = timeOfRow(trace, armedByOf(trace, rowsOf(trace, CLOSE)[0]))
+    const sentAt = timeOf(trace, armedByOf(trace, eventsOf(trace, CLOSE)[0]))
     expect(timesOf(trace, CLOSE)).toEqual([sentAt + 30_001])
   })
 })
@@ -150,8 +152,10 @@ test('in any world, the log is in order, nothing is written before the ID, and t
     )
     for (const log of [0, 1, 2].map((partition) => logOf(trace, partition)))
       expect(log).toEqual([...new Set(log)].sort((a, b) => a - b))
-    expect(rowsOf(trace, PRODUCER_ID).map((row) => row < rowsOf(trace, APPENDED)[0])).toEqual(isNew ? [true] : [])
-    expect(allRows(trace).filter((row) => causeOf(trace, row) >= row)).toEqual([])
+    expect(eventsOf(trace, PRODUCER_ID).map((event) => event < eventsOf(trace, APPENDED)[0])).toEqual(
+      isNew ? [true] : [],
+    )
+    expect(allEvents(trace).filter((event) => causeOf(trace, event) >= event)).toEqual([])
     expect(outcomes(trace)).toHaveLength(20)
     // The record before the last can fail because of a gap in the sequence numbers. That bumps the epoch.
     expect(outcomes(trace).at(-1)).toBe('ok')

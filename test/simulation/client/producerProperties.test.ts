@@ -5,13 +5,14 @@ import { describe, expect, test } from 'vitest'
 import { ms } from '../../../src/base/core/time.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldAt,
   fieldOf,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../src/base/core/trace/trace.ts'
 import { POLL } from '../../../src/simulation/client/trace/events.ts'
@@ -67,25 +68,27 @@ describe('laws', () => {
       { numRuns: sampledRuns(150) },
     )
 
-  const rowsOf = (trace: Trace, kind: number): number[] =>
-    Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
+  const eventsOf = (trace: Trace, kind: number): EventIndex[] =>
+    Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) => kindOf(trace, event) === kind)
 
   test('a record has one end, and none before it was sent', () =>
     always((trace) => {
-      const asked = rowsOf(trace, ASKED).map((row) => fieldOf(trace, row, 'record'))
-      const ends = [...rowsOf(trace, CALLBACK), ...rowsOf(trace, THREW)].map((row) => fieldOf(trace, row, 'record'))
+      const asked = eventsOf(trace, ASKED).map((event) => fieldOf(trace, event, 'record'))
+      const ends = [...eventsOf(trace, CALLBACK), ...eventsOf(trace, THREW)].map((event) =>
+        fieldOf(trace, event, 'record'),
+      )
       expect(new Set(ends).size).toBe(ends.length)
       for (const record of ends) expect(asked).toContain(record)
     }))
 
-  test("a batch's states follow one another without a gap, and each row of one comes after its cause", () =>
+  test("a batch's states follow one another without a gap, and each event of one comes after its cause", () =>
     always((trace) => {
       const states = new Map<number, string>()
-      for (const row of rowsOf(trace, BATCH)) {
-        const batch = fieldOf(trace, row, 'batch')
-        expect(wordAt(trace, row, 'from')).toBe(states.get(batch) ?? 'ABSENT')
-        states.set(batch, wordAt(trace, row, 'to'))
-        expect(causeOf(trace, row)).toBeLessThan(row)
+      for (const event of eventsOf(trace, BATCH)) {
+        const batch = fieldOf(trace, event, 'batch')
+        expect(wordAt(trace, event, 'from')).toBe(states.get(batch) ?? 'ABSENT')
+        states.set(batch, wordAt(trace, event, 'to'))
+        expect(causeOf(trace, event)).toBeLessThan(event)
       }
     }))
 
@@ -93,27 +96,27 @@ describe('laws', () => {
     always((trace) => {
       const queues = new Map<number, number[]>()
       const said = new Set<number>()
-      for (let row = 0; row < trace.rows; row++) {
-        const kind = kindOf(trace, row)
-        const batch = fieldAt(trace, row, 0)
+      for (let event = 0; event < trace.eventCount; event++) {
+        const kind = kindOf(trace, event)
+        const batch = fieldAt(trace, event, 0)
         if (kind === HELD) said.add(batch)
-        if (kind === HELD) expect(ruleOf(trace, row).id).toMatch(/^held-/)
+        if (kind === HELD) expect(ruleOf(trace, event).id).toMatch(/^held-/)
         if (kind === BATCH) {
-          const to = wordAt(trace, row, 'to')
-          const others = (queues.get(subjectOf(trace, row)) ?? []).filter((other) => other !== batch)
+          const to = wordAt(trace, event, 'to')
+          const others = (queues.get(subjectOf(trace, event)) ?? []).filter((other) => other !== batch)
           if (to === 'OPEN') others.push(batch)
           if (to === 'RETRYING') others.unshift(batch)
-          queues.set(subjectOf(trace, row), others)
+          queues.set(subjectOf(trace, event), others)
           said.delete(batch)
         }
-        if (kind === POLL && fieldOf(trace, row, 'callerWait') > 0)
+        if (kind === POLL && fieldOf(trace, event, 'callerWait') > 0)
           for (const [first] of queues.values()) if (first !== undefined) expect(said.has(first)).toBe(true)
       }
     }))
 
   test('a send() that waits for metadata has an event with its deadline', () =>
     always((trace) => {
-      for (const row of rowsOf(trace, AWAITS))
-        expect(fieldOf(trace, row, 'deadline')).toBe(timeOfRow(trace, row) + 2_000)
+      for (const event of eventsOf(trace, AWAITS))
+        expect(fieldOf(trace, event, 'deadline')).toBe(timeOf(trace, event) + 2_000)
     }))
 })

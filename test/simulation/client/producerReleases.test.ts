@@ -5,7 +5,7 @@ import { SEND } from '../../../src/simulation/client/trace/events.ts'
 import { THREW } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { idealProducerTrace, producerTrace, send } from '../../support/client/producer.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { rowTexts } from '../../support/run.ts'
+import { eventTexts } from '../../support/run.ts'
 
 test.each([
   ['0.9', 1, 1],
@@ -14,7 +14,7 @@ test.each([
 ])('in %s with batches of %i, send() during a retry backoff throws %i times', (kafka, recordsPerBatch, expected) => {
   const faults = [{ ...fault(1, 'answer error', 0, 20), error: 'NOT_ENOUGH_REPLICAS' } as const]
   const trace = idealProducerTrace({ kafka, recordsPerBatch, faults, calls: [send(0), send(50)], until: 500 })
-  expect(rowTexts(trace, [THREW])).toHaveLength(expected)
+  expect(eventTexts(trace, [THREW])).toHaveLength(expected)
 })
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   const settings = { 'retry.backoff.ms': 5_000 }
   const requestTimes = (at: number): number[] => {
     const options = { kafka, settings, topicKnown: false, calls: [send(at)], until: 20_000 }
-    return rowTexts(producerTrace(options), [SEND], 1)
+    return eventTexts(producerTrace(options), [SEND], 1)
       .filter((line) => line.endsWith('METADATA'))
       .map((line) => Number.parseInt(line, 10))
   }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { armedByOf, fieldOf, hasRule, rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { armedByOf, eventsOfKind, fieldOf, hasRule, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { PROCESS, QUORUM, SESSION } from '../../../src/simulation/cluster/trace/events.ts'
 import { CONTROLLER_ELECTED, RENEWED_SESSION } from '../../../src/simulation/cluster/trace/rules.ts'
@@ -48,8 +48,8 @@ describe('the time from the last contact until a killed broker is fenced', () =>
   ])('%s', (_, setup, least, most) => {
     for (const seed of [1, 2, 3]) {
       const { trace } = run({ ...setup, seed, faults: [kill] })
-      const [row] = rowsOfKind(trace, SESSION)
-      const silence = timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row))
+      const [event] = eventsOfKind(trace, SESSION)
+      const silence = timeOf(trace, event) - timeOf(trace, armedByOf(trace, event))
       expect(silence).toBeGreaterThanOrEqual(least)
       expect(silence).toBeLessThanOrEqual(most)
     }
@@ -143,9 +143,9 @@ describe('a controller that becomes active', () => {
     const { trace, sessions } = run(setup)
     return (
       sessions('registered')[0] -
-      timeOfRow(
+      timeOf(
         trace,
-        rowsOfKind(trace, QUORUM).findLast((row) => hasRule(trace, row, CONTROLLER_ELECTED)),
+        eventsOfKind(trace, QUORUM).findLast((event) => hasRule(trace, event, CONTROLLER_ELECTED)),
       )
     )
   }
@@ -165,8 +165,8 @@ describe('a controller that becomes active', () => {
     const faults = [fault('kill', 3, 1000, 18_000), fault('restart', 0, 15_000)]
     const traceOf = (kafka) => run({ kafka, nodes: 4, workload, faults }).trace
     const isRenewed = (trace) =>
-      rowsOfKind(trace, SESSION).some(
-        (row) => hasRule(trace, row, RENEWED_SESSION) && fieldOf(trace, row, 'broker') === 3,
+      eventsOfKind(trace, SESSION).some(
+        (event) => hasRule(trace, event, RENEWED_SESSION) && fieldOf(trace, event, 'broker') === 3,
       )
     expect(['4.0', '4.1'].map(traceOf).map(isRenewed)).toEqual([true, false])
   })
@@ -186,7 +186,7 @@ test.each([{}, zookeeper])('a rolling restart has 1 broker out at a time: %j', (
     until: 120_000,
     faults: [fault('rolling restart', 0, 5000)],
   })
-  const states = rowsOfKind(trace, PROCESS).map((row) => wordAt(trace, row, 'state'))
+  const states = eventsOfKind(trace, PROCESS).map((event) => wordAt(trace, event, 'state'))
   expect(states).toEqual(Array(5).fill(['stopping', 'down', 'starting', 'running']).flat())
 })
 

@@ -1,20 +1,20 @@
 // The coordinator's rules and the assignors.
 
 import { expect, test } from 'vitest'
-import { declarationOf, kindOf, ruleOf, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { declarationOf, kindOf, ruleOf, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { assignCooperatively, assignRanges, assignSticky } from '../../../src/simulation/group/coordinator/assignors.ts'
 import { ADDED, REMOVED, STATE, TARGET } from '../../../src/simulation/group/trace/events.ts'
-import { type FaultRow, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
+import { eventsOf, type FaultEvent, protocols, type Setup, traceOf } from './worlds.ts'
 
 /** The events of some kinds after the start, each with its time in whole seconds and its rule. */
-function eventsOf(setup: Setup, ...kinds: number[]): string[] {
+function eventTextsOf(setup: Setup, ...kinds: number[]): string[] {
   const trace = traceOf({ recordEvery: 1000, ...setup, config: { heartbeatInterval: 200, ...setup.config } })
-  return rowsOf(trace, ...kinds)
-    .filter((row) => timeOfRow(trace, row) > 0)
-    .map((row) => {
+  return eventsOf(trace, ...kinds)
+    .filter((event) => timeOf(trace, event) > 0)
+    .map((event) => {
       const name =
-        (kindOf(trace, row) === STATE ? wordAt(trace, row, 'state') : undefined) ?? declarationOf(trace, row).name
-      return `${Math.round(timeOfRow(trace, row) / 1000)} ${name} ${ruleOf(trace, row).id}`
+        (kindOf(trace, event) === STATE ? wordAt(trace, event, 'state') : undefined) ?? declarationOf(trace, event).name
+      return `${Math.round(timeOf(trace, event) / 1000)} ${name} ${ruleOf(trace, event).id}`
     })
 }
 
@@ -59,19 +59,19 @@ const inEveryProtocol: [string, Setup, string[]][] = [
 
 test.each(inEveryProtocol)('%s', (_, setup, expected) => {
   for (const protocol of protocols)
-    expect(eventsOf({ ...setup, config: { protocol } }, ADDED, REMOVED), protocol).toEqual(expected)
+    expect(eventTextsOf({ ...setup, config: { protocol } }, ADDED, REMOVED), protocol).toEqual(expected)
 })
 
 test('only the classic protocol lets a crashed static member return before its session expires', () => {
   const setup: Setup = { isStatic: true, faults: [['crash', 1, 10_000, 20_000]] }
-  expect(eventsOf(setup, ADDED, STATE)).toEqual(['20 ADDED static-return'])
-  expect(eventsOf({ ...setup, config: { protocol: 'consumer' } }, ADDED)).toEqual(['55 ADDED new-member'])
+  expect(eventTextsOf(setup, ADDED, STATE)).toEqual(['20 ADDED static-return'])
+  expect(eventTextsOf({ ...setup, config: { protocol: 'consumer' } }, ADDED)).toEqual(['55 ADDED new-member'])
 })
 
 test('the initial delay repeats while members arrive, up to the rebalance timeout', () => {
-  const faults = [0, 2000, 4000].map((at, consumer): FaultRow => ['start', consumer, at])
-  expect(eventsOf({ faults }, STATE)[1]).toBe('9 CompletingRebalance initial-rebalance-delay')
-  expect(eventsOf({ faults, config: { maxPollInterval: 7000 } }, STATE)[1]).toBe(
+  const faults = [0, 2000, 4000].map((at, consumer): FaultEvent => ['start', consumer, at])
+  expect(eventTextsOf({ faults }, STATE)[1]).toBe('9 CompletingRebalance initial-rebalance-delay')
+  expect(eventTextsOf({ faults, config: { maxPollInterval: 7000 } }, STATE)[1]).toBe(
     '7 CompletingRebalance initial-rebalance-delay',
   )
 })
@@ -84,16 +84,16 @@ test('the rebalance timeout removes a dynamic member that does not join, and a s
       ['start', 2, 10_000],
     ],
   }
-  expect(eventsOf(setup, REMOVED)).toEqual(['20 REMOVED rebalance-timeout'])
-  expect(eventsOf({ ...setup, isStatic: true }, REMOVED)).toEqual(['30 REMOVED rebalance-timeout'])
+  expect(eventTextsOf(setup, REMOVED)).toEqual(['20 REMOVED rebalance-timeout'])
+  expect(eventTextsOf({ ...setup, isStatic: true }, REMOVED)).toEqual(['30 REMOVED rebalance-timeout'])
 })
 
 test('the consumer protocol fences a member that does not confirm a revocation', () => {
-  const faults: FaultRow[] = [
+  const faults: FaultEvent[] = [
     ['slow link', 1, 0, Infinity, 6000],
     ['start', 2, 10_000],
   ]
-  const [first] = eventsOf({ faults, config: { protocol: 'consumer', maxPollInterval: 10_000 } }, REMOVED)
+  const [first] = eventTextsOf({ faults, config: { protocol: 'consumer', maxPollInterval: 10_000 } }, REMOVED)
   expect(first).toBe('20 REMOVED rebalance-timeout')
 })
 
@@ -105,8 +105,8 @@ test('since 4.3, a second target assignment waits for the assignment interval', 
       ['start', 2, 10_100],
     ],
   }
-  expect(eventsOf(setup, TARGET)[1]).toBe('10 TARGET members-changed')
-  expect(eventsOf({ ...setup, kafka: '4.3' }, TARGET)[1]).toBe('11 TARGET assignment-interval')
+  expect(eventTextsOf(setup, TARGET)[1]).toBe('10 TARGET members-changed')
+  expect(eventTextsOf({ ...setup, kafka: '4.3' }, TARGET)[1]).toBe('11 TARGET assignment-interval')
 })
 
 test.each([

@@ -7,7 +7,7 @@ import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, wordAt } from '../..
 import { simulateGroup } from '../../../src/simulation/group/standalone/group.ts'
 import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../src/simulation/group/trace/events.ts'
 import { sampledRuns } from '../../support/sample.ts'
-import { type FaultRow, groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
+import { eventsOf, type FaultEvent, groupWorld, type Setup, traceOf } from './worlds.ts'
 
 const RUNS = { numRuns: sampledRuns(100) }
 const UNTIL = 60_000
@@ -20,7 +20,7 @@ const time = fc.oneof(
 )
 
 /** The faults of the first consumer always end, so that one consumer lives. */
-const faultIn = (consumers: number): fc.Arbitrary<FaultRow> =>
+const faultIn = (consumers: number): fc.Arbitrary<FaultEvent> =>
   fc
     .tuple(
       fc.constantFrom(
@@ -92,16 +92,18 @@ test('a partition has at most one owner in a generation', () =>
     const trace = traceOf(setup)
     const held = new Map<number, number[]>()
     const owners = new Map<string, number>()
-    for (const row of rowsOf(trace, ASSIGNED, REVOKED, LOST, ACTIVITY)) {
-      const consumer = subjectOf(trace, row)
-      const changed = restFieldsOf(trace, row)
+    for (const event of eventsOf(trace, ASSIGNED, REVOKED, LOST, ACTIVITY)) {
+      const consumer = subjectOf(trace, event)
+      const changed = restFieldsOf(trace, event)
       const before =
-        kindOf(trace, row) === ACTIVITY && wordAt(trace, row, 'activity') === 'down' ? [] : (held.get(consumer) ?? [])
-      const isAssigned = kindOf(trace, row) === ASSIGNED
+        kindOf(trace, event) === ACTIVITY && wordAt(trace, event, 'activity') === 'down'
+          ? []
+          : (held.get(consumer) ?? [])
+      const isAssigned = kindOf(trace, event) === ASSIGNED
       const after = isAssigned ? [...before, ...changed] : before.filter((partition) => !changed.includes(partition))
       held.set(consumer, after)
       for (const partition of isAssigned ? after : []) {
-        const key = `partition ${partition} in generation ${fieldOf(trace, row, 'generation')}`
+        const key = `partition ${partition} in generation ${fieldOf(trace, event, 'generation')}`
         expect(owners.get(key) ?? consumer, key).toBe(consumer)
         owners.set(key, consumer)
       }
@@ -125,9 +127,11 @@ test('every record is processed while a consumer lives, and each partition ends 
     expect(Math.min(...offsets.processed)).toBeGreaterThanOrEqual(
       world.backlog + Math.floor(UNTIL / world.recordEvery) - 1,
     )
-    const reading = new Map(rowsOf(trace, READING).map((row) => [subjectOf(trace, row), restFieldsOf(trace, row)]))
+    const reading = new Map(
+      eventsOf(trace, READING).map((event) => [subjectOf(trace, event), restFieldsOf(trace, event)]),
+    )
     expect([...reading.values()].flat().sort((a, b) => a - b)).toEqual([...offsets.processed.keys()])
-    expect(wordAt(trace, rowsOf(trace, STATE).at(-1) ?? 0, 'state')).toBe('Stable')
+    expect(wordAt(trace, eventsOf(trace, STATE).at(-1) ?? 0, 'state')).toBe('Stable')
   }))
 
 test('every event has an earlier cause, and a run in small steps has the same events', () =>
@@ -136,8 +140,8 @@ test('every event has an earlier cause, and a run in small steps has the same ev
     const simulation = simulateGroup(groupWorld(short))
     while (!simulation.advance(7));
     const { trace } = simulation.finish()
-    const rows = [...Array(trace.rows).keys()]
-    expect(rows.filter((row) => causeOf(trace, row) < 0 || causeOf(trace, row) >= row)).toEqual([0])
+    const events = [...Array(trace.eventCount).keys()]
+    expect(events.filter((event) => causeOf(trace, event) < 0 || causeOf(trace, event) >= event)).toEqual([0])
     expect(trace.digest).toBe(traceOf(short).digest)
   }))
 

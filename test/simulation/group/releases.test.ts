@@ -1,7 +1,7 @@
 // The rules of single releases that no recording covers.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, ruleOf, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { fieldOf, ruleOf, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import {
   ADDED,
@@ -13,11 +13,11 @@ import {
   REVOKED,
   SESSION,
 } from '../../../src/simulation/group/trace/events.ts'
-import { groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
+import { eventsOf, groupWorld, type Setup, traceOf } from './worlds.ts'
 
 const timesOf = (setup: Setup, kind: number) => {
   const trace = traceOf(setup)
-  return rowsOf(trace, kind).map((row) => [ruleOf(trace, row).id, Math.round(timeOfRow(trace, row) / 1000)])
+  return eventsOf(trace, kind).map((event) => [ruleOf(trace, event).id, Math.round(timeOf(trace, event) / 1000)])
 }
 const metricsOf = (setup: Setup) => analyzeRun(traceOf(setup), groupWorld(setup))
 
@@ -71,7 +71,7 @@ test.each([
   ['4.4', 1000, true],
 ])('in %s with %i ms per record, heartbeats are late: %s', (kafka, timePerRecord, areLate) => {
   const trace = traceOf({ kafka, consumers: 1, timePerRecord, backlog: 1000, config: { maxPollRecords: 100 } })
-  const times = rowsOf(trace, SESSION).map((row) => timeOfRow(trace, row))
+  const times = eventsOf(trace, SESSION).map((event) => timeOf(trace, event))
   const longest = Math.max(...times.slice(2).map((at, n) => at - times[n + 1]))
   expect(longest > 3000).toBe(areLate)
   expect(longest).toBeLessThanOrEqual(3100)
@@ -129,7 +129,7 @@ describe('with the consumer protocol and a poll interval of 10 s', () => {
         faults: [['slow batch', 0, 5000, 5000 + takes]],
         config,
       })
-      return rowsOf(trace, POLL_TIMEOUT).map((row) => fieldOf(trace, row, 'since'))
+      return eventsOf(trace, POLL_TIMEOUT).map((event) => fieldOf(trace, event, 'since'))
     })
 
   test.each([
@@ -156,8 +156,8 @@ test('a static member that has missed a rebalance joins again with its member ID
     ['start', 2, 10_000],
   ] as const
   const trace = traceOf({ isStatic: true, faults, config: { maxPollInterval: 10_000 } })
-  expect(rowsOf(trace, RESPONSE, COMMIT_FAILED).map((row) => wordAt(trace, row, 'error'))).toContain(
+  expect(eventsOf(trace, RESPONSE, COMMIT_FAILED).map((event) => wordAt(trace, event, 'error'))).toContain(
     'ILLEGAL_GENERATION',
   )
-  expect(rowsOf(trace, ADDED).filter((row) => timeOfRow(trace, row) >= 25_000)).toEqual([])
+  expect(eventsOf(trace, ADDED).filter((event) => timeOf(trace, event) >= 25_000)).toEqual([])
 })

@@ -1,26 +1,26 @@
 // Inputs of group runs, and queries on their traces.
 
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
-import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { limits } from '../../../src/base/scenario/limits.ts'
 import { behaviorOf } from '../../../src/labs/shared/group/behavior/releases.ts'
 import type { GroupConfig, GroupFault, GroupFaultKind, GroupWorld } from '../../../src/simulation/group/input/world.ts'
 import { simulateGroup } from '../../../src/simulation/group/standalone/group.ts'
 
-export type FaultRow = readonly [kind: GroupFaultKind, consumer: number, at: number, until?: number, slower?: number]
+export type FaultEvent = readonly [kind: GroupFaultKind, consumer: number, at: number, until?: number, slower?: number]
 
 export type Setup = Partial<Omit<GroupWorld, 'consumers' | 'faults' | 'config'>> & {
   readonly kafka?: string
   readonly consumers?: number
   readonly isStatic?: boolean
   readonly commitsSync?: boolean
-  readonly faults?: readonly FaultRow[]
+  readonly faults?: readonly FaultEvent[]
   readonly config?: Partial<GroupConfig>
 }
 
 export const protocols = ['eager', 'cooperative', 'consumer'] as const
 
-const faultOf = ([kind, consumer, at, until = Infinity, slower = 0]: FaultRow, index: number): GroupFault => ({
+const faultOf = ([kind, consumer, at, until = Infinity, slower = 0]: FaultEvent, index: number): GroupFault => ({
   index,
   kind,
   consumer,
@@ -35,7 +35,7 @@ export function groupWorld(setup: Setup): GroupWorld {
   return {
     seed: 1,
     until: 120_000,
-    rowLimit: limits.rows,
+    eventLimit: limits.events,
     latency: 1,
     partitions: 6,
     recordEvery: 100,
@@ -63,5 +63,5 @@ export function groupWorld(setup: Setup): GroupWorld {
 
 export const traceOf = (setup: Setup): Trace => runToEnd(simulateGroup(groupWorld(setup))).trace
 
-export const rowsOf = (trace: Trace, ...kinds: number[]): number[] =>
-  [...Array(trace.rows).keys()].filter((row) => kinds.includes(kindOf(trace, row)))
+export const eventsOf = (trace: Trace, ...kinds: number[]): EventIndex[] =>
+  [...Array(trace.eventCount).keys()].filter((event) => kinds.includes(kindOf(trace, event)))

@@ -44,9 +44,9 @@ test('the engine does the work that a workload counts', () => {
 
 test('a workload with losses has the expected lost messages and retries, and no election', () => {
   const trace = traceOf(lossy)
-  const rows = Array.from({ length: trace.rows }, (_, row) => row)
-  const ofKind = (kind: number) => rows.filter((row) => kindOf(trace, row) === kind)
-  const retries = ofKind(REQUEST_TIMEOUT).filter((row) => fieldOf(trace, row, 'message') === word('Fetch'))
+  const events = Array.from({ length: trace.eventCount }, (_, event) => event)
+  const ofKind = (kind: number) => events.filter((event) => kindOf(trace, event) === kind)
+  const retries = ofKind(REQUEST_TIMEOUT).filter((event) => fieldOf(trace, event, 'message') === word('Fetch'))
   expect([countWorkloadEvents(trace), ofKind(MISSED).length, retries.length]).toEqual([991_371, 6_937, 5_165])
   expect(ofKind(ROLE)).toHaveLength(lossy.nodes)
 })

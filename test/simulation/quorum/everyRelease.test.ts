@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ms } from '../../../src/base/core/time.ts'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../src/simulation/quorum/input/behavior.ts'
 import type { QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
 import { ROLE, UNPARKED } from '../../../src/simulation/quorum/trace/events.ts'
@@ -11,7 +11,7 @@ import { roleChanges, sentMessages, spinStarts } from '../../support/quorum/trac
 import { anyQuorumWorld, cut, eras, nodeEvent, pause, worldOfEra } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
-import { allRows, expectCausalAndRepeatable } from '../../support/traceProperties.ts'
+import { allEvents, expectCausalAndRepeatable } from '../../support/traceProperties.ts'
 
 const RUNS = { numRuns: sampledRuns(20) }
 const anyLatency = fc.integer({ min: 2, max: 200 }).map(ms)
@@ -35,10 +35,10 @@ describe.each(eras)('%s', (era) => {
         const at = latency + 500
         const events = nodes.flatMap((node) => [nodeEvent(0, node, 'stop'), nodeEvent(at, node, 'start')])
         const trace = traceOf(worldOfEra(era, at, { voters: [1, 2, 3, 4, 5], latency, events }))
-        const rows = allRows(trace).filter(
-          (row) => timeOfRow(trace, row) === at && [ROLE, UNPARKED].includes(kindOf(trace, row)),
+        const eventIndexes = allEvents(trace).filter(
+          (event) => timeOf(trace, event) === at && [ROLE, UNPARKED].includes(kindOf(trace, event)),
         )
-        expect(rows.map((row) => subjectOf(trace, row))).toEqual([1, 3, 4, 5])
+        expect(eventIndexes.map((event) => subjectOf(trace, event))).toEqual([1, 3, 4, 5])
       }),
       RUNS,
     ))

@@ -3,12 +3,13 @@
 import { describe, expect, test } from 'vitest'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import {
+  type EventIndex,
   fieldOf,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../src/base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
@@ -19,23 +20,25 @@ import { run } from '../../support/run.ts'
 const traceOf = (world: QuorumWorld): Trace => run({ quorum: world, seed: 1 }).trace
 
 /** A node's events of one kind, excluding those that set up the initial state. */
-const rowsOf = (trace: Trace, what: number, node: number): number[] =>
-  Array.from({ length: trace.rows }, (_, row) => row).filter(
-    (row) =>
-      kindOf(trace, row) === what && subjectOf(trace, row) === node && ruleOf(trace, row).id !== 'quorum-at-start',
+const eventsOf = (trace: Trace, what: number, node: number): EventIndex[] =>
+  Array.from({ length: trace.eventCount }, (_, event) => event).filter(
+    (event) =>
+      kindOf(trace, event) === what &&
+      subjectOf(trace, event) === node &&
+      ruleOf(trace, event).id !== 'quorum-at-start',
   )
 
 /** The roles that a node entered, each with its time and epoch. */
 const rolesOf = (trace: Trace, node: number): string[] =>
-  rowsOf(trace, kind.ROLE, node).map(
-    (row) => `${timeOfRow(trace, row)} ${wordAt(trace, row, 'to')} ${fieldOf(trace, row, 'epoch')}`,
+  eventsOf(trace, kind.ROLE, node).map(
+    (event) => `${timeOf(trace, event)} ${wordAt(trace, event, 'to')} ${fieldOf(trace, event, 'epoch')}`,
   )
 
 /** The time left on a node's fetch timer at each successful Fetch. */
 const marginsOf = (trace: Trace, node: number): number[] =>
-  rowsOf(trace, kind.FETCH_TIMER, node)
-    .filter((row) => ruleOf(trace, row).id === 'fetch-timer-reset')
-    .map((row) => fieldOf(trace, row, 'left'))
+  eventsOf(trace, kind.FETCH_TIMER, node)
+    .filter((event) => ruleOf(trace, event).id === 'fetch-timer-reset')
+    .map((event) => fieldOf(trace, event, 'left'))
 
 describe('a follower of an idle leader', () => {
   test.each<readonly [F: number, latency: number, margin: number]>([
@@ -94,17 +97,17 @@ test('the nth message from an instant on is lost, and only while it may be', () 
     fault: -1,
   } as const
   const lost = (until: number) =>
-    rowsOf(traceOf(worldOfEra('kraft-3.9', 2_000, { losses: [{ ...loss, until: instant(until) }] })), kind.MISSED, 2)
+    eventsOf(traceOf(worldOfEra('kraft-3.9', 2_000, { losses: [{ ...loss, until: instant(until) }] })), kind.MISSED, 2)
       .length
   expect([lost(NEVER), lost(1_000)]).toEqual([1, 0])
 })
 
-test('a fault has a row, which the messages that it drops refer to', () => {
+test('a fault has an event, which the messages that it drops refer to', () => {
   const faults = [{ at: instant(100), until: instant(700), node: 1, what: 'cut link', index: 0 } as const]
   const trace = traceOf(worldOfEra('kraft-3.9', 900, { faults, cuts: [{ ...cut(1, 2, 100, 700), fault: 0 }] }))
-  const [missed] = rowsOf(trace, kind.MISSED, 1)
+  const [missed] = eventsOf(trace, kind.MISSED, 1)
   expect(missed && trace.chunks[0]?.armedBy[missed]).toBe(
-    Array.from({ length: trace.rows }, (_, row) => row).find((row) => ruleOf(trace, row).id === 'fault'),
+    Array.from({ length: trace.eventCount }, (_, event) => event).find((event) => ruleOf(trace, event).id === 'fault'),
   )
 })
 
@@ -119,7 +122,7 @@ test('a single voter that restarts leads at once, in the next epoch', () => {
 test('messages that arrive in a pause are handled after it, before or after the timers', () => {
   const handled = (resumes: 'timers' | 'inbox') => {
     const trace = traceOf(worldOfEra('kraft-3.9', 4_000, { events: [pause(100, 2, 3_000, resumes)] }))
-    return [rowsOf(trace, kind.HANDLED, 2).length > 0, rolesOf(trace, 2)[0]]
+    return [eventsOf(trace, kind.HANDLED, 2).length > 0, rolesOf(trace, 2)[0]]
   }
   expect([handled('timers'), handled('inbox')]).toEqual([
     [true, '3000 Candidate 2'],
@@ -143,15 +146,15 @@ describe('a run comes to its end', () => {
   test.each(odd)('%s', (_, asked) => {
     for (const era of eras)
       for (const start of ['steady', 'elected'] as const) {
-        const { ended, rows } = traceOf(worldOfEra(era, 5_000, { ...asked, start }))
+        const { ended, eventCount } = traceOf(worldOfEra(era, 5_000, { ...asked, start }))
         expect(['until', 'rows', 'events an instant']).toContain(ended)
-        expect(rows).toBeGreaterThan(3)
+        expect(eventCount).toBeGreaterThan(3)
       }
   })
 })
 
-test('a busy loop writes 1 row and polls every millisecond', () => {
+test('a busy loop writes 1 event and polls every millisecond', () => {
   const world = worldOfEra('kraft-4.1', 3_000, { config: configOf({ F: 1_000 }), latency: ms(100) })
-  const spins = rowsOf(traceOf(world), kind.SPIN, 2)
-  expect(spins.map((row) => timeOfRow(traceOf(world), row))).toEqual([1_000])
+  const spins = eventsOf(traceOf(world), kind.SPIN, 2)
+  expect(spins.map((event) => timeOf(traceOf(world), event))).toEqual([1_000])
 })

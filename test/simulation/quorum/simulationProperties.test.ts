@@ -7,13 +7,14 @@ import { kinds } from '../../../src/base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   kindOf,
   restFieldsOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../src/base/core/trace/trace.ts'
 import { word } from '../../../src/base/core/trace/words.ts'
 import type { QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
@@ -28,23 +29,23 @@ const RUNS = { numRuns: sampledRuns(100) }
 const traceOf = (quorum: QuorumWorld, seed = 1): Trace => run({ quorum, seed }).trace
 
 /** Checks a property on every event of every run. `law` returns the violation, or undefined if there is none. */
-const everyRow = (law: (trace: Trace, row: number) => string | undefined): void =>
+const everyEvent = (law: (trace: Trace, event: EventIndex) => string | undefined): void =>
   fc.assert(
     fc.property(anyQuorumWorld, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
       const trace = traceOf(world, seed)
-      for (let row = 0; row < trace.rows; row++) {
-        const wrong = law(trace, row)
-        if (wrong !== undefined) throw new Error(`row ${row}, ${kinds[kindOf(trace, row)]?.name}: ${wrong}`)
+      for (let event = 0; event < trace.eventCount; event++) {
+        const wrong = law(trace, event)
+        if (wrong !== undefined) throw new Error(`event ${event}, ${kinds[kindOf(trace, event)]?.name}: ${wrong}`)
       }
     }),
     RUNS,
   )
 
-test('every row of a node has a cause and a rule', () => {
-  everyRow((trace, row) => {
-    if (subjectOf(trace, row) === 0) return undefined
-    if (causeOf(trace, row) < 0) return 'has no cause'
-    return ruleOf(trace, row).id === 'none' ? 'has no rule' : undefined
+test('every event of a node has a cause and a rule', () => {
+  everyEvent((trace, event) => {
+    if (subjectOf(trace, event) === 0) return undefined
+    if (causeOf(trace, event) < 0) return 'has no cause'
+    return ruleOf(trace, event).id === 'none' ? 'has no rule' : undefined
   })
 })
 
@@ -53,11 +54,11 @@ test('an epoch has one leader at most', () => {
     fc.property(anyQuorumWorld, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
       const trace = traceOf(world, seed)
       const leaders = new Map<number, number>()
-      for (let row = 0; row < trace.rows; row++) {
-        if (kindOf(trace, row) !== kind.ROLE || fieldOf(trace, row, 'to') !== word('Leader')) continue
-        const epoch = fieldOf(trace, row, 'epoch')
-        expect(leaders.get(epoch) ?? subjectOf(trace, row)).toBe(subjectOf(trace, row))
-        leaders.set(epoch, subjectOf(trace, row))
+      for (let event = 0; event < trace.eventCount; event++) {
+        if (kindOf(trace, event) !== kind.ROLE || fieldOf(trace, event, 'to') !== word('Leader')) continue
+        const epoch = fieldOf(trace, event, 'epoch')
+        expect(leaders.get(epoch) ?? subjectOf(trace, event)).toBe(subjectOf(trace, event))
+        leaders.set(epoch, subjectOf(trace, event))
       }
     }),
     RUNS,
@@ -69,25 +70,25 @@ test('the epoch of a node never decreases', () => {
     fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
       const epochs = new Map<number, number>()
-      for (let row = 0; row < trace.rows; row++) {
-        if (kindOf(trace, row) !== kind.ROLE) continue
-        const epoch = fieldOf(trace, row, 'epoch')
-        expect(epoch).toBeGreaterThanOrEqual(epochs.get(subjectOf(trace, row)) ?? 0)
-        epochs.set(subjectOf(trace, row), epoch)
+      for (let event = 0; event < trace.eventCount; event++) {
+        if (kindOf(trace, event) !== kind.ROLE) continue
+        const epoch = fieldOf(trace, event, 'epoch')
+        expect(epoch).toBeGreaterThanOrEqual(epochs.get(subjectOf(trace, event)) ?? 0)
+        epochs.set(subjectOf(trace, event), epoch)
       }
     }),
     RUNS,
   )
 })
 
-test('a message arrives at the time in its SENT row', () => {
-  everyRow((trace, row) => {
-    if (kindOf(trace, row) !== kind.ARRIVED) return undefined
-    const sent = causeOf(trace, row)
+test('a message arrives at the time in its SENT event', () => {
+  everyEvent((trace, event) => {
+    if (kindOf(trace, event) !== kind.ARRIVED) return undefined
+    const sent = causeOf(trace, event)
     if (kindOf(trace, sent) !== kind.SENT) return 'was not sent'
-    if (fieldOf(trace, sent, 'message') !== fieldOf(trace, row, 'message')) return 'was sent as something else'
-    if (fieldOf(trace, sent, 'nth') !== fieldOf(trace, row, 'nth')) return 'has another number'
-    return fieldOf(trace, sent, 'arrivesAt') === timeOfRow(trace, row) ? undefined : 'should arrive at another instant'
+    if (fieldOf(trace, sent, 'message') !== fieldOf(trace, event, 'message')) return 'was sent as something else'
+    if (fieldOf(trace, sent, 'nth') !== fieldOf(trace, event, 'nth')) return 'has another number'
+    return fieldOf(trace, sent, 'arrivesAt') === timeOf(trace, event) ? undefined : 'should arrive at another instant'
   })
 })
 
@@ -96,48 +97,48 @@ test('a margin is the previous deadline minus the time of the successful respons
     fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
       const deadlines = new Map<number, number>()
-      for (let row = 0; row < trace.rows; row++) {
-        const node = subjectOf(trace, row)
-        if (kindOf(trace, row) === kind.ROLE) deadlines.delete(node)
-        if (kindOf(trace, row) !== kind.FETCH_TIMER) continue
+      for (let event = 0; event < trace.eventCount; event++) {
+        const node = subjectOf(trace, event)
+        if (kindOf(trace, event) === kind.ROLE) deadlines.delete(node)
+        if (kindOf(trace, event) !== kind.FETCH_TIMER) continue
         const before = deadlines.get(node)
-        const left = before === undefined ? Number.NEGATIVE_INFINITY : Math.max(0, before - timeOfRow(trace, row))
-        expect(fieldOf(trace, row, 'left')).toBe(left)
-        deadlines.set(node, fieldOf(trace, row, 'deadline'))
+        const left = before === undefined ? Number.NEGATIVE_INFINITY : Math.max(0, before - timeOf(trace, event))
+        expect(fieldOf(trace, event, 'left')).toBe(left)
+        deadlines.set(node, fieldOf(trace, event, 'deadline'))
       }
     }),
     RUNS,
   )
 })
 
-test('a timer that fires was armed by a row whose deadline has come', () => {
+test('a timer that fires was armed by an event whose deadline has come', () => {
   const timers = [kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER, kind.TICK]
-  everyRow((trace, row) => {
-    const armedBy = armedByOf(trace, row)
+  everyEvent((trace, event) => {
+    const armedBy = armedByOf(trace, event)
     // A WAIT event refers to a timer that has not fired yet.
-    if (armedBy < 0 || !timers.includes(kindOf(trace, armedBy)) || kindOf(trace, row) === kind.WAIT) return undefined
-    if (subjectOf(trace, armedBy) !== subjectOf(trace, row)) return 'was armed elsewhere'
-    return fieldOf(trace, armedBy, 'deadline') > timeOfRow(trace, row)
-      ? `comes before the deadline of row ${armedBy}`
+    if (armedBy < 0 || !timers.includes(kindOf(trace, armedBy)) || kindOf(trace, event) === kind.WAIT) return undefined
+    if (subjectOf(trace, armedBy) !== subjectOf(trace, event)) return 'was armed elsewhere'
+    return fieldOf(trace, armedBy, 'deadline') > timeOf(trace, event)
+      ? `comes before the deadline of event ${armedBy}`
       : undefined
   })
 })
 
-test('a completed Fetch refers to the row at which it started to wait', () => {
-  everyRow((trace, row) => {
-    if (kindOf(trace, row) !== kind.UNPARKED) return undefined
-    const parked = armedByOf(trace, row)
+test('a completed Fetch refers to the event at which it started to wait', () => {
+  everyEvent((trace, event) => {
+    if (kindOf(trace, event) !== kind.UNPARKED) return undefined
+    const parked = armedByOf(trace, event)
     if (kindOf(trace, parked) !== kind.PARKED) return 'was not parked'
-    if (fieldOf(trace, parked, 'from') !== fieldOf(trace, row, 'from')) return 'was parked by another'
-    return fieldOf(trace, parked, 'nth') === fieldOf(trace, row, 'nth') ? undefined : 'was parked as another'
+    if (fieldOf(trace, parked, 'from') !== fieldOf(trace, event, 'from')) return 'was parked by another'
+    return fieldOf(trace, parked, 'nth') === fieldOf(trace, event, 'nth') ? undefined : 'was parked as another'
   })
 })
 
 test('BeginQuorumEpoch is due only for voters other than the leader', () => {
-  everyRow((trace, row) => {
-    if (kindOf(trace, row) !== kind.TICK) return undefined
-    const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
-    return restFieldsOf(trace, row).includes(node as number) ? 'tells the leader' : undefined
+  everyEvent((trace, event) => {
+    if (kindOf(trace, event) !== kind.TICK) return undefined
+    const { node } = trace.subjects[subjectOf(trace, event)] ?? {}
+    return restFieldsOf(trace, event).includes(node as number) ? 'tells the leader' : undefined
   })
 })
 
@@ -155,6 +156,6 @@ test('a busy loop of a day skips the polls that change nothing', () => {
   expect(advance(1_000)).toBe(true)
   const { trace } = finish()
   expect([trace.ended, trace.until]).toEqual(['until', 86_400_000])
-  const rows = Array.from({ length: trace.rows }, (_, row) => kindOf(trace, row))
-  expect(rows.filter((what) => what === kind.SPIN)).toHaveLength(1)
+  const events = Array.from({ length: trace.eventCount }, (_, event) => kindOf(trace, event))
+  expect(events.filter((what) => what === kind.SPIN)).toHaveLength(1)
 })

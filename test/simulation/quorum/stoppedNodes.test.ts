@@ -22,12 +22,12 @@ function ran(config: Partial<QuorumConfig>, change: Partial<QuorumWorld>): Run {
 const resultOf = ({ trace, world }: Run) => quorumResult(trace, world)
 
 test('a stable run that reaches a limit reports its margin', () =>
-  expect(resultOf(ran({}, { rowLimit: 200 })).headline).toBe(1480))
+  expect(resultOf(ran({}, { eventLimit: 200 })).headline).toBe(1480))
 
 test('a run that reaches a limit before any result has no figure', () =>
-  expect(resultOf(ran({}, { rowLimit: 20 })).headline).toBeUndefined())
+  expect(resultOf(ran({}, { eventLimit: 20 })).headline).toBeUndefined())
 
 test('a run that reaches a limit reports its elections until then', () => {
-  const stopped = ran({ fetchTimeout: ms(0), electionTimeout: ms(0) }, { latency: ms(0), rowLimit: 100 })
+  const stopped = ran({ fetchTimeout: ms(0), electionTimeout: ms(0) }, { latency: ms(0), eventLimit: 100 })
   expect(electionsOf(stopped.trace, stopped.world).length).toBeGreaterThan(1)
 })

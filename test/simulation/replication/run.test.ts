@@ -7,12 +7,13 @@ import {
   armedByOf,
   causeOf,
   declarationOf,
+  type EventIndex,
   fieldOf,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../src/base/core/trace/trace.ts'
 import { partitionOutcomes } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { fullText } from '../../../src/labs/replication/results/sentences.ts'
@@ -35,10 +36,10 @@ const stepsOf = (schedule: string) => {
   return read.steps
 }
 
-const played = (question: PartitionSpec, schedule: string, rowLimit = 100_000): Trace => {
+const played = (question: PartitionSpec, schedule: string, eventLimit = 100_000): Trace => {
   const steps = stepsOf(schedule)
   const until = instant((steps.length + 1) * STEP_MS)
-  return run({ partition: { question, steps, until, rowLimit } }).trace
+  return run({ partition: { question, steps, until, eventLimit } }).trace
 }
 
 const ids = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
@@ -76,39 +77,39 @@ const schedules = fc.array(step, { maxLength: 40 }).map((all) => all.join('; '))
 const everywhere = (check: (trace: Trace, spec: PartitionSpec, schedule: string) => void): void =>
   fc.assert(fc.property(questions, schedules, (spec, schedule) => check(played(spec, schedule), spec, schedule)))
 
-const rowsOf = ({ rows }: Trace): number[] => Array.from({ length: rows }, (_, row) => row)
+const eventsOf = ({ eventCount }: Trace): EventIndex[] => Array.from({ length: eventCount }, (_, event) => event)
 
 describe('for any schedule', () => {
-  test('each row has a sentence, a rule with its words, and causes before it', () =>
+  test('each event has a sentence, a rule with its words, and causes before it', () =>
     everywhere((trace) => {
-      for (const row of rowsOf(trace)) {
-        expect(sentence(trace, row)).toMatch(/^[A-Z m].*\.$/)
-        expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity/)
-        if (row > 0) expect(partitionRuleText(ruleOf(trace, row)).description).not.toBe('')
-        expect(causeOf(trace, row)).toBeLessThan(row)
-        expect(armedByOf(trace, row)).toBeLessThan(row)
-        const isStep = [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row))
-        if (row > 0) expect([row, causeOf(trace, row) >= 0]).toEqual([row, !isStep])
+      for (const event of eventsOf(trace)) {
+        expect(sentence(trace, event)).toMatch(/^[A-Z m].*\.$/)
+        expect(sentence(trace, event)).not.toMatch(/undefined|NaN|Infinity/)
+        if (event > 0) expect(partitionRuleText(ruleOf(trace, event)).description).not.toBe('')
+        expect(causeOf(trace, event)).toBeLessThan(event)
+        expect(armedByOf(trace, event)).toBeLessThan(event)
+        const isStep = [kind.STEP, kind.SKIPPED].includes(kindOf(trace, event))
+        if (event > 0) expect([event, causeOf(trace, event) >= 0]).toEqual([event, !isStep])
       }
     }))
 
-  test('each step has 1 row at its instant, and is skipped as in the snapshots', () =>
+  test('each step has 1 event at its instant, and is skipped as in the snapshots', () =>
     everywhere((trace, spec, schedule) => {
       const steps = stepsOf(schedule)
-      const rows = rowsOf(trace).filter((row) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row)))
-      expect(rows.map((row) => [fieldOf(trace, row, 'nth'), timeOfRow(trace, row)])).toEqual(
+      const events = eventsOf(trace).filter((event) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, event)))
+      expect(events.map((event) => [fieldOf(trace, event, 'nth'), timeOf(trace, event)])).toEqual(
         steps.map((_, i) => [i + 1, (i + 1) * STEP_MS]),
       )
       const partition = new Partition(spec, true)
       const s = partition.initialState()
       steps.forEach((taken, i) => {
         const refusal = impossibleReason(partition, s, taken)
-        const row = rows[i] as number
+        const event = events[i] as number
         // A step in which Kafka rejects a record is still a valid step.
         const isRefused = refusal?.includes('too small for min.insync.replicas') ?? false
-        expect(kindOf(trace, row)).toBe(refusal === undefined || isRefused ? kind.STEP : kind.SKIPPED)
+        expect(kindOf(trace, event)).toBe(refusal === undefined || isRefused ? kind.STEP : kind.SKIPPED)
         if (refusal === undefined) partition.apply(s, taken)
-        else expect(fullText(trace, isRefused ? row + 1 : row)).toContain(refusal)
+        else expect(fullText(trace, isRefused ? event + 1 : event)).toContain(refusal)
       })
     }))
 
@@ -142,7 +143,7 @@ const recipe: PartitionSpec = {
 }
 
 const textOf = (trace: Trace): string[] =>
-  rowsOf(trace).map((row) => `${trace.subjects[subjectOf(trace, row)]?.name} ${declarationOf(trace, row).name}`)
+  eventsOf(trace).map((event) => `${trace.subjects[subjectOf(trace, event)]?.name} ${declarationOf(trace, event).name}`)
 
 test('the events of 2 detected crashes are in causal order', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C; c A; c B; d A; d B')
@@ -163,13 +164,13 @@ test('the events of 2 detected crashes are in causal order', () => {
 test('a refused record is the producer’s step, and the setting that refuses it decides', () => {
   const trace = played(recipe, 'c B; d B; c C; d C; p')
   expect(textOf(trace).slice(-2)).toEqual(['producer STEP', 'producer WRITE_REFUSED'])
-  expect(ruleOf(trace, trace.rows - 1)).toMatchObject({ owner: 'setting', setting: 'min.insync.replicas' })
+  expect(ruleOf(trace, trace.eventCount - 1)).toMatchObject({ owner: 'setting', setting: 'min.insync.replicas' })
 })
 
 test('a write without a leader is not rejected', () => {
   const trace = played(recipe, 'c A; p')
-  expect(ruleOf(trace, trace.rows - 1).id).toBe('no-leader-found')
-  expect(sentence(trace, trace.rows - 1)).toBe(
+  expect(ruleOf(trace, trace.eventCount - 1).id).toBe('no-leader-found')
+  expect(sentence(trace, trace.eventCount - 1)).toBe(
     'Step 2: The producer waits for a leader, and does not send the record. The leader is down, and the controller has not detected a crash yet.',
   )
 })
@@ -188,5 +189,5 @@ test('since 3.7, a min ISR above 3 counts as 3', () => {
 test('a run stops at its event limit', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C', 5)
   expect(trace.ended).toBe('rows')
-  expect(sentence(trace, trace.rows - 1)).toBe('The run stops at its limit of 5 events.')
+  expect(sentence(trace, trace.eventCount - 1)).toBe('The run stops at its limit of 5 events.')
 })

@@ -3,7 +3,7 @@
 import type { CauseLink } from '../../../src/analysis/results/result.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { kinds } from '../../../src/base/core/trace/eventKinds.ts'
-import { fieldAt, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, fieldAt, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { words } from '../../../src/base/core/trace/words.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import * as kind from '../../../src/simulation/client/trace/events.ts'
@@ -11,21 +11,21 @@ import { causesOf } from '../results.ts'
 import { clientScenario, fault } from './scenario.ts'
 
 /** The first event of a kind. If `word` is given, the event's first word field must match it. */
-export function rowOf(trace: Trace, what: number, word?: string): number {
-  for (let row = 0; row < trace.rows; row++) {
-    if (kindOf(trace, row) !== what) continue
-    const first = fieldAt(trace, row, 0)
-    if (word === undefined || words[first] === word || (what === kind.SYN && String(first) === word)) return row
+export function eventOf(trace: Trace, what: number, word?: string): EventIndex {
+  for (let event = 0; event < trace.eventCount; event++) {
+    if (kindOf(trace, event) !== what) continue
+    const first = fieldAt(trace, event, 0)
+    if (word === undefined || words[first] === word || (what === kind.SYN && String(first) === word)) return event
   }
-  throw new Error(`no such row: ${kinds[what]?.name} ${word ?? ''}`)
+  throw new Error(`no such event: ${kinds[what]?.name} ${word ?? ''}`)
 }
 
 /** The sentence of a cause, with its details in brackets. */
 export const causeText = ({ description, details }: CauseLink): string =>
   `${toPlainText(description)}${details ? ` [${toPlainText(details)}]` : ''}`
 
-export const chain = (trace: Trace, row: number): string[] =>
-  causesOf(trace, row).map((cause) => `${cause.at} ${cause.link}: ${causeText(cause)}`)
+export const chain = (trace: Trace, event: EventIndex): string[] =>
+  causesOf(trace, event).map((cause) => `${cause.at} ${cause.link}: ${causeText(cause)}`)
 
 export const dark = (kafka: string, until: number): Scenario =>
   clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })

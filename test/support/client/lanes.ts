@@ -5,8 +5,8 @@ import { clientPeriods } from '../../../src/labs/shared/client/timers/periods.ts
 import { run, runInputOf } from '../run.ts'
 
 /** Runs a client's variant, and builds its lanes in one step. */
-export function lanesOf(scenario: Scenario, variant = 0, rowLimit?: number) {
-  const input = runInputOf(scenario, variant, rowLimit)
+export function lanesOf(scenario: Scenario, variant = 0, eventLimit?: number) {
+  const input = runInputOf(scenario, variant, eventLimit)
   const { trace } = run(input)
   return { ...buildLanes(clientLanes(trace, input)), trace }
 }

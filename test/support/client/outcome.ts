@@ -25,8 +25,8 @@ export function readingsText(scenario: Scenario): string {
 /** The readings, and the connection attempts of the trace until the result. `open` means that one has not ended. */
 export function outcomeText(scenario: Scenario): string {
   const [trace] = runOf(scenario).traces
-  const { row } = variantResult(trace, scenario, 0)
-  const attempts = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
+  const { event } = variantResult(trace, scenario, 0)
+  const attempts = connectionAttemptsIn(trace, event < 0 ? trace.eventCount : event + 1)
   const ends = [...groupBy(attempts, ({ end }) => end)].map(([end, { length }]) => `${length} ${end}`)
   const brokers = new Set(attempts.map(({ host }) => host)).size
   const lost = attempts.reduce((sum, { synsLost }) => sum + synsLost, 0)

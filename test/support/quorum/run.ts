@@ -3,7 +3,7 @@
 import { textOfLink } from '../../../src/analysis/results/result.ts'
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { quorumCauses } from '../../../src/labs/quorum/events/causes.ts'
@@ -37,25 +37,25 @@ export function variantRun({ scenario, traces }: PresetRun, letter: 'A' | 'B' | 
 }
 
 /** A node's last role change event at an instant. */
-export function roleChangeRow({ trace }: VariantRun, name: string, at: number): number {
+export function roleChangeEvent({ trace }: VariantRun, name: string, at: number): EventIndex {
   let found = -1
-  for (let row = 0; row < trace.rows; row++)
+  for (let event = 0; event < trace.eventCount; event++)
     if (
-      kindOf(trace, row) === ROLE &&
-      timeOfRow(trace, row) === at &&
-      trace.subjects[subjectOf(trace, row)]?.name === name
+      kindOf(trace, event) === ROLE &&
+      timeOf(trace, event) === at &&
+      trace.subjects[subjectOf(trace, event)]?.name === name
     )
-      found = row
+      found = event
   if (found < 0) throw new Error(`${name} changed nothing at ${at}`)
   return found
 }
 
 /** An event and its causes, as text with details. The event also says whether its election was necessary. */
-export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] =>
-  quorumCauses(trace, row, world).map((link, i) => {
+export const causeTexts = ({ trace, world }: VariantRun, event: EventIndex): string[] =>
+  quorumCauses(trace, event, world).map((link, i) => {
     const { at, details = [] } = link
     const text = toPlainText(
-      joinSentences([textOfLink(link), details, i === 0 ? describeNecessity(trace, row, world) : []]),
+      joinSentences([textOfLink(link), details, i === 0 ? describeNecessity(trace, event, world) : []]),
     )
     return i === 0 ? text : `${at} ${text}`
   })

@@ -1,9 +1,9 @@
-// Builds a quorum trace row by row, to test results without the simulation.
+// Builds a quorum event by event, to test results without the simulation.
 
 import { NEVER } from '../../../src/base/core/time.ts'
 import { FAULT, HEALED, NONE, RUN } from '../../../src/base/core/trace/eventKinds.ts'
 import { NO_RULE } from '../../../src/base/core/trace/rules.ts'
-import type { Subject, Trace } from '../../../src/base/core/trace/trace.ts'
+import type { EventIndex, Subject, Trace } from '../../../src/base/core/trace/trace.ts'
 import { type Word, word } from '../../../src/base/core/trace/words.ts'
 import { TraceWriter } from '../../../src/base/core/trace/writer.ts'
 import * as kind from '../../../src/simulation/quorum/trace/events.ts'
@@ -24,18 +24,18 @@ export class QuorumTraceBuilder {
       host: i,
     }))
     this.writer = new TraceWriter('quorum', [{ kind: 'run', name: 'run' }, ...subjects])
-    this.row(0, RUN, [])
+    this.writeEvent(0, RUN, [])
   }
 
-  row(node: number, what: number, fields: readonly number[], because: Because = {}): number {
+  writeEvent(node: number, what: number, fields: readonly number[], because: Because = {}): EventIndex {
     const { cause = -1, armedBy = -1, rule = NO_RULE } = because
-    const row = this.writer.row(this.at, node, what, rule, cause, armedBy)
+    const event = this.writer.startEvent(this.at, node, what, rule, cause, armedBy)
     for (const field of fields) this.writer.field(field)
-    return row
+    return event
   }
 
   role(node: number, from: Word, to: Word, epoch: number, leader = NONE, because: Because = {}): number {
-    return this.row(node, kind.ROLE, [word(from), word(to), epoch, leader], because)
+    return this.writeEvent(node, kind.ROLE, [word(from), word(to), epoch, leader], because)
   }
 
   sent(
@@ -47,33 +47,33 @@ export class QuorumTraceBuilder {
     because: Because = {},
   ): number {
     const arrives = Number.isFinite(latency) ? this.at + latency : NEVER
-    return this.row(node, kind.SENT, [word(message), to, 1, 1, NONE, arrives, ...rest], because)
+    return this.writeEvent(node, kind.SENT, [word(message), to, 1, 1, NONE, arrives, ...rest], because)
   }
 
   arrived(node: number, message: Word, from: number, cause = -1): number {
-    return this.row(node, kind.ARRIVED, [word(message), from, 1], { cause })
+    return this.writeEvent(node, kind.ARRIVED, [word(message), from, 1], { cause })
   }
 
   missed(node: number, message: Word, to: number, cause: number, armedBy = -1): number {
-    return this.row(node, kind.MISSED, [word(message), to, 1], { cause, armedBy })
+    return this.writeEvent(node, kind.MISSED, [word(message), to, 1], { cause, armedBy })
   }
 
   fetchTimer(node: number, length: number, left = NONE, cause = -1, rule = NO_RULE): number {
-    return this.row(node, kind.FETCH_TIMER, [this.at + length, left], { cause, rule })
+    return this.writeEvent(node, kind.FETCH_TIMER, [this.at + length, left], { cause, rule })
   }
 
   happened(node: number, what: Word, fault = NONE): number {
-    return this.row(node, kind.HAPPENED, [word(what), fault])
+    return this.writeEvent(node, kind.HAPPENED, [word(what), fault])
   }
 
   /** `hits` holds the peer, the direction, the lost message type and its number. */
   fault(node: number, what: Word, until: number = NEVER, ...hits: readonly (number | Word)[]): number {
     const numbers = hits.map((value) => (typeof value === 'number' ? value : word(value)))
-    return this.row(node, FAULT, [0, word(what), until, ...numbers])
+    return this.writeEvent(node, FAULT, [0, word(what), until, ...numbers])
   }
 
   healed(node: number, what: Word, fault: number): number {
-    return this.row(node, HEALED, [0, word(what)], { cause: fault, armedBy: fault })
+    return this.writeEvent(node, HEALED, [0, word(what)], { cause: fault, armedBy: fault })
   }
 
   finish(until = 5000): Trace {

@@ -30,7 +30,7 @@ export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> 
     events: [],
     faults: [],
     start: 'steady',
-    rowLimit: 20_000,
+    eventLimit: 20_000,
     ...asked,
   }
 }
@@ -40,7 +40,7 @@ export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {
   worldOfEra('kraft-3.9', 5000, {
     behavior: { beginQuorumEpoch: 'every voter' } as QuorumBehavior,
     voters: Array.from({ length: voters }, (_, i) => i + 1),
-    rowLimit: 1_000_000,
+    eventLimit: 1_000_000,
     ...change,
   })
 

@@ -31,7 +31,7 @@ const linesOf = {
 
 function logOf(trace, timeout): string {
   const record = (at, text) => `${new Date(Date.UTC(2025, 2, 4, 23, 58) + at).toISOString()} INFO ${text}`
-  const ends = connectionAttemptsIn(trace, trace.rows).flatMap(({ end, endAt, setupTimeout }) =>
+  const ends = connectionAttemptsIn(trace, trace.eventCount).flatMap(({ end, endAt, setupTimeout }) =>
     (linesOf[end] ?? []).map((line) => record(endAt, `[Producer clientId=p] ${line.replace('LIMIT', setupTimeout)}`)),
   )
   return [

@@ -1,6 +1,6 @@
 // Chooses what a sequence diagram shows if a range has too many messages or notes.
 
-import { kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { kindOf, ruleOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { type SequenceMessage, type SequenceNote, seriesKeyOf } from '../../results/sequence.ts'
 
 /** Divides `limit` among one or two sections of these sizes. Each gets what the other leaves of its half. */
@@ -48,7 +48,7 @@ export function selectNotes(
   limit: number,
   focus: number,
 ): SequenceNote[] {
-  const distance = ({ row }: SequenceNote): number => Math.abs(timeOfRow(trace, row) - focus)
+  const distance = ({ event }: SequenceNote): number => Math.abs(timeOf(trace, event) - focus)
   const nearest = notes.toSorted((a, b) => distance(a) - distance(b))
-  return takeInRounds(nearest, limit, ({ row }) => `${kindOf(trace, row)} ${ruleOf(trace, row).id}`)
+  return takeInRounds(nearest, limit, ({ event }) => `${kindOf(trace, event)} ${ruleOf(trace, event).id}`)
 }

@@ -14,10 +14,10 @@ import {
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import type { LabEvents } from '../labModel.ts'
-import { notableRows } from '../story/notableEvents.ts'
+import { notableEvents } from '../story/notableEvents.ts'
 
 /** Returns whether two runs have the same notable events, apart from the start and end of faults. */
 export function sameEvents(traceA: Trace, traceB: Trace): boolean {
@@ -41,23 +41,23 @@ export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultInd
 
   const faultEndAt = fieldOf(trace, startEvent, 'until')
   const broker = getSubjectName(trace, startEvent)
-  return notableRows(trace).some((event) => {
+  return notableEvents(trace).some((event) => {
     if (event <= startEvent || isFaultBoundary(trace, event)) return false
     if (causeOf(trace, event) === startEvent) return true
-    return timeOfRow(trace, event) <= faultEndAt && getSubjectName(trace, event) === broker
+    return timeOf(trace, event) <= faultEndAt && getSubjectName(trace, event) === broker
   })
 }
 
 /** Returns the event at which a fault began, or undefined if it never did. */
 export function findFaultStartEvent(trace: Trace, faultIndex: number): EventIndex | undefined {
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     if (kindOf(trace, event) === FAULT && fieldOf(trace, event, 'fault') === faultIndex) return event
   }
   return undefined
 }
 
 function listComparedEvents(trace: Trace): Int32Array {
-  return notableRows(trace).filter((event) => !isFaultBoundary(trace, event))
+  return notableEvents(trace).filter((event) => !isFaultBoundary(trace, event))
 }
 
 /** Returns whether an event is the start or end of a fault. Those are inputs of the run, and only their effects count here. */
@@ -70,17 +70,17 @@ function isFaultBoundary(trace: Trace, event: EventIndex): boolean {
 function isSameEvent(traceA: Trace, eventA: EventIndex, traceB: Trace, eventB: EventIndex): boolean {
   const kind = kindOf(traceA, eventA)
   if (kind !== kindOf(traceB, eventB)) return false
-  if (timeOfRow(traceA, eventA) !== timeOfRow(traceB, eventB)) return false
+  if (timeOf(traceA, eventA) !== timeOf(traceB, eventB)) return false
   if (getSubjectName(traceA, eventA) !== getSubjectName(traceB, eventB)) return false
 
   // A field that refers to another event is ignored, because equal events can have different indexes.
   const { fields = [], rest: restType } = kinds[kind] ?? {}
   const haveSameFields = fields.every(
-    ([, type], position) => type === 'row' || fieldAt(traceA, eventA, position) === fieldAt(traceB, eventB, position),
+    ([, type], position) => type === 'event' || fieldAt(traceA, eventA, position) === fieldAt(traceB, eventB, position),
   )
   if (!haveSameFields) return false
   // Some kinds of events end with a list of any length.
-  if (restType === undefined || restType === 'row') return true
+  if (restType === undefined || restType === 'event') return true
   return String(restFieldsOf(traceA, eventA)) === String(restFieldsOf(traceB, eventB))
 }
 

@@ -27,9 +27,9 @@ export function checkLaneOf(timer: Timer, all: readonly CheckPeriod[], at: numbe
   const labels = new Labels()
   const track = new TrackColumns('timer', labels)
   for (const period of periods) {
-    const { armedAt, endedAt, deadline, armedRow, endRow, verdict } = period
+    const { armedAt, endedAt, deadline, armedEvent, endEvent, verdict } = period
     const to = period === last ? Math.max(endedAt, deadline) : endedAt
-    track.push(armedAt, to, timer.owner, verdict?.texts[0] ?? '', endRow < 0 ? armedRow : endRow)
+    track.push(armedAt, to, timer.owner, verdict?.texts[0] ?? '', endEvent < 0 ? armedEvent : endEvent)
   }
   const interval = formatDuration(last.deadline - last.armedAt)
   return {
@@ -66,7 +66,7 @@ export function checkedLanesOf(timer: Timer, { run, variant, at }: CaptionContex
   if (!checked || !timer.checks) return []
   const labels = new Labels()
   const dots = new TrackColumns('dot', labels)
-  for (const event of checked.events) if (event.at <= at) dots.push(event.at, event.at, 'healthy', '', event.row)
+  for (const event of checked.events) if (event.at <= at) dots.push(event.at, event.at, 'healthy', '', event.event)
   const gaps = checked.gaps.filter(({ to }) => to <= at)
   const spokenGaps = gaps.slice(0, MAX_SPOKEN_GAPS).map(({ texts }) => texts[0])
   const lane: Lane = {

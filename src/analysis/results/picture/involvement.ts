@@ -51,7 +51,7 @@ function findInvolvement(run: Run, variant: number, periods: readonly TimerPerio
   const deciding = findDecidingPeriods(drawnParts, periods)
 
   const resultEvents = collectResultEvents(run, variant, measureId, result)
-  const endedByResultEvent = periods.filter(({ endRow }) => endRow !== NO_EVENT && resultEvents.has(endRow))
+  const endedByResultEvent = periods.filter(({ endEvent }) => endEvent !== NO_EVENT && resultEvents.has(endEvent))
   return { deciding, involved: new Set([...deciding, ...endedByResultEvent]) }
 }
 
@@ -69,19 +69,19 @@ function findDecidingPeriods(parts: readonly EndedPart[], periods: readonly Time
 /** Returns the events that a result's lane marks, those that end the parts of its waits, and the result's causes. */
 function collectResultEvents(run: Run, variant: number, measureId: string, result: ResultMarks): Set<EventIndex> {
   const { form, marks } = result
-  const events = new Set(marks.map((mark) => mark.row))
+  const events = new Set(marks.map((mark) => mark.event))
   for (const wait of waitsIn(run, variant)) {
     if (wait.measure !== measureId) continue
-    for (const part of wait.parts) events.add(part.row)
+    for (const part of wait.parts) events.add(part.event)
   }
 
   // Causes are looked up only for the first events of a count, for the end of a wait, and for the key event, which is
   // the one that best explains the result.
   const tracedMarks = form === 'count' ? marks.slice(0, MAX_TRACED_EVENTS) : marks.slice(-1)
-  const tracedEvents = [findKeyEvent(run, variant, measureId), ...tracedMarks.map((mark) => mark.row)]
+  const tracedEvents = [findKeyEvent(run, variant, measureId), ...tracedMarks.map((mark) => mark.event)]
   for (const event of tracedEvents) {
     if (event < 0) continue
-    for (const cause of collectCauseEvents(run, { variant, row: event }).rows) events.add(cause)
+    for (const cause of collectCauseEvents(run, { variant, event: event }).events) events.add(cause)
   }
   return events
 }
@@ -108,7 +108,9 @@ function canEndPart({ armedAt, deadline, endedAt, end }: TimerPeriod, part: Ende
 
 /** Several nodes can have a timeout at the same time. The part's event, deadline or end tells them apart. */
 function chooseBestMatch(candidates: readonly TimerPeriod[], part: EndedPart): TimerPeriod {
-  const withSameEvent = candidates.find(({ endRow, armedRow }) => endRow === part.row || armedRow === part.row)
+  const withSameEvent = candidates.find(
+    ({ endEvent, armedEvent }) => endEvent === part.event || armedEvent === part.event,
+  )
   if (withSameEvent) return withSameEvent
   const withSameDeadline = candidates.find(({ deadline }) => deadline === part.timer?.deadline)
   if (withSameDeadline) return withSameDeadline

@@ -119,8 +119,8 @@ function makeInstantPeriod(
     deadline: wait.from + lengthMs,
     endedAt: wait.from,
     end: 'stopped',
-    armedRow: NO_EVENT,
-    endRow: NO_EVENT,
+    armedEvent: NO_EVENT,
+    endEvent: NO_EVENT,
   }
 }
 

@@ -26,7 +26,7 @@ export function ordinaryPeriodOf(
   const stretchOf = ({ routine, armedAt, node, peer, purpose }: TimerPeriod): TimerPeriod[] =>
     (routine ? listedWithin(routine.times, { from, to: armedAt }, MAX_LISTED) : []).map((listed) => ({
       ...listed,
-      ...{ timer: timer.id, node, peer, purpose, end, armedRow: -1, endRow: -1 },
+      ...{ timer: timer.id, node, peer, purpose, end, armedEvent: -1, endEvent: -1 },
     }))
   const later = all
     .filter(({ armedAt }) => armedAt >= from)

@@ -69,7 +69,7 @@ function unfoldRoutineAt(period: TimerPeriod, now: number): TimerPeriod[] {
     ...period,
     ...times,
     end: 'reset',
-    armedRow: NO_EVENT,
+    armedEvent: NO_EVENT,
     knownDeadlines: undefined,
   }))
 }

@@ -125,7 +125,7 @@ export function extraTimerOf(
     candidates.push(timersBehind(run, groups[variant], variant, measure).find((id) => id !== undefined))
   }
   for (const variant of drawnVariants) {
-    const countedEvents = run.readings[variant][measure]?.rows ?? []
+    const countedEvents = run.readings[variant][measure]?.events ?? []
     for (const event of countedEvents.slice(0, MAX_TRACED_EVENTS)) {
       candidates.push(findTimeoutsLeadingTo(run, groups[variant], variant, event).at(0))
     }
@@ -166,8 +166,8 @@ function findTimeoutsLeadingTo(run: Run, { periods = [] }: LaneGroup, variant: n
   const timeoutIds = listTimeoutIds(run, variant)
   const expiries = periods.filter((period) => period.end === 'expired' && timeoutIds.includes(period.timer))
   if (expiries.length === 0) return []
-  const causes = [...collectCauseEvents(run, { variant, row: event }).rows]
-  const causingExpiries = causes.flatMap((cause) => expiries.filter((period) => period.endRow === cause))
+  const causes = [...collectCauseEvents(run, { variant, event: event }).events]
+  const causingExpiries = causes.flatMap((cause) => expiries.filter((period) => period.endEvent === cause))
   return causingExpiries.map((period) => period.timer)
 }
 

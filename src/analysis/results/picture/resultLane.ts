@@ -5,7 +5,7 @@
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, lengthOf, totalLengthOf } from '../../../base/core/range.ts'
-import { type EventIndex, hasFieldNamed, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, hasFieldNamed, type Trace, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { isError } from '../../../base/kafka/vocabulary.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
@@ -57,7 +57,7 @@ export function resultLaneOf(
       // In a large run, one mark can stand for several records.
       hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
-      error: reading?.fails ? findError(run.traces[variant], reading.row) : undefined,
+      error: reading?.fails ? findError(run.traces[variant], reading.event) : undefined,
       was: baselineRun && describeBaseline(run, baselineRun, variant, measureId),
     },
   }
@@ -65,16 +65,16 @@ export function resultLaneOf(
 
 function buildMainTrack({ form, marks }: ResultMarks, caption: string, labels: Labels): Track {
   const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, { refers: true })
-  for (const { from, to, tone, row: event } of marks) track.push(from, to, tone, caption, event)
+  for (const { from, to, tone, event: event } of marks) track.push(from, to, tone, caption, event)
   return track.finish(Infinity)
 }
 
 /** Returns a dot for each event that Kafka keeps from counting, such as a retry that the broker ignores. */
 function buildPreventedTrack({ readings, traces }: Run, variant: number, measureId: string, labels: Labels): Track {
   const track = new TrackColumns('dot', labels, { refers: true })
-  const { rows: events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
+  const { events: events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
   for (const event of events) {
-    const at = timeOfRow(traces[variant], event)
+    const at = timeOf(traces[variant], event)
     track.push(at, at, 'healthy', label, event)
   }
   return track.finish(Infinity)
@@ -83,16 +83,16 @@ function buildPreventedTrack({ readings, traces }: Run, variant: number, measure
 /** Returns the bars of the measure's other waits, in order of time. A rolling restart has several, for example. */
 function markShorterWaits(run: Run, variant: number, measureId: string, result: ResultMarks): ShorterWaitMark[] {
   const marks: ShorterWaitMark[] = []
-  for (const { from, to, row, wait, parts } of shorterWaitsOf(run, variant, measureId, result.parts)) {
+  for (const { from, to, event, wait, parts } of shorterWaitsOf(run, variant, measureId, result.parts)) {
     const captions = writeShorterWaitCaptions(run, variant, measureId, parts, to - from)
-    marks.push({ from, to, row, captions, tone: toneOfWait(run, variant, wait) ?? 'pending' })
+    marks.push({ from, to, event, captions, tone: toneOfWait(run, variant, wait) ?? 'pending' })
   }
   return marks.sort((a, b) => a.from - b.from)
 }
 
 function buildShorterTrack(marks: readonly ShorterWaitMark[], labels: Labels): Track {
   const track = new TrackColumns('span', labels, { refers: true })
-  for (const { from, to, tone, captions, row: event } of marks) track.push(from, to, tone, captions[0], event)
+  for (const { from, to, tone, captions, event: event } of marks) track.push(from, to, tone, captions[0], event)
   return track.finish(Infinity)
 }
 

@@ -7,7 +7,7 @@
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Range } from '../../../base/core/range.ts'
-import { type EventIndex, NO_EVENT, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, NO_EVENT, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { chooseResultTone } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
@@ -15,8 +15,8 @@ import type { Run } from '../run.ts'
 import { countedBeforeOf, measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
 import { type EndedPart, ownerOfPart } from '../waits/waitEnds.ts'
 
-/** A bar or a dot. `tone` is its color, and its `row` can be `NO_EVENT`. */
-export type ResultMark = Range & { readonly tone: Tone; readonly row: EventIndex }
+/** A bar or a dot. `tone` is its color, and its `event` can be `NO_EVENT`. */
+export type ResultMark = Range & { readonly tone: Tone; readonly event: EventIndex }
 
 export type ResultMarks = {
   /** A margin is the time that a timer has left. */
@@ -68,15 +68,15 @@ function chooseForm({ unit, better }: Measure): ResultMarks['form'] {
 
 /** Returns a dot for each counted event. A count without events has one dot at the end of the run. */
 function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMark[] {
-  // `rows` has the counted events, and `row` is the one that shows the result.
-  const countedEvents = reading.rows?.length ? reading.rows : [reading.row]
+  // `events` has the counted events, and `event` is the one that shows the result.
+  const countedEvents = reading.events?.length ? reading.events : [reading.event]
   // The reading's own event can be one that only reveals the result. For example, records are written early, and a
   // later truncation loses them. No dot may come before that event, so each takes the later of the two.
-  const revealingEvent = countedEvents.includes(reading.row) ? NO_EVENT : reading.row
+  const revealingEvent = countedEvents.includes(reading.event) ? NO_EVENT : reading.event
   const marks = countedEvents.map((countedEvent): ResultMark => {
     const event = Math.max(countedEvent, revealingEvent)
-    const at = event < 0 ? trace.until : timeOfRow(trace, event)
-    return { from: at, to: at, row: event, tone }
+    const at = event < 0 ? trace.until : timeOf(trace, event)
+    return { from: at, to: at, event: event, tone }
   })
   return marks.sort((a, b) => a.from - b.from)
 }
@@ -85,21 +85,21 @@ function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMa
 function markPart(part: EndedPart, isWaitLimited: boolean): ResultMark {
   // The owner is `kernel` or `setting`, which are also colors. A part that no timer ends is `pending`.
   const ownTone = ownerOfPart(part) ?? 'pending'
-  return { from: part.from, to: part.to, row: part.row, tone: isWaitLimited ? 'setting' : ownTone }
+  return { from: part.from, to: part.to, event: part.event, tone: isWaitLimited ? 'setting' : ownTone }
 }
 
 /** Returns the only bar of a time that the lab does not divide into parts. */
 function markUndividedTime(trace: Trace, measure: Measure, reading: Reading): ResultMark {
-  const { row, value: lengthMs, tone } = reading
+  const { event, value: lengthMs, tone } = reading
   const from = Math.max(findEndTime(trace, measure, reading) - lengthMs, 0)
   const hasTimerColor = tone === 'kernel' || tone === 'setting'
-  return { from, to: from + lengthMs, row, tone: hasTimerColor ? tone : 'pending' }
+  return { from, to: from + lengthMs, event, tone: hasTimerColor ? tone : 'pending' }
 }
 
 /** Returns when the measured time ends. The reading's event is at that end, or with `startsAtEvent` at its start. */
 function findEndTime(trace: Trace, measure: Measure, reading: Reading): number {
   // `atLeast` means that the run ends before the measured time does.
-  if (reading.row < 0 || reading.atLeast) return trace.until
-  const eventAt = timeOfRow(trace, reading.row)
+  if (reading.event < 0 || reading.atLeast) return trace.until
+  const eventAt = timeOf(trace, reading.event)
   return measure.startsAtEvent ? eventAt + reading.value : eventAt
 }

@@ -30,8 +30,8 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
 
   // A mark must not link to an event that is still to come. `tellsOutcomes` says that the labels could reveal how a bar
   // ends.
-  const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
-  const cutLane = cutLaneAt(wholeLane, { at, knownRow, tellsOutcomes: true })
+  const knownEvent = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
+  const cutLane = cutLaneAt(wholeLane, { at, knownEvent, tellsOutcomes: true })
   const [mainTrack, minorTrack] = cutLane.tracks
   const [wholeMainTrack] = wholeLane.tracks
 
@@ -98,7 +98,7 @@ function writeCaption(cutLane: Lane, wholeLane: Lane, { form }: ResultMarks, mom
 function writeCountSoFar(cutLane: Lane, wholeLane: Lane, { run, variant, id: measureId }: Moment): string {
   const markCount = cutLane.tracks[0].from.length
   if (markCount === 0) {
-    const listsItsEvents = run.readings[variant][measureId]?.rows !== undefined
+    const listsItsEvents = run.readings[variant][measureId]?.events !== undefined
     return listsItsEvents ? 'None so far' : UNKNOWN
   }
   if (wholeLane.result?.hasMarkForEach) return `${formatNumber(markCount)} so far`

@@ -1,6 +1,7 @@
 // The other waits that a result's lane draws. The measure is the longest wait, and a rolling restart has several.
 
 import { joinRanges, type Range, totalLengthOf } from '../../../base/core/range.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from '../waits/faultTime.ts'
 import type { Wait } from '../waits/wait.ts'
@@ -10,8 +11,8 @@ import type { EndedPart } from '../waits/waitEnds.ts'
 /** Another wait is drawn if it has at least this share of the longest one. */
 const SHORTER_SHARE = 0.1
 
-/** `row` is the event that ends it. */
-type ShorterWait = Range & { readonly row: number; readonly wait: Wait; readonly parts: readonly EndedPart[] }
+/** `event` is the one that ends it. */
+type ShorterWait = Range & { readonly event: EventIndex; readonly wait: Wait; readonly parts: readonly EndedPart[] }
 
 /** The waits of a measure that overlap neither the parts of its longest one nor each other. */
 export function shorterWaitsOf(run: Run, variant: number, id: string, longest: readonly Range[]): ShorterWait[] {
@@ -20,10 +21,10 @@ export function shorterWaitsOf(run: Run, variant: number, id: string, longest: r
   const least = SHORTER_SHARE * totalLengthOf(longest)
   const shorter: ShorterWait[] = []
   for (const wait of waitsIn(run, variant).filter((each) => each.measure === id && each.parts.length > 0)) {
-    const [{ from }, { to, row }] = [wait.parts[0], wait.parts[wait.parts.length - 1]]
+    const [{ from }, { to, event }] = [wait.parts[0], wait.parts[wait.parts.length - 1]]
     if (to - from < least || taken.some((other) => other.from < to && from < other.to)) continue
     taken.push({ from, to })
-    shorter.push({ from, to, row, wait, parts: shownPartsOf(wait, waitContextOf(run, variant)) })
+    shorter.push({ from, to, event, wait, parts: shownPartsOf(wait, waitContextOf(run, variant)) })
   }
   return shorter
 }

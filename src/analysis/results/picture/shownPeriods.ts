@@ -156,7 +156,7 @@ function findNextAttempt(expiry: TimerPeriod, all: readonly TimerPeriod[], resul
     // A limit on the whole wait, such as the delivery timeout, cuts the last attempt short.
     const lastAttempt = laterAttempts.find(({ endedAt }) => endedAt >= waitEndAt)
     if (!lastAttempt) return undefined
-    return { ...lastAttempt, endedAt: waitEndAt, end: 'running', endRow: NO_EVENT, stoppedBy: undefined }
+    return { ...lastAttempt, endedAt: waitEndAt, end: 'running', endEvent: NO_EVENT, stoppedBy: undefined }
   }
   // Otherwise the next attempt is drawn only after a deciding expiry, and only if it visibly takes time within the
   // wait.

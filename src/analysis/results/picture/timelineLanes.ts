@@ -118,11 +118,11 @@ function cutAtShownTimes(run: Run, { groups, faults }: TimelineLanes, choice: Ti
     if (at === Infinity || isAlreadyCut) return lane
     if (choice.showsAllFaults && lane.id === emptyFaultLane.id) return lane
 
-    // `step` is set only in a lab that counts steps. `knownRow` keeps a mark from linking to an event that is still to
+    // `step` is set only in a lab that counts steps. `knownEvent` keeps a mark from linking to an event that is still to
     // come.
     const { step } = groups[variant]
-    const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
-    return cutLaneAt(lane, { at, step, knownRow })
+    const knownEvent = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
+    return cutLaneAt(lane, { at, step, knownEvent })
   }
 
   const latestVariant = cutTimes.indexOf(Math.max(...cutTimes))

@@ -9,7 +9,7 @@
 // All variants take the same steps, and each skips those that are not possible in it.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 /** The ways to say one thing, the longest first. */
@@ -32,7 +32,7 @@ export type StepSpan = {
   readonly tone: Tone
   readonly texts: TextForms
   /** The event that begins it. */
-  readonly row: number
+  readonly event: EventIndex
 }
 
 export type SpanRow = {
@@ -53,7 +53,7 @@ export type LogCell = {
   /** The whole state in words. */
   readonly description: string
   /** The replica's main event in this step, or else the last one that changed it. */
-  readonly row: number
+  readonly event: EventIndex
 }
 
 /** `cells` is indexed by step. */

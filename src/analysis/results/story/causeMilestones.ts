@@ -6,7 +6,7 @@
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
-import { type EventIndex, fieldOf, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { collectCauseEvents, findKeyEvent } from '../view.ts'
@@ -25,31 +25,31 @@ const MAX_FIRST_MILESTONES = 12
 export function findMilestonesLeadingTo(subject: StorySubject, outcome: Milestone | undefined): Milestone[] {
   const { run, variant, measureId, trace, parts } = subject
   // Event 0 is only the start of the run.
-  const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.rows
+  const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.eventCount
   // A reading links to the event that shows it, such as the first failed record.
-  const readingEvent = run.readings[variant][measureId]?.row ?? NO_EVENT
+  const readingEvent = run.readings[variant][measureId]?.event ?? NO_EVENT
   if (!isRealEvent(readingEvent) && parts.length === 0) return listFirstMilestones(subject)
 
   const longestParts = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_FOLLOWED_PARTS)
   const intervalEnds = longestParts
-    .filter((part) => isRealEvent(part.row))
+    .filter((part) => isRealEvent(part.event))
     .map((part) => markEndOfInterval(subject, part))
     .filter((milestone) => milestone !== undefined)
 
   // Follow the chains of the outcome, the reading, the event that best explains the measure, and the longest parts.
-  const followedEvents = new Set([outcome?.row ?? readingEvent, readingEvent, findKeyEvent(run, variant, measureId)])
-  for (const part of longestParts) followedEvents.add(part.row)
+  const followedEvents = new Set([outcome?.event ?? readingEvent, readingEvent, findKeyEvent(run, variant, measureId)])
+  for (const part of longestParts) followedEvents.add(part.event)
   const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
 
   // The ends of the other parts can be milestones too, but their causes are not followed.
-  const partEndEvents = parts.map((part) => part.row)
+  const partEndEvents = parts.map((part) => part.event)
   return [...intervalEnds, ...causes, ...toCauseMilestones(subject, partEndEvents)]
 }
 
 /** Returns the milestones in the chain of causes of an event, which includes the event itself. */
 export function findCauses(subject: StorySubject, event: EventIndex): Milestone[] {
-  const chain = collectCauseEvents(subject.run, { variant: subject.variant, row: event })
-  return toCauseMilestones(subject, chain.rows)
+  const chain = collectCauseEvents(subject.run, { variant: subject.variant, event: event })
+  return toCauseMilestones(subject, chain.events)
 }
 
 /** Returns the milestones of those events that are not routine, and can be a cause. */
@@ -57,8 +57,8 @@ function toCauseMilestones({ milestones }: StorySubject, events: Iterable<EventI
   const causes: Milestone[] = []
   for (const event of events) {
     // If an event only repeats an earlier one, as a retransmission does, the story tells the earlier one.
-    const originalEvent = milestones.ofRow(event)?.repeats ?? event
-    const milestone = milestones.ofRow(originalEvent)
+    const originalEvent = milestones.ofEvent(event)?.repeats ?? event
+    const milestone = milestones.ofEvent(originalEvent)
     if (milestone && canBeCause(milestone)) causes.push(milestone)
   }
   return causes
@@ -71,13 +71,13 @@ const canBeCause = ({ role }: Milestone): boolean => role !== 'end' && role !== 
 function markEndOfInterval({ run, variant, trace, parts }: StorySubject, part: WaitPart): Milestone | undefined {
   // A part's rule is what ends it, such as the backoff of `retry.backoff.ms`.
   const settingKey = part.rule.setting
-  const endsWithItsEvent = part.to === timeOfRow(trace, part.row)
+  const endsWithItsEvent = part.to === timeOf(trace, part.event)
   const isLong = lengthOf(part) >= MIN_INTERVAL_SHARE * totalLengthOf(parts)
   if (!settingKey || !endsWithItsEvent || !isLong) return undefined
   // A timeout already has a milestone.
   const timer = timerWithKey(run.model.timers?.(run.scenario, variant) ?? [], settingKey)
   if (timer && !timer.isInterval) return undefined
-  return { ...eventAt(trace, part.row), role: 'change', text: `The wait for ${part.label} ends.` }
+  return { ...eventAt(trace, part.event), role: 'change', text: `The wait for ${part.label} ends.` }
 }
 
 /** Returns the first milestones of the run, without its faults, minor events, and most changes before the first timeout. */
@@ -105,7 +105,7 @@ export function findTriggers(
   outcome: Milestone | undefined,
   laterDisruptions: readonly Milestone[],
 ): Milestone[] {
-  const triggers = laterDisruptions.flatMap(({ row }) => findCauses(subject, row)).filter(isTrigger)
+  const triggers = laterDisruptions.flatMap(({ event }) => findCauses(subject, event)).filter(isTrigger)
   if (!outcome || !labOf(subject.run.scenario).steps) return triggers
   // In a lab with a schedule, faults and timeouts are steps, so the run has no list of them.
   const earlierSteps = [...subject.milestones.between(0, outcome.at)].filter((step) => isBefore(step, outcome))
@@ -124,7 +124,7 @@ export function findRelevantFaults(
   causes: readonly Milestone[],
   storyEndAt: number,
 ): Milestone[] {
-  const readFaultIndex = (milestone: Milestone): number => fieldOf(trace, milestone.row, 'fault')
+  const readFaultIndex = (milestone: Milestone): number => fieldOf(trace, milestone.event, 'fault')
   const startsAndRepairs = milestones.faults.filter(({ at }) => at <= storyEndAt)
   const starts = startsAndRepairs.filter(({ role }) => role === 'fault')
   const repairs = startsAndRepairs.filter(({ role }) => role === 'repair')
@@ -134,7 +134,9 @@ export function findRelevantFaults(
   const relevant: Milestone[] = []
   for (const start of starts) {
     const faultIndex = readFaultIndex(start)
-    const repair = repairs.find((candidate) => candidate.row > start.row && readFaultIndex(candidate) === faultIndex)
+    const repair = repairs.find(
+      (candidate) => candidate.event > start.event && readFaultIndex(candidate) === faultIndex,
+    )
     if (!causes.includes(start)) {
       const endsBeforeWait = repair !== undefined && repair.at <= waitStartAt
       if (isAnyFaultACause && endsBeforeWait) continue

@@ -58,10 +58,10 @@ const isSameTimeout = (a: Range, b: Range): boolean => Math.abs(a.to - b.to) <= 
 
 /** Returns the periods of the timeouts that expire in a variant's story, in order. */
 function timeoutsOf(run: ShownRun, compared: Compared, variant: number): Range[] {
-  const expiries = storyIn(run, compared, variant).steps.filter(({ role, row }) => role === 'expiry' && row >= 0)
+  const expiries = storyIn(run, compared, variant).steps.filter(({ role, event }) => role === 'expiry' && event >= 0)
   const { periods = [] } = run.variants[variant].group
   return expiries
-    .map(({ row }) => periods.find(({ end, endRow }) => end === 'expired' && endRow === row))
+    .map(({ event }) => periods.find(({ end, endEvent }) => end === 'expired' && endEvent === event))
     .filter((period) => period !== undefined)
     .map(({ armedAt, deadline }) => ({ from: armedAt, to: deadline }))
 }

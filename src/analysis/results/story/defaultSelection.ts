@@ -22,5 +22,5 @@ export const resultEventsOf = memoize((run: Run) =>
  * Whether a selection only says whose story is told. The default variant needs no selection. Another variant has the event
  * of its result selected, so that edits and links keep that variant.
  */
-export const selectsOtherStory = (run: Run, compared: Compared, { variant, row }: EventRef): boolean =>
-  variant !== defaultSelection(run, compared).variant && row === resultEventsOf(run)[variant].row
+export const selectsOtherStory = (run: Run, compared: Compared, { variant, event }: EventRef): boolean =>
+  variant !== defaultSelection(run, compared).variant && event === resultEventsOf(run)[variant].event

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { type EventIndex, fieldOf, hasKind, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, fieldOf, hasKind, timeOf } from '../../../base/core/trace/trace.ts'
 import { faultKindOf } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -19,7 +19,7 @@ type FaultEdge = {
   /** The time in ms. */
   readonly at: number
   /** The events of the edge. */
-  readonly rows: readonly EventIndex[]
+  readonly events: readonly EventIndex[]
   /** The starts of one fault share a key, as those of a rolling restart do. So do its ends. */
   readonly key: string
   /** The sentence for the edge. If undefined, the sentence of its first event is used. */
@@ -46,14 +46,14 @@ export function faultEdgesOf(run: Run, variant: number): FaultEdge[] {
     const eventsByEdge = groupBy(assignedEvents, ({ faultIndex }) => sentenceByFault.get(faultIndex) ?? faultIndex)
     for (const eventsOfEdge of eventsByEdge.values()) edges.push(buildEdge(run.scenario, faults, eventsOfEdge))
   }
-  return edges.sort((a, b) => a.rows[0] - b.rows[0])
+  return edges.sort((a, b) => a.events[0] - b.events[0])
 }
 
 function readFaultEvents(run: Run, variant: number): FaultEvent[] {
   const trace = run.traces[variant]
-  return rowsOfKind(trace, FAULT, HEALED).map((event) => ({
+  return eventsOfKind(trace, FAULT, HEALED).map((event) => ({
     event,
-    at: timeOfRow(trace, event),
+    at: timeOf(trace, event),
     role: hasKind(trace, event, FAULT) ? 'fault' : 'repair',
     faultIndex: fieldOf(trace, event, 'fault'),
     text: describeFaultStart(run, variant, event),
@@ -70,7 +70,7 @@ function assignToFaults(simultaneousEvents: readonly FaultEvent[], faults: reado
 /** Returns one edge for events that have the same time and role. */
 function buildEdge(scenario: Scenario, faults: readonly Fault[], events: readonly FaultEvent[]): FaultEdge {
   const { role, at, faultIndex, text } = events[0]
-  const edge = { role, at, rows: events.map(({ event }) => event), key: `${role} ${faultIndex}`, text }
+  const edge = { role, at, events: events.map(({ event }) => event), key: `${role} ${faultIndex}`, text }
   const fault = faults[faultIndex]
   if (role === 'fault' || !fault) return edge
 

@@ -35,11 +35,11 @@ export function foldRepeats(milestones: Milestones, selected: ResultMilestones):
     return first.timed || first.role === 'repair' ? group : [first]
   }
 
-  const partsByEndEvent = groupBy(selected.parts, (part) => part.row)
+  const partsByEndEvent = groupBy(selected.parts, (part) => part.event)
   const waitMs = totalLengthOf(selected.parts)
   function measureShareOfWait(group: readonly Milestone[]): number {
     if (waitMs === 0) return 0
-    const events = group.map((milestone) => milestone.row).filter((event) => event >= 0)
+    const events = group.map((milestone) => milestone.event).filter((event) => event >= 0)
     const endedParts = events.flatMap((event) => partsByEndEvent.get(event) ?? [])
     return totalLengthOf(endedParts) / waitMs
   }

@@ -21,7 +21,7 @@ export function findOtherHarm({ run, variant, milestones }: StorySubject): Miles
   for (const measureId of measuresBySeverity(run, [variant])) {
     const reading = run.readings[variant][measureId]
     if (!reading || !isBad(reading)) continue
-    const milestone = milestones.ofRow(reading.row)
+    const milestone = milestones.ofEvent(reading.event)
     if (milestone?.role === 'harm' || milestone?.isFailure) return milestone
   }
   return undefined
@@ -45,7 +45,7 @@ function findCounterpartOfLongWait(subject: StorySubject, outcome: Milestone | u
   if (outcome?.role !== 'end' || outcome.at >= longWaitStartAt) return []
 
   for (const milestone of milestones.between(longWaitStartAt, Infinity)) {
-    const isLikeOutcome = milestone.role === 'end' && kindOf(trace, milestone.row) === kindOf(trace, outcome.row)
+    const isLikeOutcome = milestone.role === 'end' && kindOf(trace, milestone.event) === kindOf(trace, outcome.event)
     if (!isLikeOutcome) continue
     const expiryInBetween = milestones.expiries.find(({ at }) => outcome.at < at && at <= milestone.at)
     return expiryInBetween ? [expiryInBetween, milestone] : [milestone]
@@ -72,7 +72,7 @@ function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Mi
   const nearest = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], question)
   if (!nearest || nearest.period.end === 'running') return undefined
 
-  const { end, armedAt, endedAt, deadline, endRow: endEvent } = nearest.period
+  const { end, armedAt, endedAt, deadline, endEvent: endEvent } = nearest.period
   // An early reset is routine, and not worth a step. The exception is a timer that a response resets (`racesWith`), such as
   // the fetch timeout.
   const isRoutineReset = end === 'reset' && endedAt - armedAt < ROUTINE_SHARE * (deadline - armedAt)
@@ -82,7 +82,7 @@ function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Mi
   if (endedAt < firstFaultAt) return undefined
   // A period that another timeout ends has not ended in time.
   if (milestones.expiries.some(({ at }) => at === endedAt)) return undefined
-  return { role: 'miss', key: 'miss', at: endedAt, row: endEvent, timed: nearest }
+  return { role: 'miss', key: 'miss', at: endedAt, event: endEvent, timed: nearest }
 }
 
 /**

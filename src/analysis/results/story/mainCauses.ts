@@ -10,7 +10,7 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { isTimeoutKey } from '../../../base/core/timers.ts'
 import { FAULT, RUN } from '../../../base/core/trace/eventKinds.ts'
-import { type EventIndex, fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, hasKind, ruleOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { stateReading } from '../headline/readingWords.ts'
@@ -26,7 +26,7 @@ type MainCause = {
   /** One sentence. */
   readonly text: string
   /** The event of the line. Undefined for a result, which is no single event. */
-  readonly row: EventIndex | undefined
+  readonly event: EventIndex | undefined
   readonly tone: 'failed' | 'kernel' | 'setting' | 'plain'
 }
 
@@ -52,18 +52,18 @@ const LAST_SHARE_OF_WAIT = 0.05
 const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/
 
 /** Returns the lines for an event, the oldest first. `measureId` names the result that the event explains, if any. */
-export function mainCausesOf(run: Run, { variant, row: event }: EventRef, measureId?: string): MainCause[] {
+export function mainCausesOf(run: Run, { variant, event: event }: EventRef, measureId?: string): MainCause[] {
   const result = findResult(run, variant, measureId)
   const selection = { run, variant, trace: run.traces[variant], event, result }
   // `chain[0]` is the event itself. So `causes` includes the event, and anything after it is the consequence.
   const chain = readChain(selection, event).filter(isDirectCause)
-  const causes = chain.filter((link) => link.row <= event)
-  const consequence = chain.find((link) => link.row > event)
+  const causes = chain.filter((link) => link.event <= event)
+  const consequence = chain.find((link) => link.event > event)
 
   // The lines are added in order of importance, until there is no room left.
   const lines: MainCause[] = []
   function addLine(role: MainCause['role'], link: CauseLink | undefined): void {
-    if (!link || lines.length === MAX_LINES || lines.some((line) => line.row === link.row)) return
+    if (!link || lines.length === MAX_LINES || lines.some((line) => line.event === link.event)) return
     lines.push(writeLine(selection, role, link))
   }
   addLine('fault', findFault(selection, causes) ?? findUnlinkedFault(selection))
@@ -74,13 +74,13 @@ export function mainCausesOf(run: Run, { variant, row: event }: EventRef, measur
   if (!resultLine) addLine('effect', consequence)
   else lines.push(resultLine)
   // The start of the run explains nothing.
-  for (const link of causes) if (!hasKind(selection.trace, link.row, RUN)) addLine('cause', link)
+  for (const link of causes) if (!hasKind(selection.trace, link.event, RUN)) addLine('cause', link)
 
   // The lines are sorted by their events, but the result has none. It comes last, unless the event only ends the wait. Then
   // it goes just before the event: "Writes stop for 6 s. Partition 0 can acknowledge writes."
   const justBeforeEvent = event - 0.5
   const resultPlace = !timeout && isEndOfWait(selection, chain[0]) ? justBeforeEvent : Number.MAX_SAFE_INTEGER
-  return lines.sort((a, b) => (a.row ?? resultPlace) - (b.row ?? resultPlace))
+  return lines.sort((a, b) => (a.event ?? resultPlace) - (b.event ?? resultPlace))
 }
 
 function findResult(run: Run, variant: number, measureId: string | undefined): Selection['result'] {
@@ -100,11 +100,11 @@ const isDirectCause = ({ link }: CauseLink): boolean => link === 'happened'
 /** Returns the fault at the origin of a chain. */
 function findFault({ run, trace }: Selection, chain: readonly CauseLink[]): CauseLink | undefined {
   const hasSchedule = labOf(run.scenario).steps !== undefined
-  if (!hasSchedule) return chain.findLast((link) => hasKind(trace, link.row, FAULT))
+  if (!hasSchedule) return chain.findLast((link) => hasKind(trace, link.event, FAULT))
   // A lab with a schedule has no faults. There, the latest step that happens to a broker serves as one, such as a crash. A
   // step before that of the event is preferred.
   const faultSteps = chain.filter(
-    (link) => link.owner === 'world' && !ORDINARY_STEPS.includes(ruleOf(trace, link.row).id),
+    (link) => link.owner === 'world' && !ORDINARY_STEPS.includes(ruleOf(trace, link.event).id),
   )
   return faultSteps.find((link) => link.at < chain[0].at) ?? faultSteps.at(-1)
 }
@@ -127,7 +127,7 @@ function findUnlinkedFault(selection: Selection): CauseLink | undefined {
 function findTimeout({ run, variant, trace }: Selection, chain: readonly CauseLink[]): CauseLink | undefined {
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const isTimeout = (link: CauseLink): boolean =>
-    link.owner === 'kernel' || isTimeoutKey(timers, ruleOf(trace, link.row).setting)
+    link.owner === 'kernel' || isTimeoutKey(timers, ruleOf(trace, link.event).setting)
   const timeout = chain.filter(isDirectCause).find(isTimeout)
   if (timeout) return timeout
   const hasSchedule = labOf(run.scenario).steps !== undefined
@@ -138,27 +138,27 @@ function findTimeout({ run, variant, trace }: Selection, chain: readonly CauseLi
 function findTimeoutAfterFault(selection: Selection): CauseLink | undefined {
   const { trace, event, result } = selection
   if (!result || !hasKind(trace, event, FAULT)) return undefined
-  const resultEvent = result.reading.row
+  const resultEvent = result.reading.event
   if (resultEvent <= event) return undefined
-  const causesOfResult = readChain(selection, resultEvent).filter((link) => link.row <= resultEvent)
+  const causesOfResult = readChain(selection, resultEvent).filter((link) => link.event <= resultEvent)
   return findTimeout(selection, causesOfResult)
 }
 
 function writeLine(selection: Selection, role: MainCause['role'], link: CauseLink): MainCause {
-  const { row, owner } = link
+  const { event, owner } = link
   if (role === 'fault') {
-    const text = describeFaultStart(selection.run, selection.variant, row) ?? describeLinkBriefly(link)
-    return { role, text, row, tone: 'failed' }
+    const text = describeFaultStart(selection.run, selection.variant, event) ?? describeLinkBriefly(link)
+    return { role, text, event, tone: 'failed' }
   }
   const text = describeLinkBriefly(link)
-  if (role === 'effect' && isHarmOfResult(selection, row)) return { role, text, row, tone: 'failed' }
+  if (role === 'effect' && isHarmOfResult(selection, event)) return { role, text, event, tone: 'failed' }
   const hasTimerColor = owner === 'kernel' || owner === 'setting'
-  return { role, text, row, tone: hasTimerColor ? owner : 'plain' }
+  return { role, text, event, tone: hasTimerColor ? owner : 'plain' }
 }
 
 /** Returns whether an event is the harm that the result is about: a counted event, or the error that ends a wait. */
 function isHarmOfResult({ run, result }: Selection, event: EventIndex): boolean {
-  if (!result || event !== result.reading.row || !isBad(result.reading)) return false
+  if (!result || event !== result.reading.event || !isBad(result.reading)) return false
   // The event of a wait that succeeds is its end, which is no harm.
   return result.reading.fails || labOf(run.scenario).measures[result.measureId].unit === 'count'
 }
@@ -168,9 +168,9 @@ function writeResultLine({ run, variant, event, result }: Selection): MainCause 
   if (!result) return undefined
   const { measureId, reading } = result
   const hasSchedule = labOf(run.scenario).steps !== undefined
-  if (reading.row === event && (reading.fails || hasSchedule)) return undefined
+  if (reading.event === event && (reading.fails || hasSchedule)) return undefined
   const clause = stateReading(run.scenario, reading, formatMeasureAmount(run, measureId, variant))
-  return { role: 'effect', text: `${capitalize(clause)}.`, row: undefined, tone: isBad(reading) ? 'failed' : 'plain' }
+  return { role: 'effect', text: `${capitalize(clause)}.`, event: undefined, tone: isBad(reading) ? 'failed' : 'plain' }
 }
 
 /** Returns whether the result is a wait that ends at about the time of a link. */
@@ -191,7 +191,7 @@ export function describeFaultStart(run: Run, variant: number, event: EventIndex)
   if (!hasKind(trace, event, FAULT)) return undefined
   const { faults } = worldOf(run.scenario, variant)
   const faultIndex = fieldOf(trace, event, 'fault')
-  const isStartOfFault = faults[faultIndex]?.at === timeOfRow(trace, event)
+  const isStartOfFault = faults[faultIndex]?.at === timeOf(trace, event)
   if (!isStartOfFault || faults[faultIndex].kind === 'lose message') return undefined
 
   const bars = listFaultBars(run.scenario, run.until, (index) => faults[index].on)

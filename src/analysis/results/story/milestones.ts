@@ -11,11 +11,11 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
-import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, ruleOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { LabMilestone } from '../result.ts'
 import type { ShownRun } from '../view.ts'
 import { faultEdgesOf } from './faultEdges.ts'
-import { countBefore, notableRows } from './notableEvents.ts'
+import { countBefore, notableEvents } from './notableEvents.ts'
 
 export type TimedPeriod = { readonly timer: Timer; readonly period: TimerPeriod }
 
@@ -25,7 +25,7 @@ export type Milestone = Omit<LabMilestone, 'role'> & {
   readonly role: LabMilestone['role'] | 'repair' | 'miss' | 'symptom'
   readonly at: number
   /** -1 if the trace has no event for it, as when a load balancer silently drops a connection. */
-  readonly row: number
+  readonly event: EventIndex
   /** Milestones that repeat each other have the same key. */
   readonly key: string
   /** It is told for its own sake, and does not lead to the result. */
@@ -38,7 +38,7 @@ export type Milestone = Omit<LabMilestone, 'role'> & {
 
 export type Expiry = Milestone & { readonly timed: TimedPeriod }
 
-export const inOrder = (a: Milestone, b: Milestone): number => a.at - b.at || a.row - b.row
+export const inOrder = (a: Milestone, b: Milestone): number => a.at - b.at || a.event - b.event
 
 export class Milestones {
   /** The faults and repairs, in order. */
@@ -46,41 +46,41 @@ export class Milestones {
   /** The expired timeouts, in order. Backoffs and other intervals are not among them. */
   readonly expiries: readonly Expiry[]
   private readonly trace: Trace
-  private readonly byRow = new Map<number, Milestone>()
+  private readonly byEvent = new Map<number, Milestone>()
 
   constructor(
     private readonly run: ShownRun,
     variant: number,
   ) {
     this.trace = run.traces[variant]
-    this.faults = faultEdgesOf(run, variant).map(({ rows, ...edge }) => {
-      const milestone = { ...edge, row: rows[0] }
-      for (const row of rows) this.byRow.set(row, milestone)
+    this.faults = faultEdgesOf(run, variant).map(({ events, ...edge }) => {
+      const milestone = { ...edge, event: events[0] }
+      for (const event of events) this.byEvent.set(event, milestone)
       return milestone
     })
     this.expiries = this.readExpiries(variant)
   }
 
   /** The milestone that an event is, or is a part of. Undefined for a routine event. */
-  ofRow(row: number): Milestone | undefined {
-    const { run, trace, byRow } = this
-    if (row < 0 || row >= trace.rows || byRow.has(row)) return byRow.get(row)
-    const own = run.model.events.milestoneOf(trace, row)
-    const symptom = run.model.events.symptomOf?.(trace, row)
+  ofEvent(event: EventIndex): Milestone | undefined {
+    const { run, trace, byEvent } = this
+    if (event < 0 || event >= trace.eventCount || byEvent.has(event)) return byEvent.get(event)
+    const own = run.model.events.milestoneOf(trace, event)
+    const symptom = run.model.events.symptomOf?.(trace, event)
     if (!own && !symptom) return undefined
-    const milestone: Milestone = { ...eventAt(trace, row), role: 'symptom', symptom, ...own }
-    byRow.set(row, milestone)
+    const milestone: Milestone = { ...eventAt(trace, event), role: 'symptom', symptom, ...own }
+    byEvent.set(event, milestone)
     return milestone
   }
 
   /** The milestones from one instant to another, both included, in order. */
   *between(from: number, to: number): Generator<Milestone> {
     const { trace, expiries } = this
-    const rows = notableRows(trace)
+    const events = notableEvents(trace)
     let next = countUpTo(expiries, from - 1, ({ at }) => at)
-    for (let n = countBefore(trace, rows, from), end = countBefore(trace, rows, to + 1); n < end; n++) {
-      const milestone = this.ofRow(rows[n])
-      if (milestone?.row !== rows[n] || milestone.timed) continue
+    for (let n = countBefore(trace, events, from), end = countBefore(trace, events, to + 1); n < end; n++) {
+      const milestone = this.ofEvent(events[n])
+      if (milestone?.event !== events[n] || milestone.timed) continue
       while (next < expiries.length && inOrder(expiries[next], milestone) < 0) yield expiries[next++]
       yield milestone
     }
@@ -110,28 +110,28 @@ export class Milestones {
     for (const period of variants[variant].group.periods ?? []) {
       const timer = period.end === 'expired' && timeouts.find(({ id }) => id === period.timer)
       if (!timer) continue
-      const { endRow: row, endedAt: at, armedAt, node, peer } = period
+      const { endEvent: event, endedAt: at, armedAt, node, peer } = period
       const key = `${timer.id} ${node} ${peer}`
       let expiry = latest.get(key)
       // Several periods can share 1 expiry: a disconnect ends all requests in flight, and a voter can enter its next
       // state with a timer that has already expired.
-      if (expiry?.at !== at || (expiry.row !== row && armedAt < at)) {
-        const own = row < 0 ? undefined : model.events.milestoneOf(this.trace, row)
-        expiry = { ...own, role: 'expiry', at, row, key, timed: { timer, period } }
+      if (expiry?.at !== at || (expiry.event !== event && armedAt < at)) {
+        const own = event < 0 ? undefined : model.events.milestoneOf(this.trace, event)
+        expiry = { ...own, role: 'expiry', at, event, key, timed: { timer, period } }
         latest.set(key, expiry)
         expiries.push(expiry)
       }
-      if (row >= 0 && !this.byRow.has(row)) this.byRow.set(row, expiry)
+      if (event >= 0 && !this.byEvent.has(event)) this.byEvent.set(event, expiry)
     }
     return expiries.sort(inOrder)
   }
 }
 
 /** Returns the fields of a milestone that follow from its event alone. */
-export const eventAt = (trace: Trace, row: number): Pick<Milestone, 'row' | 'at' | 'key'> => ({
-  row,
-  at: timeOfRow(trace, row),
-  key: `${kindOf(trace, row)} ${ruleOf(trace, row).id} ${subjectOf(trace, row)}`,
+export const eventAt = (trace: Trace, event: EventIndex): Pick<Milestone, 'event' | 'at' | 'key'> => ({
+  event,
+  at: timeOf(trace, event),
+  key: `${kindOf(trace, event)} ${ruleOf(trace, event).id} ${subjectOf(trace, event)}`,
 })
 
 const listOf = memoize((_: object, run: ShownRun, variant: number) => new Milestones(run, variant))

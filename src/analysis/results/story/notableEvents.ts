@@ -2,30 +2,30 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 
 /** The notable events, in order. Cached per trace, so that the playhead can use a binary search on every frame. */
-export const notableRows = memoize((trace: Trace): Int32Array => {
-  const rows = new Int32Array(trace.rows)
+export const notableEvents = memoize((trace: Trace): Int32Array => {
+  const events = new Int32Array(trace.eventCount)
   let count = 0
-  for (let row = 0; row < trace.rows; row++) if (!isQuiet(kindOf(trace, row))) rows[count++] = row
-  return rows.slice(0, count)
+  for (let event = 0; event < trace.eventCount; event++) if (!isQuiet(kindOf(trace, event))) events[count++] = event
+  return events.slice(0, count)
 })
 
-/** The number of rows strictly before an instant. `rows` must be in ascending order. */
-export function countBefore(trace: Trace, rows: Int32Array, at: number): number {
+/** The number of events strictly before an instant. `events` must be in ascending order. */
+export function countBefore(trace: Trace, events: Int32Array, at: number): number {
   let low = 0
-  let high = rows.length
+  let high = events.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (timeOfRow(trace, rows[middle]) < at) low = middle + 1
+    if (timeOf(trace, events[middle]) < at) low = middle + 1
     else high = middle
   }
   return low
 }
 
-/** The last notable row at or before a time, or undefined if there is none. */
-export function lastEvent(trace: Trace, at: number): number | undefined {
-  const rows = notableRows(trace)
-  return rows[countBefore(trace, rows, at + 1) - 1]
+/** The last notable event at or before a time, or undefined if there is none. */
+export function lastEvent(trace: Trace, at: number): EventIndex | undefined {
+  const events = notableEvents(trace)
+  return events[countBefore(trace, events, at + 1) - 1]
 }

@@ -3,7 +3,7 @@
 // The outcome of a count is its first event, such as the first of 12 rebalances. The outcome of a wait is the event
 // that ends it, such as the acknowledgment of a record after 31 s.
 
-import { type EventIndex, firstRowFrom, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, firstEventFrom, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { waitEndingOf } from '../picture/waitEnding.ts'
 import { findKeyEvent } from '../view.ts'
@@ -20,13 +20,13 @@ export function findOutcome(subject: StorySubject): Milestone | undefined {
   const isCount = labOf(run.scenario).measures[measureId].unit === 'count'
   const event = isCount ? findEventOfCount(subject) : findEndOfWait(subject)
   if (event === undefined) return undefined
-  return milestones.ofRow(event) ?? { ...eventAt(trace, event), role: 'end' }
+  return milestones.ofEvent(event) ?? { ...eventAt(trace, event), role: 'end' }
 }
 
 /** Returns the event that the measure's reading links to, if it has one. Event 0 is only the start of the run. */
 function findLinkedEvent({ run, variant, measureId, trace }: StorySubject): EventIndex | undefined {
-  const event = run.readings[variant][measureId]?.row ?? NO_EVENT
-  return event > 0 && event < trace.rows ? event : undefined
+  const event = run.readings[variant][measureId]?.event ?? NO_EVENT
+  return event > 0 && event < trace.eventCount ? event : undefined
 }
 
 /**
@@ -37,9 +37,9 @@ function findEventOfCount(subject: StorySubject): EventIndex | undefined {
   const { run, variant, measureId, milestones } = subject
   const linkedEvent = findLinkedEvent(subject)
   if (linkedEvent === undefined) return undefined
-  if (milestones.ofRow(linkedEvent)?.role === 'harm') return linkedEvent
+  if (milestones.ofEvent(linkedEvent)?.role === 'harm') return linkedEvent
   const keyEvent = findKeyEvent(run, variant, measureId)
-  return milestones.ofRow(keyEvent)?.role === 'harm' ? keyEvent : linkedEvent
+  return milestones.ofEvent(keyEvent)?.role === 'harm' ? keyEvent : linkedEvent
 }
 
 function findEndOfWait(subject: StorySubject): EventIndex | undefined {
@@ -60,34 +60,34 @@ function findEndOfWait(subject: StorySubject): EventIndex | undefined {
  * step on the way, such as a fault or an election, unless it gives the application an error.
  */
 function canEndWait({ trace, milestones }: StorySubject, event: EventIndex, waitEndAt: number): boolean {
-  if (timeOfRow(trace, event) < waitEndAt) return false
-  const milestone = milestones.ofRow(event)
+  if (timeOf(trace, event) < waitEndAt) return false
+  const milestone = milestones.ofEvent(event)
   if (!milestone || milestone.isFailure) return true
   return milestone.role === 'end' || milestone.role === 'symptom'
 }
 
 /** Returns the most telling event of the instant at which a part of a wait ends. */
 function searchEndOfPart({ trace, milestones }: StorySubject, part: WaitPart): EventIndex | undefined {
-  const milestonesAtEnd = [...milestones.between(part.to, part.to)].filter(({ row }) => row >= 0)
+  const milestonesAtEnd = [...milestones.between(part.to, part.to)].filter(({ event }) => event >= 0)
   const mostTelling =
     milestonesAtEnd.find(({ role }) => role === 'election') ??
     milestonesAtEnd.findLast(({ role }) => role === 'expiry' || role === 'change' || role === 'end') ??
     milestonesAtEnd.find(({ role }) => role === 'repair')
-  if (mostTelling) return mostTelling.row
+  if (mostTelling) return mostTelling.event
 
   // Without a milestone, the part's own event will do, or else the first event of that instant.
-  const routineEvents = [part.row, firstRowFrom(trace, part.to)]
-  return routineEvents.find((event) => event >= 0 && event < trace.rows && timeOfRow(trace, event) === part.to)
+  const routineEvents = [part.event, firstEventFrom(trace, part.to)]
+  return routineEvents.find((event) => event >= 0 && event < trace.eventCount && timeOf(trace, event) === part.to)
 }
 
 /** Returns the counted events after the first one, if the measure counts disruptions such as rebalances. */
 export function findLaterDisruptions(subject: StorySubject, outcome: Milestone | undefined): Milestone[] {
   const { run, variant, measureId, milestones } = subject
   if (!outcome || !labOf(run.scenario).measures[measureId].isDisruption) return []
-  const countedEvents = run.readings[variant][measureId]?.rows ?? []
-  const laterEvents = countedEvents.filter((event) => event > outcome.row)
+  const countedEvents = run.readings[variant][measureId]?.events ?? []
+  const laterEvents = countedEvents.filter((event) => event > outcome.event)
   const followedEvents = new Set([...laterEvents.slice(0, MAX_FOLLOWED_REPEATS), ...laterEvents.slice(-1)])
-  return [...followedEvents].map((event) => milestones.ofRow(event)).filter((milestone) => milestone !== undefined)
+  return [...followedEvents].map((event) => milestones.ofEvent(event)).filter((milestone) => milestone !== undefined)
 }
 
 /** Returns the expiry that ends the wait. It gets its own line in the story, even if it repeats an earlier one. */
@@ -101,7 +101,7 @@ export function findEndingExpiry({ run, variant, measureId, milestones }: StoryS
   const isRetransmission = timer.owner === 'kernel' && timer.isInterval
   if (isRetransmission) {
     const text = `The kernel sends its packet to ${period.peer} again.`
-    return { role: 'change', key: timer.id, at: period.endedAt, row: period.endRow, text }
+    return { role: 'change', key: timer.id, at: period.endedAt, event: period.endEvent, text }
   }
   return milestones.expiries.find(
     ({ at, timed }) => at === period.endedAt && timed.timer.id === timer.id && timed.period.node === period.node,

@@ -112,7 +112,7 @@ function listCauses(subject: StorySubject, ending: Ending): Milestone[] {
     .filter((expiry) => isBefore(expiry, explained))
   // These are the faults and timeouts behind the later disruptions.
   const triggers = findTriggers(subject, outcome, laterDisruptions)
-  const timeoutsBeforeHarm = otherHarm ? findCauses(subject, otherHarm.row).filter((cause) => cause.timed) : []
+  const timeoutsBeforeHarm = otherHarm ? findCauses(subject, otherHarm.event).filter((cause) => cause.timed) : []
   return [...causesOfOutcome, ...causesOfNearMiss, ...triggers, ...timeoutsBeforeHarm]
 }
 
@@ -121,15 +121,15 @@ function listCompanions({ trace }: StorySubject, milestones: readonly Milestone[
   return milestones
     .map((milestone) => milestone.companion)
     .filter((companion) => companion !== undefined)
-    .map(({ row, text }) => ({ ...eventAt(trace, row), role: 'change', text }))
+    .map(({ event, text }) => ({ ...eventAt(trace, event), role: 'change', text }))
 }
 
 /** Keeps the last milestone of each event. One without an event, and a timer that just misses its limit, stand alone. */
 function removeDuplicates(milestones: readonly Milestone[]): Milestone[] {
   const byEvent = new Map<number | Milestone, Milestone>()
   for (const milestone of milestones) {
-    const standsAlone = milestone.row < 0 || milestone.role === 'miss'
-    byEvent.set(standsAlone ? milestone : milestone.row, milestone)
+    const standsAlone = milestone.event < 0 || milestone.role === 'miss'
+    byEvent.set(standsAlone ? milestone : milestone.event, milestone)
   }
   return [...byEvent.values()]
 }
@@ -147,7 +147,7 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
   const needed = new Set(steps.filter((step, index) => step === outcome || (!step.timed && !outline[index].isMinor)))
   // The exception is the timeout that ends the wait, unless the lab has its own sentence for that event.
   const endingExpiry = findEndingExpiry(subject)
-  const isToldByLab = steps.some((step) => step !== endingExpiry && step.row === endingExpiry?.row)
+  const isToldByLab = steps.some((step) => step !== endingExpiry && step.event === endingExpiry?.event)
   if (endingExpiry && !isToldByLab) needed.add(endingExpiry)
 
   const faults = findRelevantFaults(subject, [], outcome?.at ?? Infinity)
@@ -160,8 +160,8 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
  * Returns the milestone for a step of the lab's outline. That is the event's usual one, unless the lab gives it its own
  * text.
  */
-function toMilestone({ trace, milestones }: StorySubject, { row: event, text }: OutlineStep): Milestone {
-  const usualMilestone = milestones.ofRow(event)
+function toMilestone({ trace, milestones }: StorySubject, { event: event, text }: OutlineStep): Milestone {
+  const usualMilestone = milestones.ofEvent(event)
   if (usualMilestone && text === undefined) return usualMilestone
   const role = usualMilestone?.role === 'election' ? 'election' : 'change'
   return { ...eventAt(trace, event), role, text }
@@ -180,8 +180,8 @@ function withFirstCheckAction({ run, variant, trace }: StorySubject, selected: R
   const action = checksIn(run, variant, timer)?.firstAction
   if (!action) return selected
 
-  const milestone: Milestone = { ...eventAt(trace, action.row), role: 'change', text: action.text, isAside: true }
-  const isAlreadySelected = selected.all.some(({ row }) => row === milestone.row)
+  const milestone: Milestone = { ...eventAt(trace, action.event), role: 'change', text: action.text, isAside: true }
+  const isAlreadySelected = selected.all.some(({ event }) => event === milestone.event)
   const isAfterOutcome = selected.outcome !== undefined && milestone.at > selected.outcome.at
   if (isAlreadySelected || isAfterOutcome) return selected
   return { ...selected, all: [...selected.all, milestone].sort(inOrder) }

@@ -10,7 +10,7 @@ import type { Run } from '../run.ts'
 import { describeLinkBriefly } from './mainCauses.ts'
 import type { Milestone, TimedPeriod } from './milestones.ts'
 
-export type ToldMilestone = Pick<Milestone, 'row' | 'at' | 'role'> & {
+export type ToldMilestone = Pick<Milestone, 'event' | 'at' | 'role'> & {
   /** One sentence, without the time of the event. The name of a timer is bold. */
   readonly sentence: RichText
   /** The sentence as plain text. */
@@ -19,9 +19,9 @@ export type ToldMilestone = Pick<Milestone, 'row' | 'at' | 'role'> & {
 }
 
 export function tell(run: Run, variant: number, milestone: Milestone): ToldMilestone {
-  const { row, at, role } = milestone
+  const { event, at, role } = milestone
   const sentence = sentenceOf(run, variant, milestone)
-  return { row, at, role, sentence, text: toPlainText(sentence), tone: toneOf(run, variant, milestone) }
+  return { event, at, role, sentence, text: toPlainText(sentence), tone: toneOf(run, variant, milestone) }
 }
 
 /** `4 times`, with the range of the limit if that varies. Undefined for a single milestone. */
@@ -41,9 +41,9 @@ const LATE_SHARE = 0.5
 const NOTABLE_DELAY_MS = 1000
 
 function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
-  const { role, row, text, effect, expiryText, timed } = milestone
+  const { role, event, text, effect, expiryText, timed } = milestone
   if (!timed)
-    return [text ?? describeLinkBriefly(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
+    return [text ?? describeLinkBriefly(run.model.events.causes(run.traces[variant], event, run.scenario, variant)[0])]
   const { timer, period } = timed
   if (role === 'miss') return describeMiss(timed, isExactIn(run.scenario))
   if (expiryText) return [expiryText]
@@ -110,10 +110,10 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
   }
 }
 
-function toneOf({ traces }: Run, variant: number, { role, row, timed, isFailure }: Milestone): ToldMilestone['tone'] {
+function toneOf({ traces }: Run, variant: number, { role, event, timed, isFailure }: Milestone): ToldMilestone['tone'] {
   if (role === 'fault' || role === 'harm' || isFailure) return 'failed'
   if (role === 'election') return 'leader'
   if (role === 'repair' || role === 'miss' || role === 'end') return 'working'
   if (role !== 'expiry') return 'plain'
-  return (timed?.timer ?? ruleOf(traces[variant], row)).owner === 'kernel' ? 'kernel' : 'setting'
+  return (timed?.timer ?? ruleOf(traces[variant], event)).owner === 'kernel' ? 'kernel' : 'setting'
 }

@@ -14,7 +14,7 @@ import {
   withoutControls,
   wrapIndented,
 } from '../../../base/core/text/terminal.ts'
-import { subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { subjectAt, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
@@ -42,7 +42,7 @@ import { describeReleaseBasis } from '../notes/releaseBasis.ts'
 import { formatRunLength } from '../notes/runLength.ts'
 import type { VariantResult } from '../result.ts'
 import type { Run } from '../run.ts'
-import { notableRows } from '../story/notableEvents.ts'
+import { notableEvents } from '../story/notableEvents.ts'
 import { describeDifference } from './details.ts'
 import { formatInstantIn, formatStop } from './instants.ts'
 import { resultLines } from './resultText.ts'
@@ -92,7 +92,7 @@ export function* transcriptLines(run: Run, options: TranscriptOptions): Iterable
   yield* section('How this was tested', wrapped(textsOf(notes.filter(isMethod))))
   yield* section('Scenario', wrapped(setup))
   if (events)
-    for (const [index, trace] of traces.entries()) yield* section(variants[index], rowLines(run.model.events, trace))
+    for (const [index, trace] of traces.entries()) yield* section(variants[index], eventLines(run.model.events, trace))
 }
 
 /** Returns the sentences that tell the reader which run the answer is about. */
@@ -196,7 +196,7 @@ function faultName({ lab, world }: Scenario, index: number): string {
   return `${nameFaultSubject(fault, world.nodes, lab)} ${what}`
 }
 
-function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {
+function eventLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {
   const instant = (at: number) => (labOf(trace).steps ? formatInstantIn(trace, at) : `${formatNumber(at)} ms`)
   const width = Math.max(instant(0).length, instant(trace.until).length)
   const names = Math.max(...trace.subjects.map(({ name }) => columnsOf(name)))
@@ -206,7 +206,8 @@ function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): strin
 
   if (own) own(trace, line)
   else
-    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
+    for (const event of notableEvents(trace))
+      line(timeOf(trace, event), subjectAt(trace, event).name, sentence(trace, event))
   return lines
 }
 

@@ -1,14 +1,16 @@
 // When the result of a measure comes about. Times are in ms.
 
 import type { Range } from '../../../base/core/range.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { timeOf } from '../../../base/core/trace/trace.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { partsOf } from './wait.ts'
 
 /** The instants of the counted events, in order. None counts before the event that shows the result, such as a truncation. */
 export function countedAt({ readings, traces }: Run, variant: number, id: string): number[] {
-  const { row = -1, rows = [row] } = readings[variant][id] ?? {}
-  return rows.flatMap((each) => (each < 0 ? [] : timeOfRow(traces[variant], Math.max(each, row)))).sort((a, b) => a - b)
+  const { event = -1, events = [event] } = readings[variant][id] ?? {}
+  return events
+    .flatMap((each) => (each < 0 ? [] : timeOf(traces[variant], Math.max(each, event))))
+    .sort((a, b) => a - b)
 }
 
 /** The wait, or the time from the first counted event to the last. Undefined if the result has no event. */

@@ -56,7 +56,7 @@ function blameFault(parts: EndedPart[], fault: Range, isOnRespondingNode: boolea
   // replace.
   const filledByTimersMs = totalLengthOf(parts.filter((part) => expiresDuring(part, faultTime)))
   if (filledByTimersMs <= NEGLIGIBLE_SHARE * lengthOf(faultTime)) return parts
-  return insertFaultPart(parts, faultTime, partAtFaultEnd.row)
+  return insertFaultPart(parts, faultTime, partAtFaultEnd.event)
 }
 
 /** Returns the start of the wait that has a certain part. A measure can add up several waits, with gaps between them. */
@@ -104,7 +104,7 @@ function insertFaultPart(parts: readonly EndedPart[], faultTime: Range, endEvent
     })
   const faultPart: EndedPart = {
     ...faultTime,
-    row: endEvent,
+    event: endEvent,
     label: 'the end of the fault',
     rule: rules[INJECTED_FAULT],
     end: 'fault',

@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { type Range, totalLengthOf } from '../../../base/core/range.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 
 /** A running timeout. It starts at `armedAt`, is due at `deadline`, and stops running at `to`. Times are in ms. */
 export type WaitTimer = {
@@ -23,7 +24,7 @@ export type WaitPart = {
   readonly from: number
   readonly to: number
   /** The event that ends it, or else the one that explains it. */
-  readonly row: number
+  readonly event: EventIndex
   /** What ends it, or would. */
   readonly rule: Rule
   /** The timeout that limits it, which can have started earlier. */

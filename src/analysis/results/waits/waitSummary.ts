@@ -34,7 +34,7 @@ type SummaryPart = {
   /** Its start in ms, which gives its place in a sentence. */
   readonly from: number
   /** The event that its time links to. */
-  readonly row: EventIndex
+  readonly event: EventIndex
 }
 
 const MAX_PARTS = 3
@@ -64,7 +64,7 @@ export function summarizeWait(wait: Wait, context: WaitContext, isEndless = fals
   const summaryParts = largestShares.map((share) => ({
     time: formatResultDuration(share.total, isExactIn(context.scenario)),
     name: nameOfShare(share, context),
-    row: share.row,
+    event: share.event,
     // The time until an expired timeout is checked comes last.
     from: share.isLate ? Infinity : share.from,
   }))
@@ -102,7 +102,7 @@ export function describeWait(
   markTime: (time: string, event: EventIndex) => RichText[number] = strong,
 ): RichText {
   const partsByTime = parts.slice(0, count).sort((a, b) => a.from - b.from)
-  const terms = partsByTime.map((part): RichText => [markTime(part.time, part.row), ` ${part.name}`])
+  const terms = partsByTime.map((part): RichText => [markTime(part.time, part.event), ` ${part.name}`])
   if (count < parts.length) terms.push(['…'])
   const sum = joinRichText(terms, ' + ')
   return limit ? [...sum, `; ${limit}`] : sum

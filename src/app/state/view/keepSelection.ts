@@ -1,12 +1,20 @@
 // Carries the selection over to the new run after an edit.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { firstRowFrom, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  firstEventFrom,
+  kindOf,
+  ruleOf,
+  subjectAt,
+  type Trace,
+  timeOf,
+} from '../../../base/core/trace/trace.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
 import type { EventRef, StoredRun } from '../state.ts'
 
-/** The maximum number of rows to scan. A selection beyond this is matched by time instead. */
-const MAX_SCANNED_ROWS = 200_000
+/** The maximum number of events to scan. A selection beyond this is matched by time instead. */
+const MAX_SCANNED_EVENTS = 200_000
 
 /**
  * The event in the new run that corresponds to the selected one: the same occurrence of its subject, kind and rule.
@@ -23,8 +31,8 @@ export function selectionInNewRun(
   if (variant === undefined) return undefined
   const trace = run.traces[variant]
   if (trace === undefined) return undefined
-  const row = old === undefined ? selected.row : correspondingRow(old, selected.row, trace)
-  return row === undefined || row >= trace.rows ? undefined : { variant, row }
+  const event = old === undefined ? selected.event : correspondingEvent(old, selected.event, trace)
+  return event === undefined || event >= trace.eventCount ? undefined : { variant, event }
 }
 
 /** For each variant of the earlier run, its index in the new run. Undefined if it was removed. */
@@ -45,32 +53,32 @@ export function newVariantIndexes(before: StoredRun, run: StoredRun): readonly (
   })
 }
 
-function correspondingRow(old: Trace, row: number, trace: Trace): number | undefined {
-  if (row >= old.rows) return undefined
-  if (row > MAX_SCANNED_ROWS) return Math.min(firstRowFrom(trace, timeOfRow(old, row)), trace.rows - 1)
-  const matches = matcherFor(old, row)
+function correspondingEvent(old: Trace, event: EventIndex, trace: Trace): EventIndex | undefined {
+  if (event >= old.eventCount) return undefined
+  if (event > MAX_SCANNED_EVENTS) return Math.min(firstEventFrom(trace, timeOf(old, event)), trace.eventCount - 1)
+  const matches = matcherFor(old, event)
   let nth = 0
-  for (let other = 0; other <= row; other++) if (matches(old, other)) nth++
-  return nthRow(trace, nth, matches)
+  for (let other = 0; other <= event; other++) if (matches(old, other)) nth++
+  return nthEvent(trace, nth, matches)
 }
 
-type RowMatcher = (trace: Trace, row: number) => boolean
+type EventMatcher = (trace: Trace, event: EventIndex) => boolean
 
-function matcherFor(old: Trace, row: number): RowMatcher {
-  const kind = kindOf(old, row)
-  const rule = ruleOf(old, row)
-  const name = subjectAt(old, row).name
+function matcherFor(old: Trace, event: EventIndex): EventMatcher {
+  const kind = kindOf(old, event)
+  const rule = ruleOf(old, event)
+  const name = subjectAt(old, event).name
   return (trace, other) =>
     kindOf(trace, other) === kind && ruleOf(trace, other) === rule && subjectAt(trace, other).name === name
 }
 
-/** The nth matching row, or the last one if there are fewer. */
-function nthRow(trace: Trace, nth: number, matches: RowMatcher): number | undefined {
+/** The nth matching event, or the last one if there are fewer. */
+function nthEvent(trace: Trace, nth: number, matches: EventMatcher): EventIndex | undefined {
   let found: number | undefined
   let left = nth
-  for (let row = 0; row < Math.min(trace.rows, MAX_SCANNED_ROWS) && left > 0; row++) {
-    if (!matches(trace, row)) continue
-    found = row
+  for (let event = 0; event < Math.min(trace.eventCount, MAX_SCANNED_EVENTS) && left > 0; event++) {
+    if (!matches(trace, event)) continue
+    found = event
     left--
   }
   return found

@@ -9,7 +9,7 @@
 // the playhead, or at the selected event if there is no playhead.
 
 import { lastEvent } from '../../../analysis/results/story/notableEvents.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { timeOf } from '../../../base/core/trace/trace.ts'
 import { invitationAt } from '../../../base/scenario/findPreset.ts'
 import { STILL_CURSOR_OFFSET_MS } from '../../../drawing/cluster/stillCursor.ts'
 import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
@@ -211,7 +211,7 @@ function findLastEventTime(run: StoredRun, at: number): number {
   let latestAt = 0
   for (const trace of run.traces) {
     const event = lastEvent(trace, at)
-    if (event !== undefined) latestAt = Math.max(latestAt, timeOfRow(trace, event))
+    if (event !== undefined) latestAt = Math.max(latestAt, timeOf(trace, event))
   }
   return latestAt
 }

@@ -127,7 +127,7 @@ function moveCursorToStop(run: StoredRun, variant: number, stop: Stop, earliestA
   // column then shows a state machine of the variant that has the timeout.
   const followVariant = { isSelectionAutomatic: true, node: undefined }
   if (!state.playing) {
-    const selected = stop.row === NO_EVENT ? lastEventRef(run, stop.at, variant) : { variant, row: stop.row }
+    const selected = stop.event === NO_EVENT ? lastEventRef(run, stop.at, variant) : { variant, event: stop.event }
     return changeView({ ...followVariant, ...withoutSweep(state), selected, playhead: stop.at, palesFuture: true })
   }
 

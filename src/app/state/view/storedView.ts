@@ -65,7 +65,7 @@ function writeCursor(state: AppState, runEndAt: number): View {
 
   const hasValidSelection = selected && selected.variant < state.draft.scenario.variants.length
   // An event that was selected only because playback has passed it is no choice of the user's.
-  if (hasValidSelection && !isSelectionAutomatic(state)) keys.selected = [selected.variant, selected.row]
+  if (hasValidSelection && !isSelectionAutomatic(state)) keys.selected = [selected.variant, selected.event]
   return keys
 }
 
@@ -212,7 +212,7 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
     // `trail` is the history of zooms. A visible range that equals the marked range counts as a zoom into it.
     trail: range && sameRange(range, marked) ? [range] : [],
     brush: marked,
-    selected: selected && { variant: selected[0], row: selected[1] },
+    selected: selected && { variant: selected[0], event: selected[1] },
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     ...readUnfoldedLanes(view),
     realRun: showsRealRun(scenario),

@@ -24,7 +24,7 @@ export function revealedFor(state: AppState, variant: number): readonly number[]
 const withEmptyAdditions = (group: LaneGroup, simulated: LaneGroup): LaneGroup => ({
   ...group,
   lanes: group.lanes.map((lane) =>
-    simulated.lanes.some(({ id }) => id === lane.id) ? lane : cutLaneAt(lane, { at: -1, knownRow: () => -1 }),
+    simulated.lanes.some(({ id }) => id === lane.id) ? lane : cutLaneAt(lane, { at: -1, knownEvent: () => -1 }),
   ),
 })
 

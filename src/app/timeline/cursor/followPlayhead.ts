@@ -24,10 +24,10 @@ export function followPlayhead(timeline: PictureHandle): () => void {
   const isPointerDown = watchPointer(pointerListeners.signal)
 
   let scrollTimer: ReturnType<typeof setTimeout> | undefined
-  const scrollToEvent = ({ variant, row }: EventRef): void => {
+  const scrollToEvent = ({ variant, event }: EventRef): void => {
     clearTimeout(scrollTimer)
     // A lane that the selection opens must be rendered first.
-    scrollTimer = setTimeout(() => timeline.reveal({ group: variant, row }))
+    scrollTimer = setTimeout(() => timeline.reveal({ group: variant, event }))
   }
 
   // An edit moves the selection as soon as its run arrives, in a further change of the store. That must not scroll the

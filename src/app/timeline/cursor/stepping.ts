@@ -9,11 +9,11 @@
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
 import {
   type EventIndex,
-  firstRowFrom,
+  firstEventFrom,
   kindOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import { appState, type EventRef } from '../../state/state.ts'
 import { cursorTime, eventAtCursor, selectEvent } from '../../state/view/view.ts'
@@ -33,7 +33,7 @@ export function stepBy(direction: Direction, alongLane = false): void {
   if (state.run === undefined || selected === undefined) return
   const { traces } = state.run
   const cursorAt = cursorTime(state)
-  const isWanted = alongLane ? createLaneFilter(traces[selected.variant], selected.row) : isListed
+  const isWanted = alongLane ? createLaneFilter(traces[selected.variant], selected.event) : isListed
 
   // Each variant offers its nearest event, and the nearest of those wins.
   let nearest: Candidate | undefined
@@ -42,7 +42,7 @@ export function stepBy(direction: Direction, alongLane = false): void {
     const start = findStartOfSearch(trace, variant, selected, cursorAt, direction)
     const event = findFirstWanted(trace, start, direction, isWanted)
     if (event === undefined) continue
-    const candidate = { variant, event, at: timeOfRow(trace, event) }
+    const candidate = { variant, event, at: timeOf(trace, event) }
     if (!nearest || isNearer(candidate, nearest, direction)) nearest = candidate
   }
   if (nearest) selectEvent(nearest.variant, nearest.event)
@@ -59,7 +59,7 @@ const isListed: EventFilter = (trace, event) => !isQuiet(kindOf(trace, event))
 
 /** Returns a filter for the events in the lane of the selected one. From a quiet event, it matches only those of the same kind. */
 function createLaneFilter(selectedTrace: Trace | undefined, selectedEvent: EventIndex): EventFilter {
-  if (selectedTrace === undefined || selectedEvent >= selectedTrace.rows) return isListed
+  if (selectedTrace === undefined || selectedEvent >= selectedTrace.eventCount) return isListed
   const selectedKind = kindOf(selectedTrace, selectedEvent)
   // The subjects of events are compared by name, because a node may have several addresses.
   const laneName = subjectAt(selectedTrace, selectedEvent).name
@@ -79,15 +79,15 @@ function findStartOfSearch(
 ): EventIndex {
   const isSelectedVariant = variant === selected.variant
   const isCursorOnSelection =
-    isSelectedVariant && selected.row < trace.rows && timeOfRow(trace, selected.row) === cursorAt
-  if (isCursorOnSelection) return selected.row + direction
+    isSelectedVariant && selected.event < trace.eventCount && timeOf(trace, selected.event) === cursorAt
+  if (isCursorOnSelection) return selected.event + direction
 
   // Several events can be at exactly the cursor's time. Those of a variant before the selected one count as before the
   // cursor, and those of a later variant as after it. The cursor is not on an event of the selected variant here, so if
   // that variant has one at this time, the step goes to it in either direction.
   const tiesComeFirst = isSelectedVariant ? direction === BACKWARD : variant < selected.variant
   // Times are whole ms, so a search from `cursorAt + 1` skips the ties.
-  const firstAfterCursor = firstRowFrom(trace, tiesComeFirst ? cursorAt + 1 : cursorAt)
+  const firstAfterCursor = firstEventFrom(trace, tiesComeFirst ? cursorAt + 1 : cursorAt)
   return direction === FORWARD ? firstAfterCursor : firstAfterCursor - 1
 }
 
@@ -97,7 +97,7 @@ function findFirstWanted(
   direction: Direction,
   isWanted: EventFilter,
 ): EventIndex | undefined {
-  for (let event = start; event >= 0 && event < trace.rows; event += direction) {
+  for (let event = start; event >= 0 && event < trace.eventCount; event += direction) {
     if (isWanted(trace, event)) return event
   }
   return undefined

@@ -1,5 +1,6 @@
 // Growable columns for building tracks, one set per track. Adding an entry allocates no object.
 
+import type { EventIndex } from '../trace/trace.ts'
 import { type Label, type LabelSource, toLabel } from './label.ts'
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
@@ -47,13 +48,13 @@ export class Labels {
   }
 }
 
-type Columns = Pick<Track, 'from' | 'to' | 'row' | 'label' | 'tone'>
+type Columns = Pick<Track, 'from' | 'to' | 'event' | 'label' | 'tone'>
 
 /** Most tracks are short, and V8 allocates a typed array of up to 64 bytes much faster than a buffer. */
 const shortColumns = (n: number): Columns => ({
   from: new Float64Array(n),
   to: new Float64Array(n),
-  row: new Int32Array(n),
+  event: new Int32Array(n),
   label: new Uint16Array(n),
   tone: new Uint8Array(n),
 })
@@ -68,17 +69,17 @@ function copyColumns(old: Columns, length: number, n: number): Columns {
   const buffer = new ArrayBuffer(23 * n)
   const from = new Float64Array(buffer, 0, n)
   const to = new Float64Array(buffer, 8 * n, n)
-  const row = new Int32Array(buffer, 16 * n, n)
+  const event = new Int32Array(buffer, 16 * n, n)
   const label = new Uint16Array(buffer, 20 * n, n)
   const tone = new Uint8Array(buffer, 22 * n, n)
   for (let i = 0; i < length; i++) {
     from[i] = old.from[i]
     to[i] = old.to[i]
-    row[i] = old.row[i]
+    event[i] = old.event[i]
     label[i] = old.label[i]
     tone[i] = old.tone[i]
   }
-  return { from, to, row, label, tone }
+  return { from, to, event, label, tone }
 }
 
 export class TrackColumns {
@@ -95,7 +96,7 @@ export class TrackColumns {
   /**
    * Adds an entry and returns its index. The index can be used to change the entry until the next `dropLast`.
    */
-  push(from: number, to: number, tone: Tone, label: LabelSource, row: number): number {
+  push(from: number, to: number, tone: Tone, label: LabelSource, event: EventIndex): number {
     const i = this.length
     if (i === this.columns.from.length) this.grow()
     if (i > 0 && from < this.columns.from[i - 1]) this.sorted = false
@@ -103,7 +104,7 @@ export class TrackColumns {
     this.columns.to[i] = to
     this.columns.tone[i] = toneNumber(tone)
     this.columns.label[i] = this.labels.of(label)
-    this.columns.row[i] = row
+    this.columns.event[i] = event
     return this.length++
   }
 

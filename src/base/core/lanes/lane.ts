@@ -36,7 +36,7 @@ export type Tone = (typeof tones)[number]
 /** Marks of one kind, as columns of equal length sorted by `from`. */
 export type Track = {
   readonly mark: Mark
-  /** span: the name of its row in a lane of state, such as `n2`. */
+  /** span: the name of its event in a lane of state, such as `n2`. */
   readonly name?: string
   /** The marks link to events that belong to another lane. */
   readonly refers?: true
@@ -47,7 +47,7 @@ export type Track = {
   /** Index in the lane's `labels`. */
   readonly label: Uint16Array
   /** The event that a click selects, or -1 if the mark has none. */
-  readonly row: Int32Array
+  readonly event: Int32Array
 }
 
 /** What a node does when a timer expires that checks something (timerChecks.ts). */
@@ -142,7 +142,7 @@ export type Lane = {
   readonly bars?: readonly FaultBar[]
 }
 
-/** The bar of a fault, or of equal faults of several hosts. `faults` are indexes in the scenario, and `track` is its row. */
+/** The bar of a fault, or of equal faults of several hosts. `faults` are indexes in the scenario, and `track` is its event. */
 export type FaultBar = {
   readonly faults: readonly number[]
   readonly track: number

@@ -2,7 +2,7 @@
 //
 // A lane consists of tracks. A track has marks of one kind, such as spans or dots, and stores them as columns: mark
 // `i` lasts from `from[i]` to `to[i]`, has the color `tones[tone[i]]` and the text `lane.labels[label[i]]`, and links to
-// the event `row[i]`. For example, a cut at 10 s shortens a span from 4 s to 34 s so that it ends at 10 s, and removes
+// `event[i]`. For example, a cut at 10 s shortens a span from 4 s to 34 s so that it ends at 10 s, and removes
 // one that starts at 34 s. A track stays even if it becomes empty, so that the lane keeps its height.
 
 import { upperBound } from '../binarySearch.ts'
@@ -13,7 +13,7 @@ import { type Lane, type Tone, type Track, tones } from './lane.ts'
 export type Cut = {
   readonly at: number
   /** Returns the same event if it has happened by `at`, and else `NO_EVENT`. */
-  readonly knownRow: (event: EventIndex) => EventIndex
+  readonly knownEvent: (event: EventIndex) => EventIndex
   /**
    * The length of a step, in a lab whose axis counts steps instead of time. A mark is then cut at the end of the
    * current step.
@@ -48,7 +48,7 @@ function cutTrack(wholeTrack: Track, cut: Cut, oldLabels: Lane['labels'], newLab
   return {
     ...track,
     to: track.to.map((to) => Math.min(to, endAt)),
-    row: track.row.map(cut.knownRow),
+    event: track.event.map(cut.knownEvent),
     tone: track.tone.map((tone, i) => (hidesOutcome(i) ? tones.indexOf('pending') : tone)),
     label: track.label.map((label, i) => newLabels.of(hidesOutcome(i) ? '' : oldLabels[label])),
   }
@@ -69,6 +69,6 @@ function keepMarksBegunBy(track: Track, at: number): Track {
     to: track.to.subarray(0, count),
     tone: track.tone.subarray(0, count),
     label: track.label.subarray(0, count),
-    row: track.row.subarray(0, count),
+    event: track.event.subarray(0, count),
   }
 }

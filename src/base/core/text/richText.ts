@@ -14,7 +14,7 @@ export type TextPiece =
       readonly text: string
       readonly as: 'strong' | 'code' | 'number' | 'words'
       /** The event that the piece links to. */
-      readonly row?: EventIndex
+      readonly event?: EventIndex
       /** It states a result that meets its aim. */
       readonly isGood?: boolean
     }
@@ -32,7 +32,7 @@ export const linkedNumber = (text: string, event: EventIndex): TextPiece => link
 export const linkedText = (text: string, event: EventIndex): TextPiece => linkToEvent(text, 'words', event)
 
 function linkToEvent(text: string, as: 'number' | 'words', event: EventIndex): TextPiece {
-  return event >= 0 ? { text, as, row: event } : { text, as }
+  return event >= 0 ? { text, as, event: event } : { text, as }
 }
 
 export const toPlainText = (richText: RichText): string =>

@@ -9,9 +9,9 @@ import { assert } from '../assert.ts'
  * count: a plain number, or NONE.
  * word: an index in `words`.
  * node: a node id as the client knows it, or NONE.
- * row: the index of another row, or -1 for none.
+ * event: the index of another event, or -1 for none.
  */
-export type FieldType = 'ms' | 'instant' | 'count' | 'word' | 'node' | 'row'
+export type FieldType = 'ms' | 'instant' | 'count' | 'word' | 'node' | 'event'
 
 /** Marks an absent number. NaN is not used because its bit pattern can differ between JavaScript engines. */
 export const NONE = Number.NEGATIVE_INFINITY

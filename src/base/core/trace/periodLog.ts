@@ -1,12 +1,13 @@
 // Records the periods of timers during a simulation, beside its trace. Only a run that is shown has such a log.
 //
-// A trace has no row for most restarts of a timer, such as that of a session by a commit. So the code that runs a timer
+// A trace has no event for most restarts of a timer, such as that of a session by a commit. So the code that runs a timer
 // reports to a `Stopwatch`. Routine periods are folded as they end, and keep only their times. For example, a broker sends
 // a heartbeat every 2 s and is killed at 61 s. Its session has 2 entries: 1 for the 30 periods that were reset, and 1
 // for the period that expires. All times are in ms.
 
 import { knownDeadlinesOf, RoutineRecorder } from '../routineTimes.ts'
 import type { PeriodEnd, PeriodStop, TimerPeriod } from '../timers.ts'
+import type { EventIndex } from './trace.ts'
 
 /** A timer of one node. */
 export type WatchedTimer = Pick<TimerPeriod, 'timer' | 'node' | 'peer' | 'waitsFor' | 'outcome'> & {
@@ -36,8 +37,8 @@ type Entry = {
   endDelay: number
   end: PeriodEnd
   stoppedBy: PeriodStop | undefined
-  armedRow: number
-  endRow: number
+  armedEvent: EventIndex
+  endEvent: EventIndex
   nominal: number | undefined
   /** The start of the stretch, the number of periods before the last, and the skipped time between them. */
   readonly from: number
@@ -60,9 +61,9 @@ export class PeriodLog {
     return stopwatch
   }
 
-  /** Adds a period that has run for `elapsed`, and expires now with `row`. No card shows it. */
-  addExpired(timer: WatchedTimer, length: number, elapsed: number, row: number): void {
-    new Stopwatch(this, timer).expireAfter(length, elapsed, row)
+  /** Adds a period that has run for `elapsed`, and expires now with `event`. No card shows it. */
+  addExpired(timer: WatchedTimer, length: number, elapsed: number, event: EventIndex): void {
+    new Stopwatch(this, timer).expireAfter(length, elapsed, event)
   }
 
   /** Call it before the clock skips steady time. Routine stretches go on through that time. */
@@ -78,7 +79,7 @@ export class PeriodLog {
 }
 
 function periodOf(entry: Entry): TimerPeriod {
-  const { armedAt, deadline, endedAt, end, armedRow, endRow, nominal, from, folded, skipped, recorder } = entry
+  const { armedAt, deadline, endedAt, end, armedEvent, endEvent, nominal, from, folded, skipped, recorder } = entry
   const { startDelay, endDelay } = entry
   const { timer, node, peer, waitsFor, outcome } = entry.of
   const routine = recorder
@@ -98,8 +99,8 @@ function periodOf(entry: Entry): TimerPeriod {
     deadline,
     endedAt,
     end,
-    armedRow,
-    endRow,
+    armedEvent,
+    endEvent,
     stoppedBy: entry.stoppedBy,
     nominal,
     routine,
@@ -114,7 +115,7 @@ export class Stopwatch {
   private armedAt = 0
   private startDelay = 0
   private deadline = 0
-  private armedRow = -1
+  private armedEvent = -1
   /** The entry that the next routine period continues, and the time skipped since its end. */
   private stretch: Entry | undefined
   private skipped = 0
@@ -129,16 +130,16 @@ export class Stopwatch {
   ) {}
 
   /** Starts a period that has already run for `elapsed`, and resets the running one. An infinite length stops it. */
-  start(length: number, elapsed = 0, row = -1): void {
-    if (length === Infinity) return this.stop(row)
+  start(length: number, elapsed = 0, event = -1): void {
+    if (length === Infinity) return this.stop(event)
     const armedAt = this.log.now() - elapsed
     if (this.isRunning && armedAt === this.armedAt && armedAt + length === this.deadline) return
-    this.end('reset', row, Math.max(armedAt, this.armedAt))
+    this.end('reset', event, Math.max(armedAt, this.armedAt))
     this.isRunning = true
     this.armedAt = armedAt
     this.startDelay = Math.max(0, elapsed)
     this.deadline = armedAt + length
-    this.armedRow = row
+    this.armedEvent = event
   }
 
   /** Moves the running period to an earlier deadline, for a timer that was armed before the run. */
@@ -151,26 +152,26 @@ export class Stopwatch {
     this.end('reset', -1)
   }
 
-  stop(row = -1, by?: PeriodStop): void {
-    this.end('stopped', row, undefined, by)
+  stop(event = -1, by?: PeriodStop): void {
+    this.end('stopped', event, undefined, by)
   }
 
   /** Ends the running period, which has expired unless its deadline is still ahead. */
-  expire(row = -1): void {
-    this.end(this.log.now() < this.deadline ? 'stopped' : 'expired', row)
+  expire(event = -1): void {
+    this.end(this.log.now() < this.deadline ? 'stopped' : 'expired', event)
   }
 
   /** Like `expire`, for a period that may not have been started. */
-  expireAfter(length: number, elapsed: number, row: number): void {
+  expireAfter(length: number, elapsed: number, event: EventIndex): void {
     if (!this.isRunning || this.log.now() < this.deadline) this.start(length, elapsed)
-    this.expire(row)
+    this.expire(event)
   }
 
-  /** The period that ended last has led to `row`, so no later one takes its entry. */
-  keepLast(row: number): void {
-    if (this.overdue?.endRow === -1) this.overdue.endRow = row
+  /** The period that ended last has led to `event`, so no later one takes its entry. */
+  keepLast(event: EventIndex): void {
+    if (this.overdue?.endEvent === -1) this.overdue.endEvent = event
     if (!this.stretch || this.log.entries.length >= LONG_LOG) return
-    this.stretch.endRow = row
+    this.stretch.endEvent = event
     this.stretch = undefined
   }
 
@@ -178,12 +179,12 @@ export class Stopwatch {
     if (this.isRunning && this.deadline + (this.timer.usual ?? 0) < this.log.now()) return
     this.armedAt += length
     this.deadline += length
-    this.armedRow = -1
+    this.armedEvent = -1
     this.skipped += length
   }
 
-  entryUntil(endedAt: number, end: PeriodEnd, endRow: number): Entry {
-    const { timer: of, armedAt, deadline, armedRow, nominal, startDelay } = this
+  entryUntil(endedAt: number, end: PeriodEnd, endEvent: EventIndex): Entry {
+    const { timer: of, armedAt, deadline, armedEvent, nominal, startDelay } = this
     const endDelay = end === 'running' ? 0 : this.delayOf(endedAt)
     return {
       of,
@@ -195,8 +196,8 @@ export class Stopwatch {
       endDelay,
       end,
       stoppedBy: undefined,
-      armedRow,
-      endRow,
+      armedEvent,
+      endEvent,
       nominal,
       from: armedAt,
       folded: 0,
@@ -209,17 +210,17 @@ export class Stopwatch {
     return Math.max(0, this.log.now() - endedAt)
   }
 
-  private end(end: PeriodEnd, row: number, at?: number, by?: PeriodStop): void {
+  private end(end: PeriodEnd, event: EventIndex, at?: number, by?: PeriodStop): void {
     if (!this.isRunning) return
     this.isRunning = false
     const endedAt = at ?? this.log.now()
     const used = endedAt - this.armedAt
     const isRoutine = (end !== 'expired' || this.timer.isInterval) && this.isUsual(used)
     if (isRoutine && this.stretch && this.continues(this.stretch)) {
-      this.fold(this.stretch, endedAt, end, row)
+      this.fold(this.stretch, endedAt, end, event)
       this.stretch.stoppedBy = by
     } else {
-      const entry = this.entryUntil(endedAt, end, row)
+      const entry = this.entryUntil(endedAt, end, event)
       entry.stoppedBy = by
       this.log.entries.push(entry)
       this.stretch = isRoutine ? entry : undefined
@@ -254,17 +255,17 @@ export class Stopwatch {
     }
   }
 
-  private fold(stretch: Entry, endedAt: number, end: PeriodEnd, endRow: number): void {
+  private fold(stretch: Entry, endedAt: number, end: PeriodEnd, endEvent: EventIndex): void {
     this.record(stretch)
     stretch.armedAt = this.armedAt
     stretch.startDelay = this.startDelay
     stretch.endDelay = this.delayOf(endedAt)
     stretch.deadline = this.deadline
-    stretch.armedRow = this.armedRow
+    stretch.armedEvent = this.armedEvent
     stretch.nominal = this.nominal
     stretch.endedAt = endedAt
     stretch.end = end
-    stretch.endRow = endRow
+    stretch.endEvent = endEvent
     stretch.folded++
     stretch.skipped += this.skipped
   }

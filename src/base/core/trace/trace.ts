@@ -1,6 +1,6 @@
 // The trace of one run, stored as chunked columns. Each event refers to the event that caused it.
 //
-//   row 70 001 = chunk 1, slot 4 465        at subject kind rule cause armedBy fieldsFrom
+//   event 70 001 = chunk 1, slot 4 465      at subject kind rule cause armedBy fieldsFrom
 //                                                                               └─> pool[fieldsFrom ..]
 
 import type { TimerPeriod } from '../timers.ts'
@@ -15,13 +15,13 @@ export type EventIndex = number
 export const NO_EVENT: EventIndex = -1
 
 const CHUNK_BITS = 16
-/** The number of rows in a full chunk, and of values in a full chunk of the pool. */
+/** The number of events in a full chunk, and of values in a full chunk of the pool. */
 export const CHUNK_SIZE = 1 << CHUNK_BITS
 /** Extracts the slot within a chunk from the index of an event or of a value in the pool. */
 export const SLOT_MASK = CHUNK_SIZE - 1
 
 /**
- * Up to CHUNK_SIZE rows as columns. `at` fits in 32 bits because no run lasts for weeks. `cause` and `armedBy` are
+ * Up to CHUNK_SIZE events as columns. `at` fits in 32 bits because no run lasts for weeks. `cause` and `armedBy` are
  * indexes of events, or `NO_EVENT`. `fieldsFrom` is an index in the pool.
  */
 export type Chunk = {
@@ -65,7 +65,7 @@ export type RunEndReason = 'until' | 'rows' | 'steps' | 'events an instant' | 't
 export type Trace = {
   /** The lab that produced the trace and explains its events. */
   readonly lab: string
-  readonly rows: number
+  readonly eventCount: number
   readonly chunks: readonly Chunk[]
   readonly pool: readonly Float64Array[]
   /** The number of values in the pool. */
@@ -78,7 +78,7 @@ export type Trace = {
   readonly totals?: { readonly [name: string]: number }
   /** Lists of numbers that are only drawn, and not part of the digest either. */
   readonly series?: { readonly [name: string]: readonly number[] }
-  /** The periods of timers that the rows do not show (periodLog.ts). A trial has none, and no digest covers them. */
+  /** The periods of timers that the events do not show (periodLog.ts). A trial has none, and no digest covers them. */
   readonly periods?: readonly TimerPeriod[] | undefined
   /** The clients that its variant has chosen, whose words describe the events. No digest covers them. */
   readonly clients?: { readonly [role in 'producer' | 'consumers']?: 'java' | 'librdkafka' }
@@ -93,7 +93,7 @@ export type Trace = {
 
 const chunkOf = (trace: Trace, event: EventIndex): Chunk => trace.chunks[event >>> CHUNK_BITS]
 
-export const timeOfRow = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).at[event & SLOT_MASK]
+export const timeOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).at[event & SLOT_MASK]
 export const subjectOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).subject[event & SLOT_MASK]
 export const kindOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).kind[event & SLOT_MASK]
 export const causeOf = (trace: Trace, event: EventIndex): EventIndex => chunkOf(trace, event).cause[event & SLOT_MASK]
@@ -117,14 +117,14 @@ const fieldsFromOf = (trace: Trace, event: EventIndex): number => chunkOf(trace,
 
 const poolValue = (trace: Trace, index: number): number => trace.pool[index >>> CHUNK_BITS][index & SLOT_MASK]
 
-/** The n-th field of a row, for code that visits all fields. Use `fieldOf` to read a certain one. */
+/** The n-th field of an event, for code that visits all fields. Use `fieldOf` to read a certain one. */
 export const fieldAt = (trace: Trace, event: EventIndex, n: number): number =>
   poolValue(trace, fieldsFromOf(trace, event) + n)
 
 export const hasFieldNamed = (trace: Trace, event: EventIndex, name: string): boolean =>
   declarationOf(trace, event).positions.has(name)
 
-/** A field of a row, by the name that its kind declares. Throws if the kind has no such field. */
+/** A field of an event, by the name that its kind declares. Throws if the kind has no such field. */
 export function fieldOf(trace: Trace, event: EventIndex, name: string): number {
   const kind = declarationOf(trace, event)
   const n = kind.positions.get(name)
@@ -138,34 +138,35 @@ export const wordAt = (trace: Trace, event: EventIndex, name: string): Word => w
 /** The values after the declared fields. */
 export function restFieldsOf(trace: Trace, event: EventIndex): number[] {
   const from = fieldsFromOf(trace, event) + declarationOf(trace, event).fields.length
-  const to = event + 1 < trace.rows ? fieldsFromOf(trace, event + 1) : trace.fields
+  const to = event + 1 < trace.eventCount ? fieldsFromOf(trace, event + 1) : trace.fields
   const rest: number[] = []
   for (let i = from; i < to; i++) rest.push(poolValue(trace, i))
   return rest
 }
 
 /** The events of up to 3 kinds, in order. */
-export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): EventIndex[] {
-  const rows: EventIndex[] = []
+export function eventsOfKind(trace: Trace, kind: number, second = kind, third = kind): EventIndex[] {
+  const events: EventIndex[] = []
   trace.chunks.forEach(({ kind: column }, n) => {
-    // Most kinds are rare, and the engine's own search skips the other rows much faster than a loop.
+    // Most kinds are rare, and the engine's own search skips the other events much faster than a loop.
     if (kind === second && kind === third)
       for (let slot = column.indexOf(kind); slot >= 0; slot = column.indexOf(kind, slot + 1))
-        rows.push(n * CHUNK_SIZE + slot)
+        events.push(n * CHUNK_SIZE + slot)
     else
       for (let slot = 0; slot < column.length; slot++)
-        if (column[slot] === kind || column[slot] === second || column[slot] === third) rows.push(n * CHUNK_SIZE + slot)
+        if (column[slot] === kind || column[slot] === second || column[slot] === third)
+          events.push(n * CHUNK_SIZE + slot)
   })
-  return rows
+  return events
 }
 
-/** The first row at or after an instant, or the row count if there is none. Rows are sorted by time. */
-export function firstRowFrom(trace: Trace, at: number): EventIndex {
+/** The first event at or after an instant, or the event count if there is none. Events are sorted by time. */
+export function firstEventFrom(trace: Trace, at: number): EventIndex {
   let low = 0
-  let high = trace.rows
+  let high = trace.eventCount
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (timeOfRow(trace, middle) < at) low = middle + 1
+    if (timeOf(trace, middle) < at) low = middle + 1
     else high = middle
   }
   return low

@@ -1,4 +1,4 @@
-// The string table of traces. It lists every string that a run can record, and a row stores only the index.
+// The string table of traces. It lists every string that a run can record, and an event stores only the index.
 
 const list = [
   // Connection states, Kafka's ConnectionState plus ABSENT (the client has no entry for the node).

@@ -3,10 +3,18 @@
 
 import { FNV_START, fnvBytes, fnvText } from '../fnv.ts'
 import { memoize, withOwnResults } from '../memoize.ts'
-import { CHUNK_SIZE, type Chunk, type RunEndReason, SLOT_MASK, type Subject, type Trace } from './trace.ts'
+import {
+  CHUNK_SIZE,
+  type Chunk,
+  type EventIndex,
+  type RunEndReason,
+  SLOT_MASK,
+  type Subject,
+  type Trace,
+} from './trace.ts'
 import { words } from './words.ts'
 
-/** A chunk that is being written. Its columns are packed into 2 arrays, so writing a row does not have to look up 7. */
+/** A chunk that is being written. Its columns are packed into 2 arrays, so writing an event does not have to look up 7. */
 class Page {
   /** at, cause, armedBy, fieldsFrom. */
   readonly longs: Int32Array
@@ -14,17 +22,17 @@ class Page {
   readonly shorts: Uint16Array
 
   /** The arrays share a buffer, because each buffer is slow to allocate. */
-  constructor(private readonly rows: number = CHUNK_SIZE) {
-    const buffer = new ArrayBuffer((4 * 4 + 3 * 2) * rows)
-    this.longs = new Int32Array(buffer, 0, 4 * rows)
+  constructor(private readonly eventCount: number = CHUNK_SIZE) {
+    const buffer = new ArrayBuffer((4 * 4 + 3 * 2) * eventCount)
+    this.longs = new Int32Array(buffer, 0, 4 * eventCount)
     this.shorts = new Uint16Array(buffer, this.longs.byteLength)
   }
 
-  /** Copies as many rows as both pages have. */
+  /** Copies as many events as both pages have. */
   copyTo(copy: Page): Page {
-    const rows = Math.min(this.rows, copy.rows)
-    for (let n = 0; n < 4; n++) copy.longs.set(this.long(n, rows), n * copy.rows)
-    for (let n = 0; n < 3; n++) copy.shorts.set(this.short(n, rows), n * copy.rows)
+    const eventCount = Math.min(this.eventCount, copy.eventCount)
+    for (let n = 0; n < 4; n++) copy.longs.set(this.long(n, eventCount), n * copy.eventCount)
+    for (let n = 0; n < 3; n++) copy.shorts.set(this.short(n, eventCount), n * copy.eventCount)
     return copy
   }
 
@@ -40,12 +48,12 @@ class Page {
     }
   }
 
-  private long(column: number, rows = this.rows): Int32Array {
-    return this.longs.subarray(column * this.rows, column * this.rows + rows)
+  private long(column: number, eventCount = this.eventCount): Int32Array {
+    return this.longs.subarray(column * this.eventCount, column * this.eventCount + eventCount)
   }
 
-  private short(column: number, rows = this.rows): Uint16Array {
-    return this.shorts.subarray(column * this.rows, column * this.rows + rows)
+  private short(column: number, eventCount = this.eventCount): Uint16Array {
+    return this.shorts.subarray(column * this.eventCount, column * this.eventCount + eventCount)
   }
 }
 
@@ -55,7 +63,7 @@ let sparePool: Float64Array | undefined
 const bytes = (view: ArrayBufferView): Uint8Array => new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
 
 export class TraceWriter {
-  rows = 0
+  eventCount = 0
   private fields = 0
   private page = sparePage ?? new Page()
   private longs = this.page.longs
@@ -66,8 +74,8 @@ export class TraceWriter {
 
   /**
    * @param lab the lab that produces the events
-   * @param limit the row limit of the trace
-   * @param full called once when the limit is exceeded; a few more rows may follow
+   * @param limit the event limit of the trace
+   * @param full called once when the limit is exceeded; a few more events may follow
    */
   constructor(
     private readonly lab: string,
@@ -79,11 +87,18 @@ export class TraceWriter {
     sparePool = undefined
   }
 
-  /** Starts a row and returns its index. Write its fields next. `cause` and `armedBy` are -1 for none. */
-  row(at: number, subject: number, kind: number, rule: number, cause: number, armedBy: number): number {
-    const row = this.rows++
-    const slot = row & SLOT_MASK
-    if (slot === 0 && row > 0) this.startNewPage()
+  /** Starts an event and returns its index. Write its fields next. `cause` and `armedBy` are -1 for none. */
+  startEvent(
+    at: number,
+    subject: number,
+    kind: number,
+    rule: number,
+    cause: EventIndex,
+    armedBy: EventIndex,
+  ): EventIndex {
+    const event = this.eventCount++
+    const slot = event & SLOT_MASK
+    if (slot === 0 && event > 0) this.startNewPage()
     const { longs, shorts } = this
     longs[slot] = at
     longs[slot + CHUNK_SIZE] = cause
@@ -92,30 +107,30 @@ export class TraceWriter {
     shorts[slot] = subject
     shorts[slot + CHUNK_SIZE] = kind
     shorts[slot + 2 * CHUNK_SIZE] = rule
-    if (row === this.limit) this.full()
-    return row
+    if (event === this.limit) this.full()
+    return event
   }
 
-  /** Writes a row and its first 3 fields in one call. Meant for events that occur millions of times in a run. */
-  rowWithThreeFields(
+  /** Writes an event and its first 3 fields in one call. Meant for events that occur millions of times in a run. */
+  startEventWithThreeFields(
     at: number,
     subject: number,
     kind: number,
     rule: number,
-    cause: number,
-    armedBy: number,
+    cause: EventIndex,
+    armedBy: EventIndex,
     a: number,
     b: number,
     c: number,
-  ): number {
-    const row = this.row(at, subject, kind, rule, cause, armedBy)
+  ): EventIndex {
+    const event = this.startEvent(at, subject, kind, rule, cause, armedBy)
     this.threeFields(a, b, c)
-    return row
+    return event
   }
 
-  /** Lowers the limit, so that the next row exceeds it. */
+  /** Lowers the limit, so that the next event exceeds it. */
   reachLimit(): void {
-    this.limit = this.rows
+    this.limit = this.eventCount
   }
 
   private startNewPage(): void {
@@ -129,7 +144,7 @@ export class TraceWriter {
     this.shorts = page.shorts
   }
 
-  /** Appends a field to the current row. Fields must be written in the order that the event kind declares. */
+  /** Appends a field to the current event. Fields must be written in the order that the event kind declares. */
   field(value: number): void {
     const field = this.fields++
     const slot = field & SLOT_MASK
@@ -174,14 +189,14 @@ export class TraceWriter {
 
   /** Returns the finished trace. Only `resume` can follow. */
   finish(until: number, ended: RunEndReason): Trace {
-    const { rows, fields, subjects, pages, pools } = this
+    const { eventCount, fields, subjects, pages, pools } = this
     sparePage = this.page
     sparePool = this.pool
-    this.page = sparePage.copyTo(new Page(rows - pages.length * CHUNK_SIZE))
+    this.page = sparePage.copyTo(new Page(eventCount - pages.length * CHUNK_SIZE))
     this.pool = sparePool.slice(0, fields - pools.length * CHUNK_SIZE)
     const chunks = [...pages, this.page].map((page) => page.chunk())
     const pool = [...pools, this.pool]
-    const trace: Omit<Trace, 'digest'> = { lab: this.lab, rows, chunks, pool, fields, subjects, until, ended }
+    const trace: Omit<Trace, 'digest'> = { lab: this.lab, eventCount, chunks, pool, fields, subjects, until, ended }
     return Object.defineProperty(withOwnResults(trace), 'digest', lazyDigest) as Trace
   }
 

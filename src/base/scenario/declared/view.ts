@@ -74,7 +74,7 @@ const viewFields = {
   from: instant('The start of the visible range, in ms.'),
   to: instant('The end of the visible range, in ms.'),
   playhead: instant('The position of the playhead, in ms.'),
-  selected: pair(variant, count({ name: 'The row', max: limits.rowsHeadless }), {
+  selected: pair(variant, count({ name: 'The row', max: limits.eventsHeadless }), {
     of: 'numbers',
     help: 'The selected event.',
   }),

@@ -163,7 +163,7 @@ function drawMessage(
   palette: Palette,
 ): ClusterShape[] {
   const { message, isLost } = shownMessage
-  const key = `message ${message.row} ${message.from} ${message.to} ${message.sentAt}`
+  const key = `message ${message.event} ${message.from} ${message.to} ${message.sentAt}`
   const color = chooseMessageColor(shownMessage, link, palette)
   const clickBox = label ? box : boxAround(centerOf(box), HIT_WIDTH, HIT_WIDTH)
   const clickArea = hitArea(key, clickBox, shownMessage, describeMessage(shownMessage))

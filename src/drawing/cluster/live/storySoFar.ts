@@ -11,7 +11,7 @@ import type { ShownRun } from '../../../analysis/results/view.ts'
 import { countUpTo, upperBound } from '../../../base/core/binarySearch.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { firstRowFrom } from '../../../base/core/trace/trace.ts'
+import { firstEventFrom } from '../../../base/core/trace/trace.ts'
 import type { Activity } from '../cluster.ts'
 import { type Recovery, recoveriesUpTo } from './phases.ts'
 
@@ -60,11 +60,11 @@ export class StorySoFar {
     this.repeatable.clear()
     const text = `${state.says}, after a wait of ${formatResultDuration(waited)}.`
     const last = this.entries.at(-1)
-    const row = firstRowFrom(this.run.traces[this.variant], at + 1) - 1
+    const event = firstEventFrom(this.run.traces[this.variant], at + 1) - 1
     // The election that ends a wait for a leader would say the same.
     if (state.tone === 'leads' && last?.role === 'election' && last.at === at)
       this.entries.splice(-1, 1, { ...last, text })
-    else this.entries.push({ row, at, role: 'end', key: 'recovery', text, repeatedAt: [] })
+    else this.entries.push({ event, at, role: 'end', key: 'recovery', text, repeatedAt: [] })
   }
 
   private readUpTo(at: number): void {

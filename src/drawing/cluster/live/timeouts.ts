@@ -31,7 +31,7 @@ export type Stop = {
   readonly index: number
   readonly at: number
   /** The event of the expiry, or `NO_EVENT`. */
-  readonly row: EventIndex
+  readonly event: EventIndex
 }
 
 const MAX_ANNOUNCED_EXPIRIES = 2
@@ -51,7 +51,7 @@ export function nextStop(variants: readonly RunningVariant[], after: number): St
 
   // Nothing is announced. `newExpiries` has the first expiry of each timer after each fault or repair.
   const expiryStops = variants.flatMap(({ milestones }, index) =>
-    milestones.newExpiries().map(({ at, row }) => ({ index, at, row })),
+    milestones.newExpiries().map(({ at, event }) => ({ index, at, event })),
   )
   // After a repair, the kernel's next retransmission ends the wait, although no timeout expires.
   const retransmissionTimers = variants.map((variant) => findAwaitedRetransmission(variant, after))
@@ -95,8 +95,8 @@ function findEndOfTimer(timer: RunningTimer, { expiries }: Milestones, after: nu
     const { period } = timed
     return period.timer === id && period.node === node && period.deadline === deadline
   })
-  if (expiry && expiry.at - deadline <= MAX_NOTICE_DELAY_MS) return { at: expiry.at, row: expiry.row }
-  return { at: deadline > after ? deadline : deadline + MAX_NOTICE_DELAY_MS, row: NO_EVENT }
+  if (expiry && expiry.at - deadline <= MAX_NOTICE_DELAY_MS) return { at: expiry.at, event: expiry.event }
+  return { at: deadline > after ? deadline : deadline + MAX_NOTICE_DELAY_MS, event: NO_EVENT }
 }
 
 /** Returns the timeout that the page announces for each variant, or an empty list. It announces them only while two variants wait. */

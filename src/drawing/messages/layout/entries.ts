@@ -79,20 +79,20 @@ function findLastInstant({ arrows, bars, notes }: Excerpt): number {
 
 /** A note about the sending of a message has the same event as its arrow. A slightly lower rank puts the note first. */
 function toNoteEntry(note: DiagramNote): DiagramEntry {
-  const rank = note.row < 0 ? RANKS.first : note.row - 0.25
+  const rank = note.event < 0 ? RANKS.first : note.event - 0.25
   return { kind: 'note', note, at: note.at, rank }
 }
 
 /** The end of a bar has the rank of its event. Without one, it comes before all events of its instant. */
 function toEndEntry(bar: LifelineBar): DiagramEntry {
-  return { kind: 'end', bar, at: bar.to, rank: Math.max(bar.endRow, RANKS.first) }
+  return { kind: 'end', bar, at: bar.to, rank: Math.max(bar.endEvent, RANKS.first) }
 }
 
 /** A bar starts just after the arrow of its request, and after the bars that end at that instant. */
 function toStartEntry(bar: LifelineBar, arrows: readonly Arrow[], endEntries: readonly DiagramEntry[]): DiagramEntry {
   const request = arrows.find((arrow) => startsWith(bar, arrow))
-  const eventRank = bar.startRow < 0 ? RANKS.last : bar.startRow
-  const requestRank = request?.message.row ?? eventRank
+  const eventRank = bar.startEvent < 0 ? RANKS.last : bar.startEvent
+  const requestRank = request?.message.event ?? eventRank
   const endRanks = endEntries.filter((entry) => entry.at === bar.from).map((entry) => entry.rank)
   return { kind: 'start', bar, at: bar.from, rank: Math.max(requestRank, ...endRanks) + 0.5 }
 }
@@ -108,11 +108,11 @@ export function startsWith(bar: LifelineBar, { message }: Arrow): boolean {
  * things that its sender does at that instant. The arrow is then moved below the notes about those.
  */
 function rankLevelArrow({ message }: Arrow, notes: readonly DiagramNote[]): number {
-  if (!isReply(message)) return message.row
+  if (!isReply(message)) return message.event
   const senderNotes = notes.filter(
-    (note) => note.node === message.from && note.at === message.sentAt && note.row !== message.row,
+    (note) => note.node === message.from && note.at === message.sentAt && note.event !== message.event,
   )
-  return Math.max(message.row, ...senderNotes.map((note) => note.row + 1))
+  return Math.max(message.event, ...senderNotes.map((note) => note.event + 1))
 }
 
 /** Returns the arrows whose latency matters, and that have room to slope. Earlier arrows get the room first. */

@@ -101,7 +101,7 @@ function columnAt(lifelineX: number, { side, column }: Slot): BarColumn {
 }
 
 /** A bar without an event for its start comes last in its instant. */
-const startRankOf = ({ startRow }: LifelineBar): number => (startRow < 0 ? Number.MAX_SAFE_INTEGER : startRow)
+const startRankOf = ({ startEvent }: LifelineBar): number => (startEvent < 0 ? Number.MAX_SAFE_INTEGER : startEvent)
 
 const inStartOrder = (a: LifelineBar, b: LifelineBar): number => a.from - b.from || startRankOf(a) - startRankOf(b)
 

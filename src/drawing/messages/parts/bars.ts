@@ -16,7 +16,7 @@ export function timerBar(
   period: TimerPeriod,
   ending?: readonly Phrase[],
 ): LifelineBar {
-  const { armedAt, deadline, endedAt, end, armedRow, endRow } = period
+  const { armedAt, deadline, endedAt, end, armedEvent, endEvent } = period
   const tone = timer.isInterval ? 'backoff' : timer.owner
   const color = ({ backoff: 'ink2', kernel: 'warn', setting: 'act' } as const)[tone]
   const limitMs = deadline - armedAt
@@ -34,8 +34,8 @@ export function timerBar(
     tone,
     end,
     ending: ending ?? usualEndingOf(timer, period),
-    startRow: armedRow,
-    endRow,
+    startEvent: armedEvent,
+    endEvent,
   }
 }
 
@@ -52,7 +52,7 @@ export function usualEndingOf(timer: Timer, { end, endedAt, deadline, peer }: Ti
 }
 
 /** Returns the bar for the time in which a leader holds a Fetch. */
-export const holdBar = ({ node, from, to, label, row }: Hold): LifelineBar => ({
+export const holdBar = ({ node, from, to, label, event }: Hold): LifelineBar => ({
   node,
   peer: undefined,
   timer: undefined,
@@ -62,14 +62,14 @@ export const holdBar = ({ node, from, to, label, row }: Hold): LifelineBar => ({
   tone: 'backoff',
   end: 'stopped',
   ending: [],
-  startRow: row,
-  endRow: -1,
+  startEvent: event,
+  endEvent: -1,
 })
 
 /** Returns the end of a bar as a note, for a diagram that has no room for the bar itself. */
-export const endingNoteOf = ({ node, to, endRow, ending }: LifelineBar): DiagramNote => ({
+export const endingNoteOf = ({ node, to, endEvent, ending }: LifelineBar): DiagramNote => ({
   node,
   at: to,
-  row: endRow,
+  event: endEvent,
   phrases: ending,
 })

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../analysis/results/run.ts'
 import { periodKnownAt } from '../../../base/core/timers.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, timeOf } from '../../../base/core/trace/trace.ts'
 import { routineWithin, type TimerInRun } from '../../cluster/periods.ts'
 import { type MessageHistory, participantAt } from '../history.ts'
 import { holdBar, timerBar } from './bars.ts'
@@ -10,31 +10,32 @@ import { messagesBehind } from './exchanges.ts'
 import type { DiagramNote, DiagramParts, LifelineBar } from './parts.ts'
 
 /** Returns the messages that the events send or receive, the bars that they start or end, and a note for each other event. */
-export function selectEvents(run: Run, history: MessageHistory, rows: readonly number[]): DiagramParts {
+export function selectEvents(run: Run, history: MessageHistory, events: readonly EventIndex[]): DiagramParts {
   const { trace, timers, holds } = history
-  const instants = rows.map((row) => timeOfRow(trace, row))
-  const messages = rows.flatMap((row, n) => messagesBehind(history, row, instants[n]).slice(0, 1))
+  const instants = events.map((event) => timeOf(trace, event))
+  const messages = events.flatMap((event, n) => messagesBehind(history, event, instants[n]).slice(0, 1))
   const endsAt = Math.max(...instants, ...messages.map((message) => message.endsAt))
   const takesPart = ({ node, peer }: LifelineBar): boolean =>
     [node, peer ?? node].every((name) => messages.some(({ from, to }) => name === from || name === to))
   const asked = timers.filter(({ isAsked }) => isAsked).flatMap((timer) => barsAt(history, timer, instants, endsAt))
-  const bars = [...asked.filter(takesPart), ...holds.filter(({ row }) => rows.includes(row)).map(holdBar)]
-  const isDrawn = (row: number): boolean =>
-    history.messagesByRow.has(row) || bars.some(({ startRow, endRow }) => row === startRow || row === endRow)
+  const bars = [...asked.filter(takesPart), ...holds.filter(({ event }) => events.includes(event)).map(holdBar)]
+  const isDrawn = (event: EventIndex): boolean =>
+    history.messagesByEvent.has(event) ||
+    bars.some(({ startEvent, endEvent }) => event === startEvent || event === endEvent)
   return {
     messages,
     bars,
-    notes: rows.filter((row) => !isDrawn(row)).map((row) => eventNote(run, history, row)),
+    notes: events.filter((event) => !isDrawn(event)).map((event) => eventNote(run, history, event)),
     remark: undefined,
   }
 }
 
 /** Returns a note with the sentence that the list of events has for an event. */
-export const eventNote = ({ model }: Run, history: MessageHistory, row: number): DiagramNote => ({
-  node: participantAt(history, row),
-  at: timeOfRow(history.trace, row),
-  row,
-  phrases: [{ text: model.events.sentence(history.trace, row), color: 'ink' }],
+export const eventNote = ({ model }: Run, history: MessageHistory, event: EventIndex): DiagramNote => ({
+  node: participantAt(history, event),
+  at: timeOf(history.trace, event),
+  event,
+  phrases: [{ text: model.events.sentence(history.trace, event), color: 'ink' }],
 })
 
 /** Returns the bars of the periods that expire at these times, or else of those that start at them. They end by `until`. */

@@ -9,7 +9,7 @@ import { isReply } from '../../../analysis/results/sequence.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import { causeOf, type EventIndex, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, timeOf } from '../../../base/core/trace/trace.ts'
 import type { ClusterMessage } from '../../cluster/cluster.ts'
 import { type Hold, type MessageHistory, participantOf } from '../history.ts'
 
@@ -77,7 +77,7 @@ function findResponse(history: MessageHistory, request: ClusterMessage, until: n
 export function findAnsweredRequest(history: MessageHistory, response: ClusterMessage): ClusterMessage | undefined {
   if (!isReply(response)) return undefined
   // The chain of causes starts with the response itself, so the message that caused it is second. 0 sets no limit in time.
-  const cause = messagesBehind(history, response.row, 0).at(1)
+  const cause = messagesBehind(history, response.event, 0).at(1)
   if (cause && canAnswer(response, cause)) return cause
   return history.messages.findLast((request) => canAnswer(response, request))
 }
@@ -97,8 +97,8 @@ export function messagesBehind(history: MessageHistory, event: EventIndex, since
   const messages: ClusterMessage[] = []
   // Event 0 is only the start of the run.
   for (let cause = event; cause > 0; cause = causeOf(history.trace, cause)) {
-    const message = history.messagesByRow.get(cause)?.[0]
-    const takesEffectAt = message ? message.endsAt : timeOfRow(history.trace, cause)
+    const message = history.messagesByEvent.get(cause)?.[0]
+    const takesEffectAt = message ? message.endsAt : timeOf(history.trace, cause)
     if (takesEffectAt < since) break
     if (message) messages.push(message)
   }

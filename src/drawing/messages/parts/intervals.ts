@@ -23,7 +23,7 @@ export type IntervalParts = {
  * Returns undefined for any other step.
  */
 export function findIntervalParts(history: MessageHistory, step: StoryStep): IntervalParts | undefined {
-  const { row: event, at } = step
+  const { event: event, at } = step
   // `checks` marks a timer at whose expiry a node checks its peers. `isAsked` marks one that the scenario's question is
   // about.
   const timer = history.timers.find(({ isAsked, checks }) => isAsked && checks)
@@ -33,7 +33,7 @@ export function findIntervalParts(history: MessageHistory, step: StoryStep): Int
   // This is the node at which the event happens.
   const node = participantAt(history, event)
   const periods = listPeriodsOfNode(timer, node, at)
-  const isEventOfTimer = periods.some((period) => period.armedRow === event || period.endRow === event)
+  const isEventOfTimer = periods.some((period) => period.armedEvent === event || period.endEvent === event)
   if (!isEventOfTimer) return undefined
 
   const expiredPeriod = periods.find((period) => period.end === 'expired' && period.endedAt === at)

@@ -3,6 +3,7 @@
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { PeriodEnd } from '../../../base/core/timers.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { ClusterMessage } from '../../cluster/cluster.ts'
 import type { Palette } from '../../svg/palette.ts'
 
@@ -21,11 +22,11 @@ export type Arrow = {
   readonly isExtra: boolean
 }
 
-/** Something that happens at a participant. `row` is -1 if the trace has none for it. */
+/** Something that happens at a participant. `event` is -1 if the trace has none for it. */
 export type DiagramNote = {
   readonly node: string
   readonly at: number
-  readonly row: number
+  readonly event: EventIndex
   readonly phrases: readonly Phrase[]
 }
 
@@ -41,8 +42,8 @@ export type LifelineBar = Range & {
   readonly end: PeriodEnd
   /** What stands at its end. */
   readonly ending: readonly Phrase[]
-  readonly startRow: number
-  readonly endRow: number
+  readonly startEvent: EventIndex
+  readonly endEvent: EventIndex
 }
 
 /** What explains a result, or what a claim is about. */

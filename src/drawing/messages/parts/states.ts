@@ -48,7 +48,7 @@ export function writeStateNotes(history: MessageHistory, { arrows, bars, notes }
     const label = findStateStartedBy(message, receiver, history)
     if (label === undefined) continue
     const phrase: Phrase = { text: capitalize(label), color: 'ink', isBold: true }
-    stateNotes.push({ node: receiver.name, at, row: NO_EVENT, phrases: [phrase] })
+    stateNotes.push({ node: receiver.name, at, event: NO_EVENT, phrases: [phrase] })
   }
   return stateNotes
 }
@@ -71,9 +71,9 @@ function findStateStartedBy(
   const previousState = readLifelineState(receiver, at - 1)
   if (state.label === previousState.label) return undefined
 
-  // `rowAt` returns the event that began the state. Another cause could have changed the state in the same ms, so we check
+  // `eventAt` returns the event that began the state. Another cause could have changed the state in the same ms, so we check
   // that this message is among the causes of that event.
-  const stateEvent: EventIndex = receiver.rowAt(at)
+  const stateEvent: EventIndex = receiver.eventAt(at)
   const isCausedByMessage = messagesBehind(history, stateEvent, at).includes(message)
   return isCausedByMessage ? state.label : undefined
 }

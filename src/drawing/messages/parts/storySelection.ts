@@ -46,8 +46,8 @@ export function selectStory(history: MessageHistory, { steps, remark }: Story): 
   // A step needs a note only if nothing else shows it. The step of a timer or of a hold has its bar, and the step of a lost
   // response has its arrow.
   const lostResponses = messages.filter((message) => message.isLost && isReply(message))
-  const toldEvents = [...holdBars.map((bar) => bar.startRow), ...lostResponses.map((message) => message.row)]
-  const untoldSteps = steps.filter((step, index) => !barsByStep[index] && !toldEvents.includes(step.row))
+  const toldEvents = [...holdBars.map((bar) => bar.startEvent), ...lostResponses.map((message) => message.event)]
+  const untoldSteps = steps.filter((step, index) => !barsByStep[index] && !toldEvents.includes(step.event))
   const notes = untoldSteps.map((step) => createNote(history, step))
 
   return { messages, bars: [...timerBars, ...holdBars], notes, remark }
@@ -86,7 +86,7 @@ const isFaultOrExpiry = ({ role }: StoryStep): boolean => role === 'expiry' || r
 /** Returns the messages that lead to a step since the last fault or expiry, each response with its request. */
 function findMessagesLeadingTo(history: MessageHistory, steps: readonly StoryStep[], index: number): ClusterMessage[] {
   const step = steps[index]
-  const { role, row: event, at } = step
+  const { role, event: event, at } = step
   const earlierSteps = steps.slice(0, index)
   const isRepeatedElection = role === 'election' && earlierSteps.some((earlier) => earlier.role === 'election')
   // No message causes a fault or an expiry. And the votes of one election are enough to show how it works.
@@ -205,7 +205,7 @@ const NOTE_COLORS: { readonly [tone in StoryStep['tone']]: Phrase['color'] } = {
 }
 
 function createNote(history: MessageHistory, step: StoryStep): DiagramNote {
-  const { at, row: event, text, tone } = step
+  const { at, event: event, text, tone } = step
   const phrases = [{ text, color: NOTE_COLORS[tone], isBold: tone !== 'plain' }, ...describeCounts(step)]
-  return { node: participantAt(history, event), at, row: event, phrases }
+  return { node: participantAt(history, event), at, event: event, phrases }
 }

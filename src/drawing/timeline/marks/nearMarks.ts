@@ -2,6 +2,7 @@
 
 import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
 import type { Track } from '../../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Axis } from '../axis/axis.ts'
 import { marksEndingAfter } from './visibleMarks.ts'
 
@@ -11,7 +12,7 @@ export type MarkRef = {
   readonly lane: number
   readonly track: number
   readonly index: number
-  readonly row: number
+  readonly event: EventIndex
 }
 
 /** The maximum distance from the pointer to a mark, in pixels. */

@@ -2,17 +2,18 @@
 // shows the selected mark if it was clicked or the playhead has the focus, until the user presses Escape.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
-import { hitTest, markOfRow } from '../hitTest.ts'
+import { hitTest, markOfEvent } from '../hitTest.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import { centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
 
-export type SelectedRow = {
+export type EventSelection = {
   readonly group: number
-  readonly row: number
+  readonly event: EventIndex
 }
 
 /** The content that can be hovered and selected. */
@@ -21,14 +22,14 @@ export type SelectableContent = {
   readonly layout: Layout
   /** Returns the tooltip of an event. */
 
-  readonly tooltip: (group: number, row: number) => TooltipContent
+  readonly tooltip: (group: number, event: EventIndex) => TooltipContent
   /** Goes from a pinned tooltip to the explanation when that is out of view. It must be the same function each time. */
   readonly onWhy?: (() => void) | undefined
 }
 
 type Parts = Readonly<Record<'root' | 'body' | 'slider' | 'selected' | 'hovered' | 'tip', HTMLElement>>
 type CachedSelection = {
-  readonly selected: SelectedRow
+  readonly selected: EventSelection
   readonly groups: readonly LaneGroup[]
   readonly spot: MarkRef | undefined
 }
@@ -90,7 +91,7 @@ export class MarkHighlighter {
   }
 
   /** Positions the outlines and the tooltip for the current axis. */
-  show(picture: SelectableContent, axis: Axis, selected: SelectedRow | undefined): void {
+  show(picture: SelectableContent, axis: Axis, selected: EventSelection | undefined): void {
     const { parts, pointer } = this
     const hovered = pointer && markAt(picture, axis, pointer)
     const chosen = selected && this.selectedMark(picture.groups, selected)
@@ -111,13 +112,13 @@ export class MarkHighlighter {
   }
 
   /** The selected mark, cached per selection and run. A new selection shows a dismissed tooltip again. */
-  private selectedMark(groups: readonly LaneGroup[], selected: SelectedRow): MarkRef | undefined {
+  private selectedMark(groups: readonly LaneGroup[], selected: EventSelection): MarkRef | undefined {
     const { found } = this
-    const isSame = found?.selected.group === selected.group && found.selected.row === selected.row
+    const isSame = found?.selected.group === selected.group && found.selected.event === selected.event
     if (!found || !isSame || found.groups !== groups) {
       // The clicked mark stays selected if it is still there.
       const clicked = isSame && found?.spot && isStillAt(groups, found.spot) ? found.spot : undefined
-      const spot = clicked ?? markOfRow(groups, selected.group, selected.row)
+      const spot = clicked ?? markOfEvent(groups, selected.group, selected.event)
       this.found = { selected, groups, spot }
       if (found && !isSame && !this.isSeeking) this.dismissed = false
     }
@@ -126,13 +127,13 @@ export class MarkHighlighter {
 
   private showTooltip(
     { tooltip, groups }: SelectableContent,
-    { group, lane, index, row }: MarkRef,
+    { group, lane, index, event }: MarkRef,
     { x, y, height }: Box,
     onWhy?: () => void,
   ): void {
     const { tip, body } = this.parts
     const { left, top } = body.getBoundingClientRect()
-    const { title, lines } = tooltip(group, row)
+    const { title, lines } = tooltip(group, event)
     const period = groups[group].lanes[lane].timer?.periods[index]
     const own = period ? [`Runs on: ${period.node}`, `Waits for: ${period.waitsFor}`] : []
     renderTooltip(tip, { title, lines: [...own, ...lines] }, onWhy)
@@ -142,8 +143,8 @@ export class MarkHighlighter {
   }
 }
 
-const isStillAt = (groups: readonly LaneGroup[], { group, lane, track, index, row }: MarkRef): boolean =>
-  groups[group]?.lanes[lane]?.tracks[track]?.row[index] === row
+const isStillAt = (groups: readonly LaneGroup[], { group, lane, track, index, event }: MarkRef): boolean =>
+  groups[group]?.lanes[lane]?.tracks[track]?.event[index] === event
 
 function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: PlotPoint): MarkRef | undefined {
   return x < -RIGHT_MARGIN || x > axis.width + RIGHT_MARGIN ? undefined : hitTest(groups, layout, axis, x, y)

@@ -7,9 +7,9 @@
 // A "group" is the lanes of one variant. A "mark" is what a lane draws for an event, such as a bar or a dot.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { markOfRow } from '../hitTest.ts'
+import { markOfEvent } from '../hitTest.ts'
 import type { Box, Layout } from '../layout.ts'
-import type { SelectedRow } from './highlight.ts'
+import type { EventSelection } from './highlight.ts'
 
 /** The margin between a mark and the edge of the visible area. */
 const SCROLL_MARGIN = 10
@@ -24,7 +24,7 @@ type ScrollTarget = {
 export function scrollOffsetFor(
   groups: readonly LaneGroup[],
   layout: Layout,
-  selected: SelectedRow,
+  selected: EventSelection,
   visible: { readonly from: number; readonly to: number },
 ): number | undefined {
   const target = findScrollTarget(groups, layout, selected)
@@ -47,14 +47,14 @@ export function scrollOffsetFor(
 function findScrollTarget(
   groups: readonly LaneGroup[],
   layout: Layout,
-  { group, row: event }: SelectedRow,
+  { group, event: event }: EventSelection,
 ): ScrollTarget | undefined {
   const groupBox = layout.groups[group]
   if (!groupBox) return undefined
   const firstLaneTop = groupBox.top + layout.header
 
   // This has the indexes of the lane and the track that draw the event.
-  const markRef = markOfRow(groups, group, event)
+  const markRef = markOfEvent(groups, group, event)
   const laneBox = markRef && groupBox.lanes[markRef.lane]
   if (!laneBox) return { mark: { top: firstLaneTop, height: 0 }, contextTops: [firstLaneTop] }
 

@@ -98,7 +98,7 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
   const scenario = values['same-release'] ? inRelease(given, jars.release, terminal.warn) : given
   for (const note of substitutionNotesOf([jars.release, ...chosen.map((n) => scenario.variants[n].kafka)]))
     terminal.warn(note)
-  const simulated = simulate(scenario, limits.rows, terminal)
+  const simulated = simulate(scenario, limits.events, terminal)
   const variants = chosen.map((variant): Job => {
     const plan = lab.planOf(scenario, variant, simulated.until)
     const problems = listRealRunObstacles(scenario, variant, lab, plan, jars.release)

@@ -27,7 +27,7 @@ export const link: Command = {
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const check = values.results ? checkOf(simulate(scenario, limits.rows, terminal)) : undefined
+    const check = values.results ? checkOf(simulate(scenario, limits.events, terminal)) : undefined
     terminal.write(`${urlOf(fragmentOf({ scenario, check }, terminal), values.base)}\n`)
     return EXIT.fine
   },

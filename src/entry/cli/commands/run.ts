@@ -32,7 +32,7 @@ export const run: Command = {
     const { scenario, check, source } = applyOptions(opened, values, terminal)
     const result = simulate(
       format.showsPage ? asEditOf(opened.scenario, scenario) : scenario,
-      format.rowLimit,
+      format.eventLimit,
       terminal,
     )
     const longer = format.showsOutcome && isLengthOpen(opened, values) ? runToOutcome(result, terminal) : undefined

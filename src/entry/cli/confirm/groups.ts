@@ -71,15 +71,15 @@ function gapsOf(events: readonly RealEvent[], { workload, until }: RealPlan): Re
   const finder = new GapFinder(workload.partitions, until)
   // A process that gets signals has 1 member.
   const latest = new Map<string, readonly number[]>()
-  for (const [row, event] of events.entries()) {
+  for (const [eventIndex, event] of events.entries()) {
     const { kind, process } = event
     const at = Math.max(event.at, 0)
-    if (kind === 'command' && event.text.startsWith('join')) finder.begin(at, row)
+    if (kind === 'command' && event.text.startsWith('join')) finder.begin(at, eventIndex)
     if (kind === 'reads') latest.set(process, numbersIn(event))
     const [member, ...partitions] = latest.get(process) ?? []
     if (member === undefined) continue
-    if (kind === 'reads' || kind === 'SIGCONT') finder.read(at, row, member, partitions, true)
-    if (kind === 'SIGSTOP' || kind === 'SIGKILL') finder.read(at, row, member, [], true)
+    if (kind === 'reads' || kind === 'SIGCONT') finder.read(at, eventIndex, member, partitions, true)
+    if (kind === 'SIGSTOP' || kind === 'SIGKILL') finder.read(at, eventIndex, member, [], true)
     if (kind === 'SIGKILL') latest.delete(process)
   }
   return finder.finish()

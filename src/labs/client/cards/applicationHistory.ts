@@ -3,13 +3,14 @@
 import { arrayOf } from '../../../base/core/arrays.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
   restFieldsOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -31,8 +32,8 @@ export type Calls = {
   /** The number of records whose send() has not returned. */
   readonly sending: number
   readonly isClosed?: true
-  /** The row of the latest change, or -1. */
-  readonly row: number
+  /** The event of the latest change, or -1. */
+  readonly event: EventIndex
 }
 
 /** The records of one partition. */
@@ -59,62 +60,62 @@ const obstacles = [
 ] as const
 
 export function callHistory(trace: Trace): History<Calls> {
-  const history = new History<Calls>({ row: -1, sending: 0 })
+  const history = new History<Calls>({ event: -1, sending: 0 })
   // The key is the number of a record, or names the event of another call.
   const blocked = new Map<number | string, BlockedCall>()
   let sending = 0
-  for (let row = 0; row < trace.rows; row++) readCall(row)
+  for (let event = 0; event < trace.eventCount; event++) readCall(event)
   return history
 
-  function update(row: number, change?: Partial<Calls>): void {
-    history.update(timeOfRow(trace, row), { blocked: blocked.values().next().value, sending, row, ...change })
+  function update(event: EventIndex, change?: Partial<Calls>): void {
+    history.update(timeOf(trace, event), { blocked: blocked.values().next().value, sending, event, ...change })
   }
-  function block(row: number, key: number | string, name: string, waitsFor?: string): void {
+  function block(event: EventIndex, key: number | string, name: string, waitsFor?: string): void {
     if (typeof key === 'number' && !blocked.has(key)) sending++
-    blocked.set(key, { name, since: blocked.get(key)?.since ?? timeOfRow(trace, row), waitsFor })
-    update(row)
+    blocked.set(key, { name, since: blocked.get(key)?.since ?? timeOf(trace, event), waitsFor })
+    update(event)
   }
-  function end(row: number, key: number | string, name?: string): void {
+  function end(event: EventIndex, key: number | string, name?: string): void {
     if (typeof key === 'number' && blocked.has(key)) sending--
     if (blocked.delete(key) || name)
-      update(row, name ? { ended: { name, outcome: wordAt(trace, row, 'outcome') } } : {})
+      update(event, name ? { ended: { name, outcome: wordAt(trace, event, 'outcome') } } : {})
   }
-  function readCall(row: number): void {
-    switch (kindOf(trace, row)) {
+  function readCall(event: EventIndex): void {
+    switch (kindOf(trace, event)) {
       case BLOCKED:
         return block(
-          row,
+          event,
           'call',
-          waiterOf(trace, row),
-          wordAt(trace, row, 'what') === 'send()' ? 'metadata' : undefined,
+          waiterOf(trace, event),
+          wordAt(trace, event, 'what') === 'send()' ? 'metadata' : undefined,
         )
       case UNBLOCKED:
-        return end(row, 'call', waiterOf(trace, row))
+        return end(event, 'call', waiterOf(trace, event))
       case kind.AWAITS:
-        return block(row, fieldOf(trace, row, 'record'), 'send()', 'metadata')
+        return block(event, fieldOf(trace, event, 'record'), 'send()', 'metadata')
       case kind.AWAITS_MEMORY:
-        return block(row, fieldOf(trace, row, 'record'), 'send()', 'buffer memory')
+        return block(event, fieldOf(trace, event, 'record'), 'send()', 'buffer memory')
       case kind.APPEND:
       case kind.CALLBACK:
       case kind.THREW:
-        return end(row, fieldOf(trace, row, 'record'))
+        return end(event, fieldOf(trace, event, 'record'))
       case kind.ASKED: {
-        const what = wordAt(trace, row, 'what')
+        const what = wordAt(trace, event, 'what')
         if (what === 'send') return
         return block(
-          row,
-          what === 'close' ? what : `row ${row}`,
+          event,
+          what === 'close' ? what : `row ${event}`,
           `${what}()`,
           what === 'partitionsFor' ? 'metadata' : 'the records',
         )
       }
       case kind.PARTITIONS:
-        return end(row, `row ${causeOf(trace, row)}`, 'partitionsFor()')
+        return end(event, `row ${causeOf(trace, event)}`, 'partitionsFor()')
       case kind.FLUSHED:
-        return end(row, `row ${causeOf(trace, row)}`)
+        return end(event, `row ${causeOf(trace, event)}`)
       case kind.CLOSED:
         blocked.delete('close')
-        return update(row, { isClosed: true })
+        return update(event, { isClosed: true })
     }
   }
 }
@@ -129,41 +130,42 @@ export function queueHistories(trace: Trace, { producer, hosts }: ClientWorld): 
     const history = new History<Queue>({ partition, waiting: 0, succeeded: 0, failed: 0, since: Infinity, host })
     return { history, records: [] as number[], oldest: 0 }
   })
-  const count = (row: number, outcome?: Word): void => {
-    const record = fieldOf(trace, row, 'record')
+  const count = (event: EventIndex, outcome?: Word): void => {
+    const record = fieldOf(trace, event, 'record')
     const queue = queues[fieldOf(trace, called[record], 'partition')]
     const { history, records } = queue
     const { waiting, succeeded, failed } = history.latest
     if (!outcome) records.push(record)
-    while (ended[records[queue.oldest]] >= 0 && ended[records[queue.oldest]] <= row) queue.oldest++
-    history.update(timeOfRow(trace, row), {
+    while (ended[records[queue.oldest]] >= 0 && ended[records[queue.oldest]] <= event) queue.oldest++
+    history.update(timeOf(trace, event), {
       waiting: waiting + (outcome ? -1 : 1),
-      since: queue.oldest < records.length ? timeOfRow(trace, called[records[queue.oldest]]) : Infinity,
+      since: queue.oldest < records.length ? timeOf(trace, called[records[queue.oldest]]) : Infinity,
       ...(outcome &&
         (outcome === 'ok'
           ? { succeeded: succeeded + 1, exception: undefined }
           : { failed: failed + 1, exception: outcome })),
     })
   }
-  const direct = (row: number, batch: number, to: number | undefined, obstacle?: string): void => {
+  const direct = (event: EventIndex, batch: number, to: number | undefined, obstacle?: string): void => {
     const { history } = queues[subjectAt(trace, opened[batch]).partition ?? 0]
     const host = obstacle === NO_LEADER ? -1 : (to ?? history.latest.host)
     if (host !== history.latest.host || obstacle !== history.latest.obstacle)
-      history.update(timeOfRow(trace, row), { host, obstacle })
+      history.update(timeOf(trace, event), { host, obstacle })
   }
-  const hold = (row: number): void => {
-    const cause = causeOf(trace, row)
+  const hold = (event: EventIndex): void => {
+    const cause = causeOf(trace, event)
     const isByBroker =
-      cause >= 0 && (hasRule(trace, row, rule.HELD_BY_CONNECTION) || hasRule(trace, row, rule.HELD_BY_REQUESTS))
-    const obstacle = obstacles.find(([why]) => hasRule(trace, row, why))?.[1]
-    direct(row, fieldOf(trace, row, 'batch'), isByBroker ? subjectAt(trace, cause).host : undefined, obstacle)
+      cause >= 0 && (hasRule(trace, event, rule.HELD_BY_CONNECTION) || hasRule(trace, event, rule.HELD_BY_REQUESTS))
+    const obstacle = obstacles.find(([why]) => hasRule(trace, event, why))?.[1]
+    direct(event, fieldOf(trace, event, 'batch'), isByBroker ? subjectAt(trace, cause).host : undefined, obstacle)
   }
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if (what === kind.ASKED && wordAt(trace, row, 'what') === 'send') count(row)
-    else if (what === kind.CALLBACK || what === kind.THREW) count(row, wordAt(trace, row, 'outcome'))
-    else if (what === kind.HELD) hold(row)
-    else if (what === SEND) for (const batch of restFieldsOf(trace, row)) direct(row, batch, subjectAt(trace, row).host)
+  for (let event = 0; event < trace.eventCount; event++) {
+    const what = kindOf(trace, event)
+    if (what === kind.ASKED && wordAt(trace, event, 'what') === 'send') count(event)
+    else if (what === kind.CALLBACK || what === kind.THREW) count(event, wordAt(trace, event, 'outcome'))
+    else if (what === kind.HELD) hold(event)
+    else if (what === SEND)
+      for (const batch of restFieldsOf(trace, event)) direct(event, batch, subjectAt(trace, event).host)
   }
   return queues.map(({ history }) => history)
 }

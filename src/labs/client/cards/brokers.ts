@@ -7,7 +7,7 @@ import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { NO_EVENT, subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { NO_EVENT, subjectOf, timeOf } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
 import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
@@ -59,7 +59,7 @@ export class Brokers {
       place: 'middle',
       cardAt: (at) => this.buildCard(at),
       // A click on the card selects the latest change of a connection's state.
-      rowAt: (at) => Math.max(NO_EVENT, ...this.connectionsAt(at).map(({ row }) => row)),
+      eventAt: (at) => Math.max(NO_EVENT, ...this.connectionsAt(at).map(({ event }) => event)),
     }
 
     const { name, site } = this.node
@@ -217,7 +217,7 @@ export class Brokers {
   }
 
   /** Returns whether a load balancer has dropped a connection that the client still takes for open. */
-  private isDropped({ phase, row: stateEvent }: Connection, at: number): boolean {
+  private isDropped({ phase, event: stateEvent }: Connection, at: number): boolean {
     if (phase !== 'open') return false
     const { trace } = this.client.source
     // The "subject" of an event is what it happens to, which here is this connection.
@@ -225,7 +225,7 @@ export class Brokers {
     const dropCount = countUpTo(drops, at, ({ deadline }) => deadline)
     if (dropCount === 0) return false
     // A drop from before the connection reached its state was that of an earlier connection.
-    return drops[dropCount - 1].deadline >= timeOfRow(trace, stateEvent)
+    return drops[dropCount - 1].deadline >= timeOf(trace, stateEvent)
   }
 
   /** Returns whether a response is overdue, or a fault keeps the whole broker from responding. */
@@ -258,5 +258,5 @@ function formatPartitions(partitions: readonly number[]): string {
 const groupIdleDrops = memoize(({ source: { timers, trace } }: Client) => {
   const periods = timers.find(({ id }) => id === 'idle-limit')?.periods ?? []
   const expiredPeriods = periods.filter(({ end }) => end === 'expired')
-  return groupBy(expiredPeriods, ({ armedRow }) => subjectOf(trace, armedRow))
+  return groupBy(expiredPeriods, ({ armedEvent }) => subjectOf(trace, armedEvent))
 })

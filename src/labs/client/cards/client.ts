@@ -141,7 +141,7 @@ export class Client {
       if (isToLeader(a) !== isToLeader(b)) return isToLeader(a) ? -1 : 1
       const isAFailing = this.isFailing(a, at)
       if (isAFailing !== this.isFailing(b, at)) return isAFailing ? 1 : -1
-      return isAFailing ? 0 : b.row - a.row
+      return isAFailing ? 0 : b.event - a.event
     }
 
     const connections = this.connections.map((history) => history.at(at))

@@ -2,12 +2,13 @@
 
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   kindOf,
-  rowsOfKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -23,8 +24,8 @@ export type Connection = {
   readonly host: number
   readonly broker: string
   readonly state: Word
-  /** The row of its latest change of state, or -1. */
-  readonly row: number
+  /** The event of its latest change of state, or -1. */
+  readonly event: EventIndex
   /** The state in which it was last closed, and when. */
   readonly lastClose?: { readonly from: Word; readonly at: number } | undefined
   /** Coarser than `state`, which is Kafka's own. It is `syn` until TCP is connected. */
@@ -36,8 +37,8 @@ export type Connection = {
   /** The time of the latest response. */
   readonly heardAt: number
   readonly requests: number
-  /** The row that sent the oldest request in flight. */
-  readonly requestRow?: number | undefined
+  /** The event that sent the oldest request in flight. */
+  readonly requestEvent?: EventIndex | undefined
   /** How often the kernel has retransmitted the SYN, or the latest lost data. */
   readonly retransmissions: number
   /** The kind of the fault that lost the latest packet. */
@@ -51,13 +52,13 @@ const unused = {
   phase: 'closed',
   since: Infinity,
   requests: 0,
-  requestRow: undefined,
+  requestEvent: undefined,
   retransmissions: 0,
   lostBy: undefined,
 } as const
 
 export function connectionHistories(trace: Trace, world: ClientWorld): History<Connection>[] {
-  const [closed = Infinity] = rowsOfKind(trace, CLOSED)
+  const [closed = Infinity] = eventsOfKind(trace, CLOSED)
   return connectionsOf(trace, world).flatMap((connection) => {
     if (!connection) return []
     const { name: broker, host = 0 } = connection.subject
@@ -65,56 +66,56 @@ export function connectionHistories(trace: Trace, world: ClientWorld): History<C
       host,
       broker,
       state: 'ABSENT',
-      row: -1,
+      event: -1,
       heardAt: 0,
       backoffEndsAt: 0,
       ...unused,
     })
     for (const step of connection.steps) {
-      const change = step.row < closed && changeBy(trace, step, shown.latest)
-      if (change) shown.update(timeOfRow(trace, step.row), change)
+      const change = step.event < closed && changeBy(trace, step, shown.latest)
+      if (change) shown.update(timeOf(trace, step.event), change)
     }
-    if (closed < Infinity) shown.update(timeOfRow(trace, closed), { ...unused, error: undefined })
+    if (closed < Infinity) shown.update(timeOf(trace, closed), { ...unused, error: undefined })
     return shown
   })
 }
 
 function changeBy(trace: Trace, step: ConnectionStep, before: Connection): Partial<Connection> | undefined {
-  const { row } = step
-  const [what, at] = [kindOf(trace, row), timeOfRow(trace, row)]
+  const { event } = step
+  const [what, at] = [kindOf(trace, event), timeOf(trace, event)]
   if (what === kind.STATE) return changeOfState(trace, step, before)
   if (what === kind.CONNECT) return { ...unused, phase: 'syn', since: at, unusableSince: before.unusableSince ?? at }
   if (what === kind.CONNECTED) return { phase: 'handshake', retransmissions: 0, lostBy: undefined }
   if (what === kind.STALLED) return { lostBy: 'stall' }
-  if (what === kind.EXPIRED || step.inFlight.at(-1) === row) return requestsAt(trace, step)
+  if (what === kind.EXPIRED || step.inFlight.at(-1) === event) return requestsAt(trace, step)
   if (what === kind.RECEIVE) return { ...requestsAt(trace, step), heardAt: at, retransmissions: 0, error: undefined }
-  if (what === kind.LOST) return lossBy(trace, row)
-  if (what === kind.SYN || (what === kind.RETRANSMIT && wordAt(trace, row, 'half') === 'request'))
-    return { retransmissions: fieldOf(trace, row, 'nth'), ...lossBy(trace, row) }
-  const end = endOf(trace, row, what)
-  if (end === 'reset' && lossBy(trace, row)?.lostBy === 'tls mismatch') return { error: 'rejected' }
+  if (what === kind.LOST) return lossBy(trace, event)
+  if (what === kind.SYN || (what === kind.RETRANSMIT && wordAt(trace, event, 'half') === 'request'))
+    return { retransmissions: fieldOf(trace, event, 'nth'), ...lossBy(trace, event) }
+  const end = endOf(trace, event, what)
+  if (end === 'reset' && lossBy(trace, event)?.lostBy === 'tls mismatch') return { error: 'rejected' }
   return end && { error: end === 'refused' || end === 'unreachable' || end === 'rejected' ? end : undefined }
 }
 
 function changeOfState(trace: Trace, step: ConnectionStep, before: Connection): Partial<Connection> {
   const { error } = before
-  const { name: state, row, at, stage, until } = step.state
-  if (stage === 'opening') return { state, row }
+  const { name: state, event, at, stage, until } = step.state
+  if (stage === 'opening') return { state, event }
   if (stage === 'closed') {
     const lastClose = isOpenState(before.state) ? { from: before.state, at } : before.lastClose
-    return { state, row, ...unused, lastClose, backoffEndsAt: Math.max(at, Number.isFinite(until) ? until : 0) }
+    return { state, event, ...unused, lastClose, backoffEndsAt: Math.max(at, Number.isFinite(until) ? until : 0) }
   }
   // An old client is CONNECTED before the handshake, which can be rejected again.
   const recovery = error !== 'rejected' && { error: undefined, unusableSince: undefined }
-  return { state, row, ...requestsAt(trace, step), ...recovery }
+  return { state, event, ...requestsAt(trace, step), ...recovery }
 }
 
 function requestsAt(trace: Trace, { inFlight }: ConnectionStep): Partial<Connection> {
-  const since = inFlight.length > 0 ? timeOfRow(trace, inFlight[0]) : Infinity
-  return { phase: 'open', requests: inFlight.length, requestRow: inFlight[0], since }
+  const since = inFlight.length > 0 ? timeOf(trace, inFlight[0]) : Infinity
+  return { phase: 'open', requests: inFlight.length, requestEvent: inFlight[0], since }
 }
 
-function lossBy(trace: Trace, row: number): Pick<Connection, 'lostBy'> | undefined {
-  const cause = causeOf(trace, row)
+function lossBy(trace: Trace, event: EventIndex): Pick<Connection, 'lostBy'> | undefined {
+  const cause = causeOf(trace, event)
   return hasKind(trace, cause, kind.FAULT) ? { lostBy: wordAt(trace, cause, 'what') } : undefined
 }

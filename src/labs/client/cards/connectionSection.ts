@@ -76,8 +76,8 @@ function chooseRestingConnection(
   connections: readonly Connection[],
   { queues, timers }: ClientWait,
 ): Connection | undefined {
-  // A connection's `row` is its latest change of state.
-  const latestFirst = connections.filter(({ row }) => row !== NO_EVENT).sort((a, b) => b.row - a.row)
+  // A connection's `event` is its latest change of state.
+  const latestFirst = connections.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event)
   const toNeededBroker = latestFirst.filter(
     ({ host, broker }) => host === queues.at(0)?.host || broker === timers.network?.peer,
   )
@@ -194,7 +194,7 @@ function describeActivity(client: Client, { connection, call, queues, timers }: 
 }
 
 function describeWaitingConnection(client: Client, connection: Connection, at: number): Words {
-  const { phase, requests, requestRow: oldestRequestEvent, since } = connection
+  const { phase, requests, requestEvent: oldestRequestEvent, since } = connection
   if (phase === 'syn') return describePreviousAttempt(client, since)
   if (oldestRequestEvent === undefined) return ['Waits for the handshake', 'In the handshake']
 

@@ -45,7 +45,7 @@ const BLOCKING_KINDS = [
 /** Fits if brokers have left the cluster, and the client gets metadata by returning to its bootstrap servers. */
 export function clientRebootstraps({ trace, scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
   // This is the event at which the client first returns to its bootstrap servers.
-  const rebootstrapEvent = analysis.rebootstrapRow
+  const rebootstrapEvent = analysis.rebootstrapEvent
   if (rebootstrapEvent === NO_EVENT || !hasEnded || !hasDepartedBroker(scenario)) return undefined
   // The client can also return before the trigger expires, such as when none of the brokers that it knows is available.
   const isTriggeredByTimer = hasRule(trace, rebootstrapEvent, REBOOTSTRAP_TRIGGERED)
@@ -111,7 +111,7 @@ export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }
 export function clientTriesNextAddress({ trace, scenario, setback, attempts, hasEnded }: ConnectionFacts): Explanation {
   if (!setback || !hasEnded || usesLibrdkafka(trace, 'producer')) return undefined
   const failedAttempt = setback.attempt
-  const laterAttempts = attempts.filter(({ host, row }) => host === failedAttempt.host && row > failedAttempt.row)
+  const laterAttempts = attempts.filter(({ host, event }) => host === failedAttempt.host && event > failedAttempt.event)
   const triesLaterAddress = laterAttempts.some(
     (attempt) => readAddressIndex(trace, attempt) > readAddressIndex(trace, failedAttempt),
   )
@@ -144,7 +144,7 @@ function explainFailedAddress(setback: Setback): Explanation {
 }
 
 /** Returns which of the broker's addresses an attempt uses, from 0. */
-const readAddressIndex = (trace: Trace, attempt: ConnectionAttempt): number => fieldOf(trace, attempt.row, 'address')
+const readAddressIndex = (trace: Trace, attempt: ConnectionAttempt): number => fieldOf(trace, attempt.event, 'address')
 
 /** Fits if the client gets metadata from one broker while another is still silent. */
 export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {

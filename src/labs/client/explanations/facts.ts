@@ -54,7 +54,7 @@ export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
   // In a workload of the kind `leader`, the client needs one certain broker, so problems with the others do not matter.
   const leaderName = workload.kind === 'leader' ? nodes[workload.node]?.name : undefined
   const relevantBrokers = leaderName === undefined ? undefined : new Set([leaderName])
-  let attempts = connectionAttemptsIn(trace, trace.rows).filter(({ at }) => at <= wait.to)
+  let attempts = connectionAttemptsIn(trace, trace.eventCount).filter(({ at }) => at <= wait.to)
   if (relevantBrokers) attempts = attempts.filter(({ name }) => relevantBrokers.has(name))
 
   const setback = mainSetbackIn(trace, wait, relevantBrokers)

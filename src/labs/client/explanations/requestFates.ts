@@ -2,36 +2,44 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { fieldOf, hasKind, rowsOfKind, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasKind,
+  subjectOf,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { LOST, REACHED, RECEIVE } from '../../../simulation/client/trace/events.ts'
 import { followsIdleDrop } from '../../shared/client/results/idleDrop.ts'
 
 /** `frozen`: the broker's kernel has the request, and the broker does not read it. `mute`: the broker reads it and never answers. */
 export type RequestFate = 'lost' | 'idle drop' | 'frozen' | 'mute'
 
-const requestKeyOf = (trace: Trace, row: number): string =>
-  `${subjectOf(trace, row)} ${fieldOf(trace, row, 'correlation')}`
+const requestKeyOf = (trace: Trace, event: EventIndex): string =>
+  `${subjectOf(trace, event)} ${fieldOf(trace, event, 'correlation')}`
 
 const mishapsByRequest = memoize((trace: Trace) => {
-  const rows = rowsOfKind(trace, LOST, REACHED)
-  const mishaps = rows.filter((row) => hasKind(trace, row, LOST) || wordAt(trace, row, 'fate') !== 'answers')
-  return groupBy(mishaps, (row) => requestKeyOf(trace, row))
+  const events = eventsOfKind(trace, LOST, REACHED)
+  const mishaps = events.filter((event) => hasKind(trace, event, LOST) || wordAt(trace, event, 'fate') !== 'answers')
+  return groupBy(mishaps, (event) => requestKeyOf(trace, event))
 })
 
 const responsesByRequest = memoize((trace: Trace) =>
-  groupBy(rowsOfKind(trace, RECEIVE), (row) => requestKeyOf(trace, row)),
+  groupBy(eventsOfKind(trace, RECEIVE), (event) => requestKeyOf(trace, event)),
 )
 
-/** Returns the last thing that went wrong with the request of a SEND row. Undefined if it was at most slow. */
-export function requestFateOf(trace: Trace, sendRow: number): RequestFate | undefined {
+/** Returns the last thing that went wrong with the request of a SEND event. Undefined if it was at most slow. */
+export function requestFateOf(trace: Trace, sendEvent: EventIndex): RequestFate | undefined {
   const mishaps = mishapsByRequest(trace)
   if (mishaps.size === 0) return undefined
-  const row = mishaps.get(requestKeyOf(trace, sendRow))?.at(-1)
-  if (row === undefined) return undefined
-  if (hasKind(trace, row, LOST)) return followsIdleDrop(trace, row) ? 'idle drop' : 'lost'
-  return wordAt(trace, row, 'fate') === 'waits' ? 'frozen' : 'mute'
+  const event = mishaps.get(requestKeyOf(trace, sendEvent))?.at(-1)
+  if (event === undefined) return undefined
+  if (hasKind(trace, event, LOST)) return followsIdleDrop(trace, event) ? 'idle drop' : 'lost'
+  return wordAt(trace, event, 'fate') === 'waits' ? 'frozen' : 'mute'
 }
 
-/** Returns the row at which the response to the request of a SEND row arrives, if it does. */
-export const responseRowOf = (trace: Trace, sendRow: number): number | undefined =>
-  responsesByRequest(trace).get(requestKeyOf(trace, sendRow))?.[0]
+/** Returns the event at which the response to the request of a SEND event arrives, if it does. */
+export const responseEventOf = (trace: Trace, sendEvent: EventIndex): EventIndex | undefined =>
+  responsesByRequest(trace).get(requestKeyOf(trace, sendEvent))?.[0]

@@ -49,7 +49,7 @@ export function describeSetback(trace: Trace, setback: Setback): string {
     case 'slow response':
       return `${Broker} answers, but its response takes longer than the client waits.`
     case 'reset':
-      if (hasRule(trace, setback.attempt.endRow, BROKER_CLOSED_ON_ERROR))
+      if (hasRule(trace, setback.attempt.endEvent, BROKER_CLOSED_ON_ERROR))
         return `${Broker} rejects a record. With acks=0, it cannot respond with an error, so it closes the connection.`
       if (has('stop', 'new address')) return `${Broker} goes down, so its host resets the connection.`
       return `The connection to ${broker} is reset.`

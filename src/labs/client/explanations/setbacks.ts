@@ -10,22 +10,22 @@ import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
   armedByOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { AttemptEnd } from '../../../simulation/client/trace/connectionEnds.ts'
 import { CONNECT, FAULT, SEND } from '../../../simulation/client/trace/events.ts'
 import { BROKER_CLOSED_IDLE, OLD_ADDRESS_CACHED, TLS_MISMATCH } from '../../../simulation/client/trace/rules.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
-import { type RequestFate, requestFateOf, responseRowOf } from './requestFates.ts'
+import { type RequestFate, requestFateOf, responseEventOf } from './requestFates.ts'
 
 type ConnectingProblem =
   | 'unanswered SYN'
@@ -85,7 +85,7 @@ const overlapMs = (a: Range, b: Range): number => Math.min(a.to, b.to) - Math.ma
 
 /** Returns all setbacks of a run. A connection can have them while it connects, during its requests, and at its end. */
 export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {
-  const attempts = connectionAttemptsIn(trace, trace.rows)
+  const attempts = connectionAttemptsIn(trace, trace.eventCount)
   const troubledRequests = groupTroubledRequests(trace)
   const setbacks: Setback[] = []
   for (const [index, attempt] of attempts.entries()) {
@@ -96,7 +96,7 @@ export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {
 
     const connectingSetback = findConnectingSetback(trace, attempt, pauseEndsAt)
     if (connectingSetback) setbacks.push(connectingSetback)
-    setbacks.push(...listRequestSetbacks(trace, attempt, troubledRequests.get(attempt.row) ?? []))
+    setbacks.push(...listRequestSetbacks(trace, attempt, troubledRequests.get(attempt.event) ?? []))
     const closingSetback = findClosingSetback(trace, attempt, pauseEndsAt)
     if (closingSetback) setbacks.push(closingSetback)
   }
@@ -129,7 +129,7 @@ function findConnectingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEn
  */
 function findAddressProblem(
   trace: Trace,
-  { row: connectEvent, host, at }: ConnectionAttempt,
+  { event: connectEvent, host, at }: ConnectionAttempt,
 ): ConnectingProblem | undefined {
   if (hasRule(trace, connectEvent, OLD_ADDRESS_CACHED)) return 'cached address'
   const faults = faultPeriodsOf(trace)
@@ -153,7 +153,7 @@ function groupTroubledRequests(trace: Trace): Map<EventIndex, EventIndex[]> {
   const sendsByConnect = new Map<EventIndex, EventIndex[]>()
   // The subject of these events is the node that the client talks to. Each has one connection at a time.
   const connectionBySubject = new Map<number, { readonly connectEvent: EventIndex; troubleEndEvent: EventIndex }>()
-  for (const event of rowsOfKind(trace, CONNECT, SEND)) {
+  for (const event of eventsOfKind(trace, CONNECT, SEND)) {
     const subject = subjectOf(trace, event)
     if (hasKind(trace, event, CONNECT)) {
       connectionBySubject.set(subject, { connectEvent: event, troubleEndEvent: NO_EVENT })
@@ -166,7 +166,7 @@ function groupTroubledRequests(trace: Trace): Map<EventIndex, EventIndex[]> {
     const waitsBehindOther = event < connection.troubleEndEvent
     if (waitsBehindOther || !requestFateOf(trace, event)) continue
 
-    connection.troubleEndEvent = responseRowOf(trace, event) ?? Infinity
+    connection.troubleEndEvent = responseEventOf(trace, event) ?? Infinity
     const sends = sendsByConnect.get(connection.connectEvent) ?? []
     sends.push(event)
     sendsByConnect.set(connection.connectEvent, sends)
@@ -183,10 +183,10 @@ function listRequestSetbacks(
   const { end, endAt } = attempt
   const setbacks = troubledSends.map((sendEvent): Setback => {
     const problem = requestFateOf(trace, sendEvent) ?? 'lost'
-    const from = timeOfRow(trace, sendEvent)
-    const responseEvent = responseRowOf(trace, sendEvent)
+    const from = timeOf(trace, sendEvent)
+    const responseEvent = responseEventOf(trace, sendEvent)
     if (responseEvent === undefined) return { problem, attempt, from, to: endAt, end }
-    return { problem, attempt, from, to: timeOfRow(trace, responseEvent), end: 'recovered' }
+    return { problem, attempt, from, to: timeOf(trace, responseEvent), end: 'recovered' }
   })
 
   // If the handshake stalls or TCP never connects, `findConnectingSetback` has already reported the attempt.
@@ -197,7 +197,7 @@ function listRequestSetbacks(
   if (end === 'setup timeout') setbacks.push({ problem: 'slow handshake', attempt, from: attempt.at, to: endAt, end })
   if (end === 'request timeout') {
     // `armedByOf` returns the event that has started the timer which expires here.
-    const timerStartAt = timeOfRow(trace, armedByOf(trace, attempt.endRow))
+    const timerStartAt = timeOf(trace, armedByOf(trace, attempt.endEvent))
     setbacks.push({ problem: 'slow response', attempt, from: timerStartAt, to: endAt, end })
   }
   return setbacks
@@ -205,7 +205,7 @@ function listRequestSetbacks(
 
 /** Returns the setback of an open connection that the broker closes or resets, unless it does so because it is idle. */
 function findClosingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
-  const { end, endRow: endEvent, requestRow: lastRequestEvent, asking: hasRequestInFlight } = attempt
+  const { end, endEvent: endEvent, requestEvent: lastRequestEvent, asking: hasRequestInFlight } = attempt
   if (!attempt.tcpUp || endEvent === NO_EVENT) return undefined
   if (hasRule(trace, endEvent, TLS_MISMATCH))
     return { problem: 'tls mismatch', attempt, from: attempt.at, to: pauseEndsAt, end }
@@ -213,16 +213,16 @@ function findClosingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsA
 
   // The wait of a request that the reset cancels is part of this setback, unless that request has a problem of its own.
   const includesRequest = hasRequestInFlight && requestFateOf(trace, lastRequestEvent) === undefined
-  const from = includesRequest ? timeOfRow(trace, lastRequestEvent) : attempt.endAt
+  const from = includesRequest ? timeOf(trace, lastRequestEvent) : attempt.endAt
   return { problem: 'reset', attempt, from, to: pauseEndsAt, end }
 }
 
 /** Returns the faults of a run, as its trace has recorded them. */
 export const faultPeriodsOf = memoize((trace: Trace): readonly FaultPeriod[] =>
-  rowsOfKind(trace, FAULT).map((event) => ({
+  eventsOfKind(trace, FAULT).map((event) => ({
     kind: wordAt(trace, event, 'what'),
     host: subjectAt(trace, event).host,
-    from: timeOfRow(trace, event),
+    from: timeOf(trace, event),
     to: fieldOf(trace, event, 'until'),
   })),
 )

@@ -42,7 +42,7 @@ export function describeMetadataLimit(trace: Trace, limit: TextPiece): RichText 
 export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation {
   const { trace, scenario, measure, analysis, setback } = facts
   if ((measure !== 'blocked' && measure !== 'queued') || analysis.send?.state !== 'failed') return undefined
-  const key = ruleOf(trace, analysis.send.row).setting ?? ''
+  const key = ruleOf(trace, analysis.send.event).setting ?? ''
   const problem = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
   return {
     text: `${problem} ${toPlainText(describeMetadataLimit(trace, formatSettingAsCode(scenario, 0, key)))}`,
@@ -142,7 +142,7 @@ export function setupTimeoutIsCapped(facts: ConnectionFacts): Explanation {
 export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {
   const { trace, scenario, setback, attempts, hasEnded } = facts
   if (setback?.end !== 'setup timeout') return undefined
-  const key = ruleOf(trace, setback.attempt.endRow).setting
+  const key = ruleOf(trace, setback.attempt.endEvent).setting
   const timedOut = attempts.filter(({ end }) => end === 'setup timeout')
   const limits = timedOut.map(({ setupTimeout }) => setupTimeout)
   const [first, longest] = [limits[0], limits.reduce((a, b) => Math.max(a, b))]
@@ -169,7 +169,7 @@ export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {
 export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation {
   const { trace, scenario, setback } = facts
   if (!setback || !['request timeout', 'idle timeout', 'kernel'].includes(setback.end)) return undefined
-  const rule = ruleOf(trace, setback.attempt.endRow)
+  const rule = ruleOf(trace, setback.attempt.endEvent)
   if (!rule.setting) return undefined
   const limit = toPlainText([formatSettingAsCode(scenario, 0, rule.setting)])
   const timer = timerOfRule(clientTimers(scenario, 0), rule)
@@ -186,7 +186,7 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
 }
 
 export function keepaliveFindsDeadConnection({ trace, analysis, attempts }: ConnectionFacts): Explanation {
-  const isFound = attempts.some(({ endRow }) => endRow >= 0 && ruleOf(trace, endRow) === rules[KEEPALIVE_GAVE_UP])
+  const isFound = attempts.some(({ endEvent }) => endEvent >= 0 && ruleOf(trace, endEvent) === rules[KEEPALIVE_GAVE_UP])
   if (analysis.goal !== 'reconnect' || !isFound) return undefined
   return {
     text: 'An idle client sends nothing, so it does not notice that packets are lost. Only TCP keepalive finds out that the connection is dead.',
@@ -200,7 +200,7 @@ export function clientStillWaits({ trace, setback, parts, hasEnded }: Connection
   if (hasEnded || setback?.end !== 'open') return undefined
   const problem = describeSetback(trace, setback)
   const last = parts.at(-1)
-  const isOwnPart = last !== undefined && last.row >= 0 && subjectAt(trace, last.row).name === setback.attempt.name
+  const isOwnPart = last !== undefined && last.event >= 0 && subjectAt(trace, last.event).name === setback.attempt.name
   if (isOwnPart && last.rule === rules[UNBOUNDED_WAIT]) return { text: `${problem} ${NO_TIMEOUT}` }
   return { text: `${problem} The client is still waiting when the simulation ends.` }
 }

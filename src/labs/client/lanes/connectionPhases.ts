@@ -15,13 +15,13 @@
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
@@ -59,7 +59,7 @@ export type Phase = {
   readonly from: number
   to: number
   /** The event that a click on the phase selects. */
-  row: EventIndex
+  event: EventIndex
   /** It belongs to one of librdkafka's overlapping attempts to get any connection, so a ready connection replaces it. */
   readonly isSpare?: boolean
   /** A silence follows a request timeout that has closed the previous connection, without a response in between. */
@@ -81,13 +81,13 @@ export function listConnectionPhases(trace: Trace, world: ClientWorld, periods: 
   const phases = connections.flatMap((connection) => listPhasesOfConnection(trace, world, connection, overdueAfterMs))
   phases.sort((a, b) => a.order - b.order)
 
-  for (const event of rowsOfKind(trace, CLOSED)) {
+  for (const event of eventsOfKind(trace, CLOSED)) {
     phases.push({
       kind: 'closed',
       broker: '',
-      from: timeOfRow(trace, event),
+      from: timeOf(trace, event),
       to: trace.until,
-      row: event,
+      event: event,
       order: event,
     })
   }
@@ -152,7 +152,7 @@ function listAttemptAndReadyPhases(
   const slowAttemptKind = isBootstrapServer ? 'opening' : 'connecting'
 
   const phases: OrderedPhase[] = []
-  for (const [index, { stage, at: from, row: event }] of changes.entries()) {
+  for (const [index, { stage, at: from, event: event }] of changes.entries()) {
     if (stage === 'closed') continue
     const nextState = changes.at(index + 1)
     const phase: OrderedPhase = {
@@ -160,21 +160,21 @@ function listAttemptAndReadyPhases(
       broker: subject.name,
       from,
       to: nextState?.at ?? trace.until,
-      row: event,
+      event: event,
       order: event,
     }
     phases.push(phase)
     if (stage === 'ready' || !nextState) continue
 
     // This is an attempt with a known outcome, so a click on it selects that outcome.
-    phase.row = nextState.row
+    phase.event = nextState.event
     const hasSucceeded = nextState.stage === 'ready'
     const isQuick = nextState.at - from <= overdueAfterMs
     if (isQuick) phase.kind = hasSucceeded ? 'opening' : 'failing'
     // The backoff is a copy of the attempt’s phase, so that a series of failed attempts looks like one phase.
     const backsOff = !hasSucceeded && nextState.name !== 'ABSENT'
     if (backsOff)
-      phases.push({ ...phase, from: nextState.at, to: findEndOfBackoff(trace, nextState), order: nextState.row })
+      phases.push({ ...phase, from: nextState.at, to: findEndOfBackoff(trace, nextState), order: nextState.event })
   }
   return phases
 }
@@ -199,11 +199,11 @@ function listGivenUpPhases(trace: Trace, { states, subject }: ConnectionHistory)
   const phases: OrderedPhase[] = []
   for (const state of states) {
     // This is the event that ends the connection in this state, if any does.
-    const lossEvent = state.lossRow
+    const lossEvent = state.lossEvent
     if (lossEvent === NO_EVENT || !isCloseByRequestTimeout(trace, lossEvent)) continue
-    const from = timeOfRow(trace, lossEvent)
+    const from = timeOf(trace, lossEvent)
     const to = findNextOpenState(state)?.at ?? trace.until
-    phases.push({ kind: 'given up', broker: subject.name, from, to, row: lossEvent, order: lossEvent })
+    phases.push({ kind: 'given up', broker: subject.name, from, to, event: lossEvent, order: lossEvent })
   }
   return phases
 }
@@ -224,23 +224,23 @@ function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, o
   /** Ends the current silence, if there is one. It gets a phase if it was long, or has led to a timeout. */
   function endSilence(endEvent: EventIndex, to: number, hasTimedOut: boolean): void {
     if (startEvent === undefined) return
-    const from = timeOfRow(trace, startEvent)
+    const from = timeOf(trace, startEvent)
     if (hasTimedOut || to - from > overdueAfterMs) {
-      phases.push({ kind: 'silent', broker: subject.name, from, to, row: startEvent, order: endEvent, isReopened })
+      phases.push({ kind: 'silent', broker: subject.name, from, to, event: startEvent, order: endEvent, isReopened })
     }
     startEvent = undefined
   }
 
   // A step is one event of the connection, with the state and the number of unanswered requests after it.
-  for (const { row: event, state, unanswered } of steps) {
+  for (const { event: event, state, unanswered } of steps) {
     const eventKind = kindOf(trace, event)
     // RECEIVE is a response. REACHED is a request that arrives at the broker, which only counts if no response is
     // awaited, as with acks=0.
     const hasArrived = eventKind === kind.RECEIVE || (eventKind === kind.REACHED && unanswered <= 0)
-    const becomesReadyOrClosed = event === state.row && state.stage !== 'opening'
+    const becomesReadyOrClosed = event === state.event && state.stage !== 'opening'
     const hasTimedOut = isCloseByRequestTimeout(trace, event)
     if (hasArrived || eventKind === kind.CLOSE || becomesReadyOrClosed)
-      endSilence(event, timeOfRow(trace, event), hasTimedOut)
+      endSilence(event, timeOf(trace, event), hasTimedOut)
 
     // This comes after `endSilence`, because a timeout marks the next silence, and not the one that it ends.
     if (hasTimedOut) isReopened = true
@@ -249,17 +249,18 @@ function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, o
     const losesPacket = eventKind === kind.LOST && state.stage !== 'closed'
     if (unanswered > 0 || losesPacket) startEvent ??= event
   }
-  endSilence(trace.rows, trace.until, false)
+  endSilence(trace.eventCount, trace.until, false)
   return phases
 }
 
 /** Adds a phase for each connection that a load balancer drops. It lasts as long as the client takes it for ready. */
 function addDroppedPhases(phases: OrderedPhase[], trace: Trace, periods: readonly TimerPeriod[]): void {
-  for (const { timer, end, endedAt: droppedAt, armedRow: armingEvent } of periods) {
+  for (const { timer, end, endedAt: droppedAt, armedEvent: armingEvent } of periods) {
     // The timer `idle-limit` is that of the load balancer, which drops the connection when it expires. The event that
     // has started the timer tells which connection that is.
     if (timer !== 'idle-limit' || end !== 'expired') continue
-    const isOfSameConnection = (phase: Phase): boolean => subjectOf(trace, phase.row) === subjectOf(trace, armingEvent)
+    const isOfSameConnection = (phase: Phase): boolean =>
+      subjectOf(trace, phase.event) === subjectOf(trace, armingEvent)
     const readyPhase = phases.findLast(
       (phase) => phase.kind === 'ready' && phase.from <= droppedAt && isOfSameConnection(phase),
     )

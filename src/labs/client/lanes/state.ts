@@ -3,6 +3,7 @@
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import { type Label, toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Phase, PhaseKind } from './connectionPhases.ts'
 
 /** `brokers` is a name or a count: `broker 1`, `2 brokers`. `client` is `producer` or `client`. */
@@ -34,7 +35,7 @@ function describeSilence({ brokers, isPlural, isReopened, client }: Slots): stri
   return `Open, but ${brokers} does not respond`
 }
 
-function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: Label; row: number } {
+function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: Label; event: EventIndex } {
   const hasReady = active.some(({ kind }) => kind === 'ready')
   for (const [kind, tone, nameOf, short] of styles) {
     const own = active.filter((phase) => phase.kind === kind && !(hasReady && phase.isSpare))
@@ -45,9 +46,9 @@ function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: 
     const count = isInTurn ? 1 : new Set(own.map(({ broker }) => broker)).size
     const brokers = count > 1 ? `${count} brokers` : last.broker
     const name = nameOf({ brokers, isPlural: count > 1, isReopened: last.isReopened === true, client })
-    return { tone, label: { name, details: [], short }, row: last.row }
+    return { tone, label: { name, details: [], short }, event: last.event }
   }
-  return { tone: 'plain', label: toLabel('Not connected'), row: -1 }
+  return { tone: 'plain', label: toLabel('Not connected'), event: -1 }
 }
 
 /** A wait is 1 span if the pauses between its attempts take at most this share of an attempt. */
@@ -64,12 +65,12 @@ export function stateLane(phases: readonly Phase[], until: number, client: 'prod
   for (let at = 0, next = 0; at < until; ) {
     while (sorted[next]?.from <= at) active.push(sorted[next++])
     const end = Math.min(until, sorted[next]?.from ?? until, ...active.map(({ to }) => to))
-    const { tone, label, row } = spanOf(active, client)
+    const { tone, label, event } = spanOf(active, client)
     const isResumed =
       wait >= 0 && spans.labelOf(wait).name === label.name && at - spans.endOf(wait) <= MAX_PAUSE_SHARE * waited
     while (isResumed && spans.length > wait + 1) spans.dropLast()
     if (spans.length > 0 && spans.labelOf(spans.length - 1).name === label.name) spans.setEnd(spans.length - 1, end)
-    else spans.push(at, end, tone, label, row)
+    else spans.push(at, end, tone, label, event)
     if (tone === 'pending' && end - at > MAX_PAUSE_SHARE * waited) [wait, waited] = [spans.length - 1, end - at]
     active = active.filter(({ to }) => to > end)
     at = end

@@ -5,12 +5,12 @@
 
 import type { Range } from '../../../base/core/range.ts'
 import {
+  eventsOfKind,
   fieldOf,
   hasKind,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { BLOCKED, FAULT, UNBLOCKED } from '../../../simulation/client/trace/events.ts'
@@ -23,33 +23,33 @@ const MIN_PAUSE_MS = 2000
 /** The parts of the ready phases in which no record or call is pending, from when their broker has a fault. */
 export function unusedPhasesOf(trace: Trace, phases: readonly Phase[]): Phase[] {
   // The loss of a single message has no end time, so it would look like a permanent fault.
-  const faults = rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') !== 'lose message')
+  const faults = eventsOfKind(trace, FAULT).filter((event) => wordAt(trace, event, 'what') !== 'lose message')
   const ready = phases.filter(({ kind }) => kind === 'ready')
   return pausesOf(trace).flatMap((pause) =>
     ready.flatMap((phase): Phase | [] => {
       const [start, to] = [Math.max(pause.from, phase.from), Math.min(pause.to, phase.to)]
       if (start >= to) return []
       const fault = faults.find(
-        (row) =>
-          subjectAt(trace, row).name === phase.broker &&
-          timeOfRow(trace, row) < to &&
-          fieldOf(trace, row, 'until') > start,
+        (event) =>
+          subjectAt(trace, event).name === phase.broker &&
+          timeOf(trace, event) < to &&
+          fieldOf(trace, event, 'until') > start,
       )
-      return fault === undefined ? [] : { ...phase, kind: 'unused', from: Math.max(start, timeOfRow(trace, fault)), to }
+      return fault === undefined ? [] : { ...phase, kind: 'unused', from: Math.max(start, timeOf(trace, fault)), to }
     }),
   )
 }
 
 function pausesOf(trace: Trace): Range[] {
-  const starts = rowsOfKind(trace, ASKED, BLOCKED).filter(
-    (row) => !hasKind(trace, row, ASKED) || ['send', 'partitionsFor'].includes(wordAt(trace, row, 'what')),
+  const starts = eventsOfKind(trace, ASKED, BLOCKED).filter(
+    (event) => !hasKind(trace, event, ASKED) || ['send', 'partitionsFor'].includes(wordAt(trace, event, 'what')),
   )
-  const ends = [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)].sort(
+  const ends = [...eventsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...eventsOfKind(trace, UNBLOCKED)].sort(
     (a, b) => a - b,
   )
   // After n records or calls have ended, nothing is pending until number n + 1 starts.
-  return ends.flatMap((row, n) => {
-    const [from, to] = [timeOfRow(trace, row), n + 1 < starts.length ? timeOfRow(trace, starts[n + 1]) : trace.until]
+  return ends.flatMap((event, n) => {
+    const [from, to] = [timeOf(trace, event), n + 1 < starts.length ? timeOf(trace, starts[n + 1]) : trace.until]
     return to - from > MIN_PAUSE_MS ? { from, to } : []
   })
 }

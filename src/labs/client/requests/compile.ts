@@ -14,15 +14,15 @@ import { withRandomness } from '../../shared/client/compile/compile.ts'
 import { compileProducer } from '../../shared/client/compile/producer.ts'
 
 /** The run input of a variant. */
-export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientInput =>
-  withRandomness(compile(scenario, variant, rowLimit), scenario, variant)
+export const clientInputOf = (scenario: Scenario, variant: number, eventLimit?: number): ClientInput =>
+  withRandomness(compile(scenario, variant, eventLimit), scenario, variant)
 
 /** Compiles a variant's world. The scenario must have passed `parse`. */
-export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): ClientWorld {
+export function compile(scenario: Scenario, variant: number, eventLimit: number = limits.events): ClientWorld {
   const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   const settings = effectiveSettings(spec, componentOf(world.workload))
-  const client = compileClient(scenario, variant, settings, rowLimit)
+  const client = compileClient(scenario, variant, settings, eventLimit)
   if ('known' in world.workload) return { apiCall: compileApiCall(world.workload, spec, world, client), ...client }
   if (world.workload.kind !== 'produce') return client
   const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, endOf(scenario))

@@ -7,6 +7,7 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -14,7 +15,7 @@ import {
   restFieldsOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
@@ -30,37 +31,37 @@ import { faultPeriodsOf } from '../explanations/setbacks.ts'
 import { recordFactsOf } from './explanations/facts.ts'
 import { attemptCountOf, endRule, recordsByOutcome } from './results/recordEnds.ts'
 
-export function requestMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
-  if (hasKind(trace, row, SEND)) {
-    const text = describeUnansweredRecord(trace, row)
+export function requestMilestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  if (hasKind(trace, event, SEND)) {
+    const text = describeUnansweredRecord(trace, event)
     return text === undefined ? undefined : { role: 'change', text }
   }
-  const milestone = clientMilestoneOf(trace, row)
+  const milestone = clientMilestoneOf(trace, event)
   if (!milestone) return undefined
-  switch (kindOf(trace, row)) {
+  switch (kindOf(trace, event)) {
     case CLOSE:
-      return withRequestExplained(trace, row, milestone)
+      return withRequestExplained(trace, event, milestone)
     case BATCH:
-      if (hasRule(trace, row, BATCH_EXPIRED_UNSENT))
-        return { ...milestone, expiryText: describeUnsentBatch(trace, row) }
+      if (hasRule(trace, event, BATCH_EXPIRED_UNSENT))
+        return { ...milestone, expiryText: describeUnsentBatch(trace, event) }
       return { ...milestone, effect: 'the producer gives up' }
     case CALLBACK:
-      return withRetriesExplained(trace, row, milestone)
+      return withRetriesExplained(trace, event, milestone)
     default:
       return milestone
   }
 }
 
 /** Returns what becomes of the first request with a batch, if a fault keeps the response away. */
-function describeUnansweredRecord(trace: Trace, sendRow: number): string | undefined {
-  if (!hasKind(trace, sendRow, SEND) || wordAt(trace, sendRow, 'api') !== 'PRODUCE') return undefined
-  const [batch] = restFieldsOf(trace, sendRow)
-  if (firstSendRowOf(trace, batch) !== sendRow) return undefined
+function describeUnansweredRecord(trace: Trace, sendEvent: EventIndex): string | undefined {
+  if (!hasKind(trace, sendEvent, SEND) || wordAt(trace, sendEvent, 'api') !== 'PRODUCE') return undefined
+  const [batch] = restFieldsOf(trace, sendEvent)
+  if (firstSendEventOf(trace, batch) !== sendEvent) return undefined
   // The story of a retry that reaches the log needs its room for the two writes.
   const { copies, knownAgain } = recordIndexOf(trace)
   if (copies[batch] > 1 || knownAgain[batch] >= 0) return undefined
-  const { name, host } = subjectAt(trace, sendRow)
-  switch (requestFateOf(trace, sendRow)) {
+  const { name, host } = subjectAt(trace, sendEvent)
+  switch (requestFateOf(trace, sendEvent)) {
     case 'frozen':
       return staysFrozen(trace, host)
         ? 'The producer sends a record. The broker’s kernel accepts it, but Kafka never reads it.'
@@ -74,40 +75,40 @@ function describeUnansweredRecord(trace: Trace, sendRow: number): string | undef
   }
 }
 
-const firstSendRowOf = (trace: Trace, batch: number): number =>
+const firstSendEventOf = (trace: Trace, batch: number): EventIndex =>
   recordIndexOf(trace)
-    .rowsOf(batch)
-    .find((row) => hasKind(trace, row, SEND)) ?? -1
+    .eventsOf(batch)
+    .find((event) => hasKind(trace, event, SEND)) ?? -1
 
 const staysFrozen = (trace: Trace, host: number | undefined): boolean =>
   faultPeriodsOf(trace).some((fault) => fault.kind === 'pause' && fault.host === host && fault.to === Infinity)
 
-function companionOf(trace: Trace, sendRow: number): LabMilestone['companion'] {
-  const text = describeUnansweredRecord(trace, sendRow)
-  return text === undefined ? undefined : { row: sendRow, text }
+function companionOf(trace: Trace, sendEvent: EventIndex): LabMilestone['companion'] {
+  const text = describeUnansweredRecord(trace, sendEvent)
+  return text === undefined ? undefined : { event: sendEvent, text }
 }
 
 /** Adds the record whose request times out. */
-function withRequestExplained(trace: Trace, row: number, closing: LabMilestone): LabMilestone {
-  const companion = companionOf(trace, armedByOf(trace, row))
+function withRequestExplained(trace: Trace, event: EventIndex, closing: LabMilestone): LabMilestone {
+  const companion = companionOf(trace, armedByOf(trace, event))
   return companion ? { ...closing, effect: 'the producer closes the connection', companion } : closing
 }
 
-function describeUnsentBatch(trace: Trace, row: number): string {
-  const queuedRow = armedByOf(trace, row)
-  const waited = formatDuration(fieldOf(trace, queuedRow, 'expiresAt') - timeOfRow(trace, queuedRow))
+function describeUnsentBatch(trace: Trace, event: EventIndex): string {
+  const queuedEvent = armedByOf(trace, event)
+  const waited = formatDuration(fieldOf(trace, queuedEvent, 'expiresAt') - timeOf(trace, queuedEvent))
   return `The record could not be sent within ${waited} (request.timeout.ms), so it fails.`
 }
 
 /** Adds the request of a record that fails, and says so if it fails for lack of retries. */
-function withRetriesExplained(trace: Trace, row: number, outcome: LabMilestone): LabMilestone {
+function withRetriesExplained(trace: Trace, event: EventIndex, outcome: LabMilestone): LabMilestone {
   if (!outcome.isFailure) return outcome
-  const record = fieldOf(trace, row, 'record')
-  const companion = outcome.companion ?? companionOf(trace, firstSendRowOf(trace, recordIndexOf(trace).batch[record]))
+  const record = fieldOf(trace, event, 'record')
+  const companion = outcome.companion ?? companionOf(trace, firstSendEventOf(trace, recordIndexOf(trace).batch[record]))
   const subject = recordsByOutcome(trace).failed.length === 1 ? 'The record' : `Record ${record}`
   // librdkafka has retries that do not count.
-  if (endRule(trace, row) !== rules[RETRIES_EXHAUSTED] || usesLibrdkafka(trace, 'producer'))
-    return { ...outcome, companion, text: `${subject} fails with ${errorPhrase(wordAt(trace, row, 'outcome'))}.` }
+  if (endRule(trace, event) !== rules[RETRIES_EXHAUSTED] || usesLibrdkafka(trace, 'producer'))
+    return { ...outcome, companion, text: `${subject} fails with ${errorPhrase(wordAt(trace, event, 'outcome'))}.` }
   const retries = attemptCountOf(trace, record) - 1
   const text =
     retries === 0

@@ -43,12 +43,12 @@ export type ConnectionAnalysis = {
   /** The broker that got every attempt without success, although the cluster has others. */
   readonly onlyTarget: string | undefined
   /** The event at which the client first returns to its bootstrap servers, or `NO_EVENT`. */
-  readonly rebootstrapRow: EventIndex
+  readonly rebootstrapEvent: EventIndex
 }
 
 /** Returns the facts about a variant's run, up to the event at which the client reaches its goal. */
 export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: number): ConnectionAnalysis => {
-  const { headline: goalAt, row: goalEvent } = connectionResult(trace, scenario)
+  const { headline: goalAt, event: goalEvent } = connectionResult(trace, scenario)
   const eventCount = countEventsThrough(trace, goalEvent)
   const leaderName = findLeaderName(scenario)
   const { goal, attempts, lost: lostConnection } = goalOf(trace, connectionAttemptsIn(trace, eventCount), leaderName)
@@ -65,7 +65,7 @@ export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: nu
     parts: divideConnectionWait(trace, eventCount, setupTimeoutRule(scenario, variant), lostConnection),
     retryParts: leaderName === undefined ? [] : findRetryParts(trace, scenario, variant, leaderName),
     onlyTarget: neverGetsMetadata && hasSeveralBrokers ? findOnlyTarget(attempts) : undefined,
-    rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, eventCount) : NO_EVENT,
+    rebootstrapEvent: goal === 'metadata' ? firstRebootstrapEvent(trace, eventCount) : NO_EVENT,
   }
 })
 
@@ -81,7 +81,7 @@ function findRetryParts(
 ): readonly ConnectionPart[] {
   const retry = findLeaderRetry(trace, leaderName)
   if (!retry) return []
-  const { failed: failedAttempt, row: connectedEvent } = retry
+  const { failed: failedAttempt, event: connectedEvent } = retry
   const eventCount = countEventsThrough(trace, connectedEvent)
   return divideConnectionWait(trace, eventCount, setupTimeoutRule(scenario, variant), failedAttempt)
 }
@@ -94,7 +94,7 @@ function findOnlyTarget(attempts: readonly ConnectionAttempt[]): string | undefi
 }
 
 /** Returns the event at which the client first returns to its bootstrap servers, among the first `eventCount` events. */
-export function firstRebootstrapRow(trace: Trace, eventCount: number): EventIndex {
+export function firstRebootstrapEvent(trace: Trace, eventCount: number): EventIndex {
   for (let event = 0; event < eventCount; event++) {
     if (kindOf(trace, event) === METADATA && wordAt(trace, event, 'what') === 'rebootstrap') return event
   }

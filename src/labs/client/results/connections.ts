@@ -3,17 +3,17 @@
 // names one. For example, metadata arrives at 10.1 s after one setup timeout, and send() continues at the same time.
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
-import { type EventIndex, fieldOf, NO_EVENT, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, NO_EVENT, type Trace, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { BLOCKED, UNBLOCKED } from '../../../simulation/client/trace/events.ts'
-import { findLeaderWaitEnd, firstMetadataRow, firstRowOfKind } from '../../shared/client/results/headlineEvent.ts'
+import { findLeaderWaitEnd, firstEventOfKind, firstMetadataEvent } from '../../shared/client/results/headlineEvent.ts'
 import { findProducerIdEvents } from '../../shared/client/results/producerId.ts'
 
-/** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `row` shows that. */
+/** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `event` shows that. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
   const goalEvent = findGoalEvent(trace, findLeaderName(scenario))
-  const goalAt = goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent)
-  return { headline: goalAt, row: goalEvent, facts: [] }
+  const goalAt = goalEvent === NO_EVENT ? undefined : timeOf(trace, goalEvent)
+  return { headline: goalAt, event: goalEvent, facts: [] }
 }
 
 /** Returns the name of the broker that the producer must connect to, or undefined if it waits for metadata. */
@@ -24,12 +24,12 @@ export function findLeaderName({ world: { workload, nodes } }: Scenario): string
 
 /** Returns the event at which the client reaches its goal, or `NO_EVENT`. With a leader, a failed first attempt counts too. */
 export function findGoalEvent(trace: Trace, leaderName: string | undefined): EventIndex {
-  return leaderName === undefined ? firstMetadataRow(trace) : findLeaderWaitEnd(trace, leaderName)
+  return leaderName === undefined ? firstMetadataEvent(trace) : findLeaderWaitEnd(trace, leaderName)
 }
 
 /** Returns the number of events up to and including `lastEvent`. For `NO_EVENT`, that is the whole trace. */
 export function countEventsThrough(trace: Trace, lastEvent: EventIndex): number {
-  return lastEvent === NO_EVENT ? trace.rows : lastEvent + 1
+  return lastEvent === NO_EVENT ? trace.eventCount : lastEvent + 1
 }
 
 /** A producer ID is late if it arrives this long after the metadata. */
@@ -39,7 +39,7 @@ export type ProducerIdOutcome = {
   /** When the producer gets its ID. Undefined if it never does. */
   readonly at: number | undefined
   /** The event at which it gets the ID, or else its last step toward that. */
-  readonly row: EventIndex
+  readonly event: EventIndex
   /** The producer has metadata, but the ID is missing or comes clearly later. */
   readonly isLate: boolean
 }
@@ -49,10 +49,11 @@ export function producerIdOutcomeOf(trace: Trace, metadataAt: number | undefined
   const { steps: stepEvents, received: receivedEvent } = findProducerIdEvents(trace)
   if (stepEvents.length === 0) return undefined
   const hasMetadata = metadataAt !== undefined
-  if (receivedEvent === NO_EVENT) return { at: undefined, row: stepEvents[stepEvents.length - 1], isLate: hasMetadata }
+  if (receivedEvent === NO_EVENT)
+    return { at: undefined, event: stepEvents[stepEvents.length - 1], isLate: hasMetadata }
 
-  const receivedAt = timeOfRow(trace, receivedEvent)
-  return { at: receivedAt, row: receivedEvent, isLate: hasMetadata && receivedAt - metadataAt >= LATE_ID_MS }
+  const receivedAt = timeOf(trace, receivedEvent)
+  return { at: receivedAt, event: receivedEvent, isLate: hasMetadata && receivedAt - metadataAt >= LATE_ID_MS }
 }
 
 export type SendOutcome = {
@@ -60,17 +61,17 @@ export type SendOutcome = {
   /** How long send() has waited, in ms. */
   readonly waited: number
   /** The event that ends the wait, or the one that starts it if send() is still blocked. */
-  readonly row: EventIndex
+  readonly event: EventIndex
 }
 
 /** Returns how the wait of send() for metadata ends, or undefined if no call blocks. */
 export function sendOutcomeOf(trace: Trace): SendOutcome | undefined {
-  const startEvent = firstRowOfKind(trace, BLOCKED)
+  const startEvent = firstEventOfKind(trace, BLOCKED)
   if (startEvent === NO_EVENT) return undefined
-  const endEvent = firstRowOfKind(trace, UNBLOCKED)
+  const endEvent = firstEventOfKind(trace, UNBLOCKED)
   if (endEvent === NO_EVENT)
-    return { state: 'blocked', waited: trace.until - timeOfRow(trace, startEvent), row: startEvent }
+    return { state: 'blocked', waited: trace.until - timeOf(trace, startEvent), event: startEvent }
 
   const getsMetadata = wordAt(trace, endEvent, 'outcome') === 'metadata'
-  return { state: getsMetadata ? 'continued' : 'failed', waited: fieldOf(trace, endEvent, 'waited'), row: endEvent }
+  return { state: getsMetadata ? 'continued' : 'failed', waited: fieldOf(trace, endEvent, 'waited'), event: endEvent }
 }

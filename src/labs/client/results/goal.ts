@@ -1,6 +1,6 @@
 // What the result of a run with a leader measures, and the attempts that belong to it.
 
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import {
   attemptsToLeader,
   type ConnectionAttempt,
@@ -17,13 +17,16 @@ type Attempts = {
   readonly lost?: ConnectionAttempt
 }
 
-/** If the first attempt to connect to the leader fails: that attempt, and the row at which a later one is ready, or -1. */
-export function findLeaderRetry(trace: Trace, leader: string): { failed: ConnectionAttempt; row: number } | undefined {
-  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
+/** If the first attempt to connect to the leader fails: that attempt, and the event at which a later one is ready, or -1. */
+export function findLeaderRetry(
+  trace: Trace,
+  leader: string,
+): { failed: ConnectionAttempt; event: EventIndex } | undefined {
+  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.eventCount), leader)
   const failed = firstEndedAttempt(attempts)
   if (!failed || failed.readyAt !== undefined) return undefined
   const ready = attempts.find(({ at, readyAt }) => at >= failed.endAt && readyAt !== undefined)
-  return { failed, row: ready?.readyRow ?? -1 }
+  return { failed, event: ready?.readyEvent ?? -1 }
 }
 
 /** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */
@@ -32,5 +35,5 @@ export function goalOf(trace: Trace, all: readonly ConnectionAttempt[], leader: 
   const attempts = attemptsToLeader(trace, all, leader)
   const ended = firstEndedAttempt(attempts)
   if (ended?.readyAt === undefined) return { goal: ended ? 'detect' : 'connect', attempts }
-  return { goal: 'reconnect', attempts: attempts.filter(({ row }) => row > ended.endRow), lost: ended }
+  return { goal: 'reconnect', attempts: attempts.filter(({ event }) => event > ended.endEvent), lost: ended }
 }

@@ -7,7 +7,7 @@
 // `connected` is 25 s. `leader` is marked `isPartial`, because it covers only the start of that wait.
 
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
-import { type EventIndex, NO_EVENT, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, NO_EVENT, ruleOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { attemptSchedule } from '../../../base/kafka/kernel/synSchedule.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -65,7 +65,7 @@ function readGoalWait(trace: Trace, leader: Host | undefined): GoalWait {
   return {
     goal: goalOf(trace, attempts, leader?.name).goal,
     goalEvent,
-    goalAt: goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent),
+    goalAt: goalEvent === NO_EVENT ? undefined : timeOf(trace, goalEvent),
     // An attempt has failed if it has ended without ever being ready.
     failedAttempts: attempts.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined),
     send: sendOutcomeOf(trace),
@@ -79,7 +79,7 @@ function measureGoalWait(trace: Trace, wait: GoalWait): Omit<ConnectionReading, 
   return {
     value: goalAt ?? trace.until,
     atLeast: goalAt === undefined,
-    row: goalEvent,
+    event: goalEvent,
     severity: fails ? 'failure' : rateSuccess(wait),
     outcome: goal,
   }
@@ -115,7 +115,7 @@ const SEND_WORDINGS = { continued: 'send succeeds', failed: 'future fails', bloc
 
 function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
   if (!wait.send) return undefined
-  const { state, waited: waitedMs, row: event } = wait.send
+  const { state, waited: waitedMs, event: event } = wait.send
   const fails = state === 'failed'
   return {
     value: waitedMs,
@@ -123,7 +123,7 @@ function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
     fails,
     // send() itself returns normally, and its future has the error.
     ...(fails && { isInFuture: true }),
-    row: event,
+    event: event,
     severity: state === 'continued' ? rateSuccess(wait) : 'failure',
     wording: SEND_WORDINGS[state],
     endlessWording: 'call never returns',
@@ -134,7 +134,7 @@ function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
 /** Returns the time until librdkafka fails its record. The wait of any other record is just the wait for metadata. */
 function readQueuedRecord({ send }: GoalWait): ConnectionReading | undefined {
   if (send?.state !== 'failed') return undefined
-  return { value: send.waited, fails: true, row: send.row, severity: 'failure', wording: 'queued record fails' }
+  return { value: send.waited, fails: true, event: send.event, severity: 'failure', wording: 'queued record fails' }
 }
 
 /**
@@ -149,7 +149,7 @@ function readProducerIdWait(trace: Trace, { goalAt }: GoalWait): ConnectionReadi
   return {
     value: outcome.at ?? trace.until,
     atLeast: isMissing,
-    row: outcome.row,
+    event: outcome.event,
     severity: isMissing ? 'failure' : severityWithId,
     wording: isMissing ? 'waits for producer ID' : 'gets producer ID',
     endlessWording: 'never gets producer ID',
@@ -157,13 +157,18 @@ function readProducerIdWait(trace: Trace, { goalAt }: GoalWait): ConnectionReadi
 }
 
 function countFailedAttempts({ failedAttempts }: GoalWait, isPartial: boolean): ConnectionReading {
-  const failureEvents = failedAttempts.map(({ endRow }) => endRow)
+  const failureEvents = failedAttempts.map(({ endEvent }) => endEvent)
   // They are `ordinary`, because the wait already says what they mean for the caller.
   const reading = countReading(failureEvents, 'ordinary', 'client count', 'failed attempt')
   return isPartial ? { ...reading, isPartial, wording: 'first attempts' } : reading
 }
 
-const NO_FAILED_ATTEMPT: ConnectionReading = { value: 0, row: NO_EVENT, severity: 'none', wording: 'no failed attempt' }
+const NO_FAILED_ATTEMPT: ConnectionReading = {
+  value: 0,
+  event: NO_EVENT,
+  severity: 'none',
+  wording: 'no failed attempt',
+}
 
 const attemptLengthMs = ({ at, endAt }: ConnectionAttempt): number => endAt - at
 
@@ -174,7 +179,7 @@ function readLongestFailedAttempt(trace: Trace, { failedAttempts, goalAt }: Goal
   const [longest] = failedAttempts.toSorted((a, b) => attemptLengthMs(b) - attemptLengthMs(a))
   return {
     value: attemptLengthMs(longest),
-    row: longest.endRow,
+    event: longest.endEvent,
     severity: 'ordinary',
     wording: 'attempt lasts',
     tone: chooseAttemptColor(trace, failedAttempts),
@@ -189,7 +194,7 @@ function chooseAttemptColor(
   let kernelMs = 0
   let settingMs = 0
   for (const attempt of failedAttempts) {
-    const endedBy = ruleOf(trace, attempt.endRow).owner
+    const endedBy = ruleOf(trace, attempt.endEvent).owner
     if (endedBy === 'kernel') kernelMs += attemptLengthMs(attempt)
     if (endedBy === 'setting') settingMs += attemptLengthMs(attempt)
   }
@@ -203,14 +208,14 @@ function chooseAttemptColor(
  */
 function readTimeUntilConnected(trace: Trace, leader: Host, goalEvent: EventIndex): ConnectionReading | undefined {
   const retry = findLeaderRetry(trace, leader.name)
-  const connectedEvent = retry?.row ?? goalEvent
+  const connectedEvent = retry?.event ?? goalEvent
   const stillWaits = connectedEvent === NO_EVENT
   if (stillWaits && !worksAfterFaults(leader)) return undefined
   const severityOfRetry = stillWaits ? 'failure' : 'problem'
   return {
-    value: stillWaits ? trace.until : timeOfRow(trace, connectedEvent),
+    value: stillWaits ? trace.until : timeOf(trace, connectedEvent),
     atLeast: stillWaits,
-    row: connectedEvent,
+    event: connectedEvent,
     // Without a retry, the measure `leader` is the same wait, and already reports how serious it is.
     severity: retry ? severityOfRetry : 'ordinary',
     wording: stillWaits ? 'not connected' : 'connects',

@@ -8,7 +8,7 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { joinWithAnd, type TextPiece } from '../../../base/core/text/richText.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, hasRule, rowsOfKind, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, fieldOf, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -46,11 +46,11 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const shares = sharesOf(measure === 'connected' ? [...run.parts, ...run.retryParts] : run.parts)
   const setting = (key: string) => settingInForce(scenario, 0, key)
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
-  const { send, attempts, onlyTarget, rebootstrapRow } = run
+  const { send, attempts, onlyTarget, rebootstrapEvent } = run
   const found = [...aboutSlowCluster(scenario), ...aboutDnsCache(trace, scenario)]
   const value = (key: string): TextPiece => formatSettingAsCode(scenario, 0, key)
   if ((measure === 'blocked' || measure === 'queued') && send?.state === 'failed') {
-    const sendKey = ruleOf(trace, send.row).setting ?? ''
+    const sendKey = ruleOf(trace, send.event).setting ?? ''
     const slower = shares[0]?.rule.setting ?? ''
     const isConnecting = slower !== sendKey && slower.includes('setup')
     const attempt = isConnecting ? [' Meanwhile, an attempt to connect waits for ', value(slower), '.'] : []
@@ -78,10 +78,10 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       about: ['faults'],
       text: ['the client tries again after each failed attempt (', value(BACKOFF), ')'],
     })
-  found.push(...aboutAddresses(trace, scenario, attempts, rebootstrapRow))
+  found.push(...aboutAddresses(trace, scenario, attempts, rebootstrapEvent))
   if (onlyTarget !== undefined)
     found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [describeOnlyTarget(onlyTarget)] })
-  if (attempts.some(({ readyRow }) => overtakenBy(trace, readyRow).length > 0))
+  if (attempts.some(({ readyEvent }) => overtakenBy(trace, readyEvent).length > 0))
     found.push({
       suspects: [BACKOFF, 'retry.backoff.ms'],
       text: [CONNECTS_IN_PARALLEL, ' The time between attempts depends on ', value(BACKOFF), '.'],
@@ -125,16 +125,16 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   return [...found, ...aboutEndedAttempts(trace, scenario)]
 }
 
-/** How the client gets to other addresses than those that fail. `rebootstrapRow` is -1 without a rebootstrap. */
+/** How the client gets to other addresses than those that fail. `rebootstrapEvent` is -1 without a rebootstrap. */
 export function aboutAddresses(
   trace: Trace,
   scenario: Scenario,
   attempts: readonly ConnectionAttempt[],
-  rebootstrapRow: number,
+  rebootstrapEvent: EventIndex,
 ): Statement[] {
   const { nodes } = scenario.world
   const found: Statement[] = []
-  const triggerKey = rebootstrapRow < 0 ? undefined : ruleOf(trace, rebootstrapRow).setting
+  const triggerKey = rebootstrapEvent < 0 ? undefined : ruleOf(trace, rebootstrapEvent).setting
   if (triggerKey)
     found.push({
       suspects: [triggerKey, 'rebootstrap', RECOVERY],
@@ -149,7 +149,7 @@ export function aboutAddresses(
       about: ['faults'],
       text: describeMissingRebootstrap(scenario),
     })
-  const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
+  const hasOtherAddress = attempts.some(({ event }) => fieldOf(trace, event, 'address') > 0)
   // librdkafka takes a random address, whatever client.dns.lookup is.
   if (nodes.some(({ addresses }) => addresses > 1) && !usesLibrdkafka(trace, 'producer'))
     found.push({
@@ -161,20 +161,20 @@ export function aboutAddresses(
 
 /** The JVM's cache, if it has sent a connection attempt to an old address. */
 export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
-  rowsOfKind(trace, CONNECT)
-    .filter((row) => hasRule(trace, row, OLD_ADDRESS_CACHED))
+  eventsOfKind(trace, CONNECT)
+    .filter((event) => hasRule(trace, event, OLD_ADDRESS_CACHED))
     .slice(0, 1)
-    .map((row) => ({
+    .map((event) => ({
       suspects: [DNS_TTL_KEY],
-      text: describeCachedAddress(peerOf(trace, row), [formatSettingAsCode(scenario, 0, DNS_TTL_KEY)]),
+      text: describeCachedAddress(peerOf(trace, event), [formatSettingAsCode(scenario, 0, DNS_TTL_KEY)]),
     }))
 
 /** The timeouts that end a connection or an attempt. A wait for something else, such as metadata, can depend on them. */
 export function aboutEndedAttempts(trace: Trace, scenario: Scenario): Statement[] {
-  const ended = connectionAttemptsIn(trace, trace.rows).filter(
+  const ended = connectionAttemptsIn(trace, trace.eventCount).filter(
     ({ end }) => end === 'kernel' || end === 'setup timeout' || end === 'request timeout',
   )
-  const byKey = groupBy(ended, ({ endRow }) => ruleOf(trace, endRow).setting)
+  const byKey = groupBy(ended, ({ endEvent }) => ruleOf(trace, endEvent).setting)
   return [...byKey].flatMap(([key, [{ name, end, tcpUp }]]) => {
     if (key === undefined) return []
     const value = formatSettingAsCode(scenario, 0, key)
@@ -209,7 +209,7 @@ export function aboutSlowCluster(scenario: Scenario): Statement[] {
 
 /** Without a failed attempt, the choice of the first broker can be why only the latency is left. */
 export const aboutFirstBroker = (trace: Trace): Statement[] =>
-  connectionAttemptsIn(trace, trace.rows)
+  connectionAttemptsIn(trace, trace.eventCount)
     .slice(0, 1)
     .filter(({ end, readyAt }) => end === 'open' && readyAt !== undefined)
     .map(({ name }) => ({

@@ -3,7 +3,7 @@
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { wasFaultEncountered } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import { rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, type Trace, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import {
   describeNoEffect,
   type FaultRemark,
@@ -89,11 +89,11 @@ function missesRecords(trace: Trace, world: World, { kind, node, at }: Fault): b
   const leads = leadersOf(world, workload.partitions, trace.until).some(({ leaders }) =>
     used.some((partition) => leaders[partition] === node + 1),
   )
-  const isBefore = (row: number): boolean => timeOfRow(trace, row) < at
+  const isBefore = (event: EventIndex): boolean => timeOf(trace, event) < at
   return (
     !leads &&
-    rowsOfKind(trace, SEND).some((row) => isBefore(row) && wordAt(trace, row, 'api') === 'PRODUCE') &&
-    rowsOfKind(trace, BLOCKED, UNBLOCKED).every(isBefore)
+    eventsOfKind(trace, SEND).some((event) => isBefore(event) && wordAt(trace, event, 'api') === 'PRODUCE') &&
+    eventsOfKind(trace, BLOCKED, UNBLOCKED).every(isBefore)
   )
 }
 

@@ -6,15 +6,15 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { FAULT, HEALED, LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   hasKind,
   hasRule,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
@@ -32,7 +32,7 @@ const MAX_NOTED_SUCCESSES = 4
 
 export function listNotes(trace: Trace, world: ClientWorld): SequenceNote[] {
   const events = new Set([
-    ...rowsOfKind(trace, FAULT, HEALED, LIMIT),
+    ...eventsOfKind(trace, FAULT, HEALED, LIMIT),
     ...(world.producer ? listProducerEvents(trace) : listCallerEvents(trace, world)),
     findProducerIdEvents(trace).received,
     ...listConnectionEvents(trace),
@@ -41,7 +41,7 @@ export function listNotes(trace: Trace, world: ClientWorld): SequenceNote[] {
   // The caller, the connections and the partitions are parts of the client.
   const client = trace.subjects.findIndex((subject) => subject.kind === 'client')
   return [...events].map((event) => ({
-    row: event,
+    event: event,
     over: subjectAt(trace, event).kind === 'broker' ? subjectOf(trace, event) : client,
   }))
 }
@@ -49,7 +49,7 @@ export function listNotes(trace: Trace, world: ClientWorld): SequenceNote[] {
 /** Returns the events that end a connection, and the request timeouts that leave it open. */
 function listConnectionEvents(trace: Trace): EventIndex[] {
   const events: EventIndex[] = []
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     if (subjectAt(trace, event).kind !== 'connection') continue
     const eventKind = kindOf(trace, event)
     if (eventKind === kind.EXPIRED || endOf(trace, event, eventKind)) events.push(event)
@@ -59,7 +59,7 @@ function listConnectionEvents(trace: Trace): EventIndex[] {
 
 /** Returns the events of a client that sends no records: its calls, their outcomes, and what they have waited for. */
 function listCallerEvents(trace: Trace, world: ClientWorld): EventIndex[] {
-  const events = [...rowsOfKind(trace, kind.CALL, kind.UNBLOCKED), ...listLateMetadata(trace)]
+  const events = [...eventsOfKind(trace, kind.CALL, kind.UNBLOCKED), ...listLateMetadata(trace)]
   // The steps to a producer ID would only repeat their messages.
   if (!requestsProducerId(trace)) events.push(...listRequestOutcomes(trace), ...listAwaitedConnections(trace, world))
   return events.sort((a, b) => a - b)
@@ -69,7 +69,7 @@ function listCallerEvents(trace: Trace, world: ClientWorld): EventIndex[] {
 function listLateMetadata(trace: Trace): EventIndex[] {
   const events: EventIndex[] = []
   let hasGivenUp = false
-  for (const event of rowsOfKind(trace, kind.UNBLOCKED, kind.METADATA)) {
+  for (const event of eventsOfKind(trace, kind.UNBLOCKED, kind.METADATA)) {
     const what = wordAt(trace, event, 'what')
     if (what === 'send()' && !['response', 'metadata'].includes(wordAt(trace, event, 'outcome'))) hasGivenUp = true
     if (what !== 'updated' || !hasGivenUp) continue
@@ -81,18 +81,18 @@ function listLateMetadata(trace: Trace): EventIndex[] {
 
 /** Returns how the caller's own requests end. Those of a call with several attempts are left out. */
 function listRequestOutcomes(trace: Trace): EventIndex[] {
-  const firstAttempt = rowsOfKind(trace, ATTEMPT).find((event) => wordAt(trace, event, 'what') !== 'metadata')
-  return rowsOfKind(trace, kind.COMPLETED).filter((event) => event < (firstAttempt ?? Infinity))
+  const firstAttempt = eventsOfKind(trace, ATTEMPT).find((event) => wordAt(trace, event, 'what') !== 'metadata')
+  return eventsOfKind(trace, kind.COMPLETED).filter((event) => event < (firstAttempt ?? Infinity))
 }
 
 /** Returns the events at which a node is ready that the caller has asked for. It waits for one node at a time. */
 function listAwaitedConnections(trace: Trace, world: ClientWorld): EventIndex[] {
   // A call of an API waits for its result, and not for a node.
-  const firstApiCall = rowsOfKind(trace, kind.BLOCKED).find((event) => wordAt(trace, event, 'what') !== 'send()')
+  const firstApiCall = eventsOfKind(trace, kind.BLOCKED).find((event) => wordAt(trace, event, 'what') !== 'send()')
   const states = connectionsOf(trace, world).flatMap((connection) => connection?.states ?? [])
   const events: EventIndex[] = []
   let awaitedConnection: number | undefined
-  for (const { name, stage, row: event } of states.sort((a, b) => a.row - b.row)) {
+  for (const { name, stage, event: event } of states.sort((a, b) => a.event - b.event)) {
     if (!hasKind(trace, event, kind.STATE)) continue
     const isAskedFor = name === 'CONNECTING' && hasRule(trace, event, CONNECT_CALLER)
     if (isAskedFor && event < (firstApiCall ?? Infinity)) awaitedConnection ??= subjectOf(trace, event)
@@ -105,13 +105,13 @@ function listAwaitedConnections(trace: Trace, world: ClientWorld): EventIndex[] 
 
 /** Returns how a producer's calls end, its failed batches, and the duplicates that a broker ignores. */
 function listProducerEvents(trace: Trace): EventIndex[] {
-  const failedBatches = rowsOfKind(trace, producerKind.BATCH).filter((event) =>
+  const failedBatches = eventsOfKind(trace, producerKind.BATCH).filter((event) =>
     ['FAILED', 'ABORTED'].includes(wordAt(trace, event, 'to')),
   )
   return [
     ...listCallOutcomes(trace),
     ...failedBatches,
-    ...rowsOfKind(trace, producerKind.FORCE, producerKind.KNOWN_AGAIN),
+    ...eventsOfKind(trace, producerKind.FORCE, producerKind.KNOWN_AGAIN),
   ]
 }
 
@@ -120,19 +120,19 @@ function listCallOutcomes(trace: Trace): EventIndex[] {
   const { called, ended, batch } = recordIndexOf(trace)
   const recordsByFate = groupBy([...called.keys()], (record) => {
     if (batch[record] >= 0) return batch[record]
-    const endedAt = ended[record] === NO_EVENT ? Infinity : timeOfRow(trace, ended[record])
-    return `${timeOfRow(trace, called[record])} ${endedAt} ${recordOutcomeOf(trace, record)}`
+    const endedAt = ended[record] === NO_EVENT ? Infinity : timeOf(trace, ended[record])
+    return `${timeOf(trace, called[record])} ${endedAt} ${recordOutcomeOf(trace, record)}`
   })
-  const otherCalls = rowsOfKind(trace, producerKind.ASKED).filter((event) => wordAt(trace, event, 'what') !== 'send')
+  const otherCalls = eventsOfKind(trace, producerKind.ASKED).filter((event) => wordAt(trace, event, 'what') !== 'send')
   const hasFewCalls = recordsByFate.size + otherCalls.length <= MAX_NOTED_SUCCESSES
 
   const outcomes = [
     ...[...recordsByFate.values()].map(([record]) => ended[record]).filter((event) => event !== NO_EVENT),
-    ...rowsOfKind(trace, producerKind.PARTITIONS),
+    ...eventsOfKind(trace, producerKind.PARTITIONS),
   ]
   const failures = outcomes.filter((event) => wordAt(trace, event, 'outcome') !== 'ok')
   if (!hasFewCalls) return failures
   // The success of a batch would only repeat its response.
   const ofApplication = outcomes.filter((event) => subjectAt(trace, event).kind !== 'partition')
-  return [...failures, ...ofApplication, ...rowsOfKind(trace, producerKind.FLUSHED, producerKind.CLOSED)]
+  return [...failures, ...ofApplication, ...eventsOfKind(trace, producerKind.FLUSHED, producerKind.CLOSED)]
 }

@@ -14,7 +14,7 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
@@ -32,7 +32,7 @@ export function listPackets(trace: Trace, { hosts }: ClientWorld): SequenceMessa
   // The trace lacks the arrival of some packets. They take as long as on a link without a fault.
   const latencyMs = Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
   const reader = new PacketReader(trace, latencyMs)
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     if (subjectAt(trace, event).kind === 'connection') reader.read(event)
   }
   const brokerOf = (packet: Packet): number => (isReply(packet) ? packet.from : packet.to)
@@ -57,7 +57,7 @@ class PacketReader {
   /** Reads an event of a connection. */
   read(event: EventIndex): void {
     const { trace } = this
-    const at = timeOfRow(trace, event)
+    const at = timeOf(trace, event)
     switch (kindOf(trace, event)) {
       case kind.SYN:
         return this.readSyn(event, at)
@@ -153,7 +153,7 @@ class PacketReader {
     const broker = trace.subjects.findIndex((subject) => subject.kind === 'broker' && subject.host === host)
     const isBack = way === 'back'
     const [from, to] = isBack ? [broker, client] : [client, broker]
-    const packet = { at, endsAt, row: event, from, to, ...messageOf(trace, event, isBack), detail, isLost: false }
+    const packet = { at, endsAt, event: event, from, to, ...messageOf(trace, event, isBack), detail, isLost: false }
     this.packets.push(packet)
     return packet
   }

@@ -31,16 +31,16 @@ export function report(print: (line: string) => void, median: (work: () => void,
       { ...lab.blank, until: UNTIL, world: { ...world, nodes } },
       0,
     )
-    let rows = 0
+    let eventCount = 0
     const ms = median(() => {
       const { trace } = runToEnd(engine.begin(input, UNTIL))
       engine.measure(trace, input)
-      rows = trace.rows
+      eventCount = trace.eventCount
     }, 25)
     if (rate === 5) base = ms
     const name = `${rate} records per second${consumers ? ', 6 brokers, 6 consumers' : ''}`
     print(
-      `  ${name.padEnd(48)}${String(rows).padStart(6)}${ms.toFixed(1).padStart(10)}${(ms / base).toFixed(1).padStart(10)}`,
+      `  ${name.padEnd(48)}${String(eventCount).padStart(6)}${ms.toFixed(1).padStart(10)}${(ms / base).toFixed(1).padStart(10)}`,
     )
   }
 }

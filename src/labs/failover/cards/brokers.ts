@@ -60,7 +60,7 @@ export function brokerNode(servers: Servers, members: Members | undefined, group
       sections: [{ rows: [replicasRow(servers, replicas, isNamed, at), timerRow(servers, members, group, at)] }],
       facts: isNamed ? replicas.map(({ partition }) => isrOf(servers, partition, at)) : undefined,
     }),
-    rowAt: (at) => Math.max(...brokers.map((broker) => servers.brokers[broker].at(at).row)),
+    eventAt: (at) => Math.max(...brokers.map((broker) => servers.brokers[broker].at(at).event)),
   }
 }
 

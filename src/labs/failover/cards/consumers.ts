@@ -53,7 +53,7 @@ export class ConsumersView {
       ...gap,
       queue: gap.partition,
       weight: partitions[gap.partition],
-      to: gap.row < 0 ? Infinity : gap.to,
+      to: gap.event < 0 ? Infinity : gap.to,
     }))
     this.stalls = new Stalls(servers, stalls, usualGapOf(input) + usualDelay)
     this.reads = this.stalls.activity({
@@ -78,7 +78,7 @@ export class ConsumersView {
       ...(each.length > 1 && { members: each.map(({ id, name }) => ({ name, site: { subjects: [id] } })) }),
       site: { subjects: each.length > 1 ? ['group'] : [each[0].id, 'group'] },
       cardAt: (at) => this.cardAt(at),
-      rowAt: (at) => Math.max(...this.members.reads.map((reads) => reads.at(at).row)),
+      eventAt: (at) => Math.max(...this.members.reads.map((reads) => reads.at(at).event)),
     }
   }
 
@@ -197,7 +197,7 @@ export class ConsumersView {
 
   private causeOf({ partition }: Stall, at: number): Cause {
     const { servers, members, producer } = this
-    const { state, consumer, broker, row } = members.reads[partition].at(at)
+    const { state, consumer, broker, event } = members.reads[partition].at(at)
     const member = consumer < 0 ? undefined : members.all[consumer]
     const who = member?.name ?? 'the group'
     const lateFor = (awaited = NO_LEADER) =>
@@ -223,7 +223,7 @@ export class ConsumersView {
         return timer || fetch ? clientCause(who, timer ?? fetch) : because(`${who} does not know the new leader yet.`)
       }
       case 'session':
-        if (hasRule(servers.source.trace, row, OLD_MEMBER))
+        if (hasRule(servers.source.trace, event, OLD_MEMBER))
           return because(`The coordinator waits until the old session of ${who} expires.`, ofCoordinator(['session']))
         return because(`The coordinator waits for a heartbeat from ${who}.`, ofCoordinator(['session'], [who]))
       case 'rebalance':

@@ -20,7 +20,7 @@ export function controllerNode(servers: Servers): ClusterNode {
     place: 'top',
     cardAt: (at) => (hasActiveController(servers, at) ? buildActiveCard(servers, at) : buildInactiveCard(servers, at)),
     // This is the last event that has changed the state of the controllers.
-    rowAt: (at) => servers.quorum.at(at).row,
+    eventAt: (at) => servers.quorum.at(at).event,
     site: { subjects: [CONTROLLER] },
   }
 }

@@ -1,6 +1,14 @@
 // The simulated consumers and their partitions at each instant. Times are in ms.
 
-import { fieldOf, hasKind, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasKind,
+  subjectAt,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { RunningTimer, Words } from '../../../drawing/cluster/card.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { History } from '../../../drawing/cluster/history.ts'
@@ -27,8 +35,13 @@ type Member = {
   readonly leaders: readonly History<Belief>[]
 }
 
-/** The fields of a READS row. */
-type Reads = { readonly state: ReadState; readonly consumer: number; readonly broker: number; readonly row: number }
+/** The fields of a READS event. */
+type Reads = {
+  readonly state: ReadState
+  readonly consumer: number
+  readonly broker: number
+  readonly event: EventIndex
+}
 
 export class Members {
   readonly all: readonly Member[]
@@ -52,27 +65,28 @@ export class Members {
       leaders: beliefsOf(servers, index, assignments.length),
     }))
     this.reads = assignments.map(
-      () => new History<Reads>({ state: 'no consumer', consumer: -1, broker: NO_LEADER, row: -1 }),
+      () => new History<Reads>({ state: 'no consumer', consumer: -1, broker: NO_LEADER, event: -1 }),
     )
     this.positions = assignments.map(() => new History(0))
     const byName = new Map(this.all.map((member) => [member.name, member]))
-    for (const row of rowsOfKind(trace, ACTIVITY, COORDINATOR_FOUND, COORDINATOR_LOST)) {
-      const [at, member] = [timeOfRow(trace, row), byName.get(subjectAt(trace, row).name)]
-      if (hasKind(trace, row, ACTIVITY)) member?.activity.set(at, wordAt(trace, row, 'activity') as ConsumerActivity)
-      if (hasKind(trace, row, COORDINATOR_FOUND)) member?.coordinator.set(at, fieldOf(trace, row, 'broker'))
-      else if (hasKind(trace, row, COORDINATOR_LOST) || member?.activity.latest === 'down')
+    for (const event of eventsOfKind(trace, ACTIVITY, COORDINATOR_FOUND, COORDINATOR_LOST)) {
+      const [at, member] = [timeOf(trace, event), byName.get(subjectAt(trace, event).name)]
+      if (hasKind(trace, event, ACTIVITY))
+        member?.activity.set(at, wordAt(trace, event, 'activity') as ConsumerActivity)
+      if (hasKind(trace, event, COORDINATOR_FOUND)) member?.coordinator.set(at, fieldOf(trace, event, 'broker'))
+      else if (hasKind(trace, event, COORDINATOR_LOST) || member?.activity.latest === 'down')
         member?.coordinator.set(at, NO_LEADER)
     }
-    for (const row of rowsOfKind(trace, READS, DELIVERED)) {
-      const field = (name: string): number => fieldOf(trace, row, name)
-      const [at, partition] = [timeOfRow(trace, row), field('partition')]
-      if (hasKind(trace, row, DELIVERED)) this.positions[partition].set(at, field('to'))
+    for (const event of eventsOfKind(trace, READS, DELIVERED)) {
+      const field = (name: string): number => fieldOf(trace, event, name)
+      const [at, partition] = [timeOf(trace, event), field('partition')]
+      if (hasKind(trace, event, DELIVERED)) this.positions[partition].set(at, field('to'))
       else
         this.reads[partition].set(at, {
-          state: wordAt(trace, row, 'state') as ReadState,
+          state: wordAt(trace, event, 'state') as ReadState,
           consumer: field('consumer'),
           broker: field('broker'),
-          row,
+          event,
         })
     }
   }

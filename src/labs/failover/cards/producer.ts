@@ -3,7 +3,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { timeOf } from '../../../base/core/trace/trace.ts'
 import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
 import { isLinkFault } from '../../../base/scenario/faults.ts'
@@ -46,7 +46,7 @@ export class ProducerView {
     this.connections = servers.names.map((_, broker) =>
       connectionsOf(trace, input)
         .flatMap((each) => (each?.subject.host === broker ? each.states : []))
-        .sort((a, b) => a.row - b.row),
+        .sort((a, b) => a.event - b.event),
     )
     const stalls = outages.map((each) => ({
       ...each,
@@ -75,7 +75,7 @@ export class ProducerView {
       note: workload.producers > 1 ? `× ${formatNumber(workload.producers)}` : undefined,
       place: 'left',
       cardAt: (at) => this.cardAt(at),
-      rowAt: (at) => records[countUpTo(records, at, ({ sent }) => timeOfRow(trace, sent)) - 1]?.sent ?? -1,
+      eventAt: (at) => records[countUpTo(records, at, ({ sent }) => timeOf(trace, sent)) - 1]?.sent ?? -1,
     }
   }
 

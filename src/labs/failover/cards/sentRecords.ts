@@ -2,7 +2,7 @@
 // for the broker that has its request, and otherwise for the leader in the producer's metadata.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { fieldOf, kindOf, restFieldsOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, subjectAt, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { History } from '../../../drawing/cluster/history.ts'
 import { SEND } from '../../../simulation/client/trace/events.ts'
 import { ASKED, BATCH, CALLBACK, THREW } from '../../../simulation/client/trace/producerEvents.ts'
@@ -46,14 +46,14 @@ export class SentRecords {
     const moveBatch = (batch: number, place: number | undefined, at: number): void => {
       for (const record of batches.get(batch) ?? []) if (this.places.has(record)) this.move(record, place, at)
     }
-    for (let row = 0; row < trace.rows; row++) {
-      const [kind, at] = [kindOf(trace, row), timeOfRow(trace, row)]
-      if (kind === ASKED) this.move(records[fieldOf(trace, row, 'record')], ACCUMULATOR, at)
+    for (let event = 0; event < trace.eventCount; event++) {
+      const [kind, at] = [kindOf(trace, event), timeOf(trace, event)]
+      if (kind === ASKED) this.move(records[fieldOf(trace, event, 'record')], ACCUMULATOR, at)
       else if (kind === SEND)
-        for (const batch of restFieldsOf(trace, row)) moveBatch(batch, subjectAt(trace, row).host, at)
-      else if (kind === BATCH && wordAt(trace, row, 'to') === 'RETRYING')
-        moveBatch(fieldOf(trace, row, 'batch'), ACCUMULATOR, at)
-      else if (kind === CALLBACK || kind === THREW) this.end(records[fieldOf(trace, row, 'record')], at)
+        for (const batch of restFieldsOf(trace, event)) moveBatch(batch, subjectAt(trace, event).host, at)
+      else if (kind === BATCH && wordAt(trace, event, 'to') === 'RETRYING')
+        moveBatch(fieldOf(trace, event, 'batch'), ACCUMULATOR, at)
+      else if (kind === CALLBACK || kind === THREW) this.end(records[fieldOf(trace, event, 'record')], at)
     }
   }
 

@@ -2,7 +2,15 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { sum } from '../../../base/core/sum.ts'
-import { fieldOf, hasKind, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasKind,
+  subjectAt,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { RunningTimer, Words } from '../../../drawing/cluster/card.ts'
 import type { ClusterSource, TimerFilter } from '../../../drawing/cluster/cluster.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
@@ -27,11 +35,11 @@ import { brokerName, lacksMajority } from '../trace/rows.ts'
 import { type BrokerGroup, brokerGroupsOf } from './brokerGroups.ts'
 
 /** `leads` has the partitions that the broker itself takes to be its own. */
-type Broker = { readonly process: ProcessState; readonly leads: readonly number[]; readonly row: number }
+type Broker = { readonly process: ProcessState; readonly leads: readonly number[]; readonly event: EventIndex }
 /** `isRefused`: a new process has tried to register since the state began. */
 type Session = { readonly state: SessionState; readonly since: number; readonly isRefused?: boolean }
 type Partition = { readonly leader: number; readonly isr: readonly number[] }
-type Quorum = { readonly active: number; readonly hasMajority: boolean; readonly row: number }
+type Quorum = { readonly active: number; readonly hasMajority: boolean; readonly event: EventIndex }
 
 export class Servers {
   readonly names: readonly string[]
@@ -57,20 +65,20 @@ export class Servers {
     this.realPartitions = sum(scale.partitions)
     this.brokers = brokers.map((broker) => {
       const leads = assignments.flatMap(([leader], partition) => (leader === broker ? partition : []))
-      return new History<Broker>({ process: 'running', leads, row: -1 })
+      return new History<Broker>({ process: 'running', leads, event: -1 })
     })
     this.sessions = brokers.map(() => new History<Session>({ state: 'unfenced', since: 0 }))
     this.partitions = assignments.map((isr) => new History({ leader: isr[0], isr }))
     this.quorum = new History<Quorum>({
       active: Math.min(workload.activeController, workload.controllers) - 1,
       hasMajority: true,
-      row: -1,
+      event: -1,
     })
     this.coordinator = new History(group && !group.world.lacksOffsetsTopic ? group.offsetsReplicas[0] : NO_LEADER)
-    for (const row of rowsOfKind(trace, PROCESS, ROLE)) this.readBroker(row)
-    for (const row of rowsOfKind(trace, SESSION, PARTITION, QUORUM)) this.readController(row)
-    for (const row of rowsOfKind(trace, COORDINATOR_MOVED))
-      this.coordinator.set(timeOfRow(trace, row), fieldOf(trace, row, 'broker'))
+    for (const event of eventsOfKind(trace, PROCESS, ROLE)) this.readBroker(event)
+    for (const event of eventsOfKind(trace, SESSION, PARTITION, QUORUM)) this.readController(event)
+    for (const event of eventsOfKind(trace, COORDINATOR_MOVED))
+      this.coordinator.set(timeOf(trace, event), fieldOf(trace, event, 'broker'))
   }
 
   /** Why a broker does not work. Undefined if it does. */
@@ -130,31 +138,31 @@ export class Servers {
     return this.source.runningAt(at, filter).filter(({ armedAt }) => at - armedAt >= usual)
   }
 
-  private readBroker(row: number): void {
+  private readBroker(event: EventIndex): void {
     const { trace } = this.run
-    const { host = 0 } = subjectAt(trace, row)
-    const [at, broker] = [timeOfRow(trace, row), this.brokers[host]]
-    if (hasKind(trace, row, PROCESS)) {
-      const process = wordAt(trace, row, 'state') as ProcessState
-      broker.update(at, { process, row, ...(process === 'down' && { leads: [] }) })
+    const { host = 0 } = subjectAt(trace, event)
+    const [at, broker] = [timeOf(trace, event), this.brokers[host]]
+    if (hasKind(trace, event, PROCESS)) {
+      const process = wordAt(trace, event, 'state') as ProcessState
+      broker.update(at, { process, event, ...(process === 'down' && { leads: [] }) })
     } else {
-      const partition = fieldOf(trace, row, 'partition')
+      const partition = fieldOf(trace, event, 'partition')
       const others = broker.latest.leads.filter((each) => each !== partition)
-      broker.update(at, { row, leads: fieldOf(trace, row, 'leader') === host ? [...others, partition] : others })
+      broker.update(at, { event, leads: fieldOf(trace, event, 'leader') === host ? [...others, partition] : others })
     }
   }
 
-  private readController(row: number): void {
+  private readController(event: EventIndex): void {
     const { trace } = this.run
-    const at = timeOfRow(trace, row)
-    const field = (name: string): number => fieldOf(trace, row, name)
-    this.quorum.update(at, { row })
-    if (hasKind(trace, row, QUORUM))
-      this.quorum.update(at, { active: field('active'), hasMajority: !lacksMajority(trace, row) })
-    else if (hasKind(trace, row, PARTITION))
+    const at = timeOf(trace, event)
+    const field = (name: string): number => fieldOf(trace, event, name)
+    this.quorum.update(at, { event })
+    if (hasKind(trace, event, QUORUM))
+      this.quorum.update(at, { active: field('active'), hasMajority: !lacksMajority(trace, event) })
+    else if (hasKind(trace, event, PARTITION))
       this.partitions[field('partition')].set(at, { leader: field('leader'), isr: fromBits(field('isr')) })
     else {
-      const state = wordAt(trace, row, 'state') as SessionState
+      const state = wordAt(trace, event, 'state') as SessionState
       this.sessions[field('broker')].update(
         at,
         state === 'refused' ? { isRefused: true } : { state, since: at, isRefused: false },

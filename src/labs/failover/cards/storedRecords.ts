@@ -4,7 +4,7 @@
 // present leader lacks it. With acks=0, a record is complete before it reaches a log, so none counts as lost.
 
 import { sum } from '../../../base/core/sum.ts'
-import { fieldOf, hasKind, rowsOfKind, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, fieldOf, hasKind, subjectAt, timeOf } from '../../../base/core/trace/trace.ts'
 import { History } from '../../../drawing/cluster/history.ts'
 import { APPENDED, CALLBACK } from '../../../simulation/client/trace/producerEvents.ts'
 import { HIGH_WATERMARK, ROLE } from '../../../simulation/cluster/trace/events.ts'
@@ -49,10 +49,10 @@ export class StoredRecords {
     this.logs = assignments.map((_, partition) => indexLogs(trace, partition, sizes))
     this.leaders = assignments.map(([broker]) => ({ broker, epoch: 1, firstOwnOffset: 0, batches: new Set() }))
     this.acknowledged = assignments.map(() => [])
-    for (const row of rowsOfKind(trace, CALLBACK, APPENDED, ROLE))
-      if (hasKind(trace, row, CALLBACK)) this.complete(records[fieldOf(trace, row, 'record')], timeOfRow(trace, row))
-      else this.readBroker(row)
-    if (group) for (const row of rowsOfKind(trace, HIGH_WATERMARK)) this.readBroker(row)
+    for (const event of eventsOfKind(trace, CALLBACK, APPENDED, ROLE))
+      if (hasKind(trace, event, CALLBACK)) this.complete(records[fieldOf(trace, event, 'record')], timeOf(trace, event))
+      else this.readBroker(event)
+    if (group) for (const event of eventsOfKind(trace, HIGH_WATERMARK)) this.readBroker(event)
   }
 
   private complete(record: ProducedRecord, at: number): void {
@@ -62,15 +62,15 @@ export class StoredRecords {
     if (!this.leaders[partition].batches.has(batch)) this.lost[partition].set(at, this.lost[partition].latest + count)
   }
 
-  private readBroker(row: number): void {
+  private readBroker(event: EventIndex): void {
     const { trace } = this.run
-    const field = (name: string): number => fieldOf(trace, row, name)
-    const [at, partition, broker] = [timeOfRow(trace, row), field('partition'), subjectAt(trace, row).host ?? 0]
+    const field = (name: string): number => fieldOf(trace, event, name)
+    const [at, partition, broker] = [timeOf(trace, event), field('partition'), subjectAt(trace, event).host ?? 0]
     const leader = this.leaders.at(partition)
     if (!leader) return
-    if (hasKind(trace, row, HIGH_WATERMARK))
+    if (hasKind(trace, event, HIGH_WATERMARK))
       this.committed[partition].set(at, truncated(this.logs[partition](broker, at), field('offset'))?.end ?? 0)
-    else if (hasKind(trace, row, ROLE)) {
+    else if (hasKind(trace, event, ROLE)) {
       if (field('leader') === broker && field('epoch') > leader.epoch) this.lead(partition, broker, field('epoch'), at)
     } else if (broker === leader.broker && field('offset') >= leader.firstOwnOffset) {
       const [batch, duplicates] = [field('batch'), this.duplicates[partition]]

@@ -27,8 +27,8 @@ import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../scenario/placement.ts'
 import { membersOf } from '../scenario/zones.ts'
 
-export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?: number): GroupedInput {
-  const input = compile(scenario, variant, rowLimit)
+export function compileWithGroup(scenario: Scenario, variant: number, eventLimit?: number): GroupedInput {
+  const input = compile(scenario, variant, eventLimit)
   const { workload, scale, seed, latency } = input
   const { partitions, recordEvery, timePerRecord, consumers, coordinator } = workload
   const spec = variantOf(scenario, variant)
@@ -53,7 +53,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
     world: {
       seed,
       until,
-      rowLimit: input.world.rowLimit,
+      eventLimit: input.world.eventLimit,
       latency,
       partitions,
       recordEvery,

@@ -31,14 +31,14 @@ export function findCauses(trace: Trace, event: EventIndex, scenario: Scenario, 
   if (!outage) return directChain
 
   // Event 0 is the start of the run, which explains nothing.
-  const outageLinks = explainOutage(trace, run, outage).filter((link) => link.row > 0 && link.row < event)
+  const outageLinks = explainOutage(trace, run, outage).filter((link) => link.event > 0 && link.event < event)
   if (outageLinks.length === 0) return directChain
 
   const [acknowledgment, ...directCauses] = directChain
   // The links are sorted with the newest first, so the last fault among them is the earliest.
-  const earliestFault = outageLinks.findLast((link) => hasKind(trace, link.row, FAULT))
+  const earliestFault = outageLinks.findLast((link) => hasKind(trace, link.event, FAULT))
   const origin = earliestFault ?? directCauses[directCauses.length - 1]
-  const middleLinks = outageLinks.filter((link) => link.row !== origin.row)
+  const middleLinks = outageLinks.filter((link) => link.event !== origin.event)
   return [acknowledgment, ...middleLinks.slice(0, MAX_MIDDLE_LINKS), origin]
 }
 
@@ -53,9 +53,9 @@ function followCauses(trace: Trace, event: EventIndex): CauseLink[] {
 function explainOutage(trace: Trace, run: FailoverRun, outage: Outage): CauseLink[] {
   const linkByEvent = new Map<EventIndex, CauseLink>()
   for (const part of run.partsOf(outage)) {
-    for (const link of explainOutagePart(trace, part, run.usualWait)) linkByEvent.set(link.row, link)
+    for (const link of explainOutagePart(trace, part, run.usualWait)) linkByEvent.set(link.event, link)
   }
-  return [...linkByEvent.values()].sort((a, b) => b.row - a.row)
+  return [...linkByEvent.values()].sort((a, b) => b.event - a.event)
 }
 
 /**
@@ -63,7 +63,7 @@ function explainOutage(trace: Trace, run: FailoverRun, outage: Outage): CauseLin
  * last request, or a backoff within the usual wait for an acknowledgment.
  */
 function explainOutagePart(trace: Trace, part: OutagePart, usualWaitMs: number): CauseLink[] {
-  const { kind, startRow: startEvent, endRow: endEvent } = part
+  const { kind, startEvent: startEvent, endEvent: endEvent } = part
   if (endEvent === NO_EVENT || kind === 'request') return []
   const isShortBackoff = kind === 'backoff' && lengthOf(part) <= usualWaitMs
   if (isShortBackoff) return []
@@ -79,6 +79,6 @@ function explainOutagePart(trace: Trace, part: OutagePart, usualWaitMs: number):
 }
 
 /** Returns whether a link is a fault, or the poll in which the producer has looked and noticed a timeout. */
-function isPollOrFault(trace: Trace, { link: relation, row: event }: CauseLink): boolean {
+function isPollOrFault(trace: Trace, { link: relation, event: event }: CauseLink): boolean {
   return relation === 'looked' || hasKind(trace, event, FAULT)
 }

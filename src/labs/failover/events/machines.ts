@@ -3,7 +3,7 @@
 import { addStep, type Diagram, type Machine, type MachineStep } from '../../../analysis/results/machine.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
-import { fieldOf, rowsOfKind, ruleOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, ruleOf, type Trace, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { connectionMachines } from '../../shared/client/events/machines.ts'
 import { groupMachines } from '../../shared/group/events/machines.ts'
@@ -25,7 +25,7 @@ const zooKeeperDiagram: Diagram = {
   'not registered': { registered: 'new session' },
 }
 
-/** By the state of a SESSION row. */
+/** By the state of a SESSION event. */
 const states: { readonly [state: string]: readonly [kraft: string, zooKeeper: string, tone: Tone] | undefined } = {
   registered: ['registered', 'registered', 'changing'],
   unfenced: ['unfenced', 'registered', 'healthy'],
@@ -35,18 +35,18 @@ const states: { readonly [state: string]: readonly [kraft: string, zooKeeper: st
 
 function registrations(trace: Trace, isKRaft: boolean): Machine[] {
   const diagram = isKRaft ? kraftDiagram : zooKeeperDiagram
-  const rows = groupBy(rowsOfKind(trace, SESSION), (row) => fieldOf(trace, row, 'broker'))
+  const events = groupBy(eventsOfKind(trace, SESSION), (event) => fieldOf(trace, event, 'broker'))
   return trace.subjects.flatMap(({ kind, name, host }, subject) => {
     if (kind !== 'broker' || host === undefined) return []
-    const steps: MachineStep[] = [{ at: 0, row: -1, state: isKRaft ? 'unfenced' : 'registered', tone: 'healthy' }]
-    for (const row of rows.get(host) ?? []) {
-      const names = states[wordAt(trace, row, 'state')]
+    const steps: MachineStep[] = [{ at: 0, event: -1, state: isKRaft ? 'unfenced' : 'registered', tone: 'healthy' }]
+    for (const event of events.get(host) ?? []) {
+      const names = states[wordAt(trace, event, 'state')]
       const from = steps[steps.length - 1].state
       if (!names || names[isKRaft ? 0 : 1] === from) continue
       const state = names[isKRaft ? 0 : 1]
-      const isFailure = ruleOf(trace, row).owner === 'setting'
+      const isFailure = ruleOf(trace, event).owner === 'setting'
       const label = isFailure ? TIMEOUT : diagram[from][state]
-      addStep(steps, diagram, { at: timeOfRow(trace, row), row, state, tone: names[2], label, isFailure })
+      addStep(steps, diagram, { at: timeOf(trace, event), event, state, tone: names[2], label, isFailure })
     }
     return {
       title: name,

@@ -3,7 +3,15 @@
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasRule,
+  kindOf,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import {
   COORDINATOR_MOVED,
   REMOVED_BY_REPLACED,
@@ -30,12 +38,12 @@ const REJECTION_ENDS: LabMilestone = {
 const rejectionsIn = memoize((trace: Trace): ReadonlyMap<number, LabMilestone> => {
   const milestones = new Map<number, LabMilestone>()
   const rejecting = new Set<number>()
-  for (const row of rowsOfKind(trace, kind.WRITES)) {
-    const [partition, event] = [fieldOf(trace, row, 'partition'), eventBehindWrites(trace, row)]
+  for (const eventIndex of eventsOfKind(trace, kind.WRITES)) {
+    const [partition, event] = [fieldOf(trace, eventIndex, 'partition'), eventBehindWrites(trace, eventIndex)]
     const wasRejecting = rejecting.delete(partition)
-    if (wasRejecting && hasRule(trace, event, rule.FOLLOWER_JOINS) && wordAt(trace, row, 'state') === 'writable')
+    if (wasRejecting && hasRule(trace, event, rule.FOLLOWER_JOINS) && wordAt(trace, eventIndex, 'state') === 'writable')
       milestones.set(event, REJECTION_ENDS)
-    if (wordAt(trace, row, 'state') !== 'too few replicas') continue
+    if (wordAt(trace, eventIndex, 'state') !== 'too few replicas') continue
     rejecting.add(partition)
     // A removal for lagging is told as the expiry of its timer.
     if (!hasRule(trace, event, rule.FOLLOWER_LAGS)) milestones.set(event, REJECTION_STARTS)
@@ -43,15 +51,15 @@ const rejectionsIn = memoize((trace: Trace): ReadonlyMap<number, LabMilestone> =
   return milestones
 })
 
-export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
-  const has = (why: number): boolean => hasRule(trace, row, why)
-  const broker = (field: string): string => brokerName(trace, fieldOf(trace, row, field))
-  const rejection = rejectionsIn(trace).get(row)
+export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  const has = (why: number): boolean => hasRule(trace, event, why)
+  const broker = (field: string): string => brokerName(trace, fieldOf(trace, event, field))
+  const rejection = rejectionsIn(trace).get(event)
   if (rejection) return rejection
-  switch (kindOf(trace, row)) {
+  switch (kindOf(trace, event)) {
     case kind.SESSION:
       // The start of the shutdown and the new leader already tell this.
-      if (wordAt(trace, row, 'state') === 'stopping') return undefined
+      if (wordAt(trace, event, 'state') === 'stopping') return undefined
       if (has(rule.SESSION_EXPIRED))
         return { role: 'expiry', effect: `the controller fences ${broker('broker')} (treats it as failed)` }
       return has(rule.ZOOKEEPER_SESSION_EXPIRED)
@@ -59,33 +67,33 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         : { role: 'change' }
     case kind.PARTITION: {
       // COORDINATOR_MOVED tells the election in the offsets partition.
-      const isOfTopic = trace.subjects.some(({ partition }) => partition === fieldOf(trace, row, 'partition'))
+      const isOfTopic = trace.subjects.some(({ partition }) => partition === fieldOf(trace, event, 'partition'))
       if (has(rule.NO_CANDIDATE)) return { role: 'harm' }
       if (has(rule.FOLLOWER_LAGS)) {
         const followers = formatList(
-          kind.fromBits(fieldOf(trace, row, 'changed')).map((each) => brokerName(trace, each)),
+          kind.fromBits(fieldOf(trace, event, 'changed')).map((each) => brokerName(trace, each)),
         )
         return {
           role: 'expiry',
-          effect: `the leader removes ${followers} from the in-sync replicas of ${partitionAt(trace, row)} at its next check`,
+          effect: `the leader removes ${followers} from the in-sync replicas of ${partitionAt(trace, event)} at its next check`,
         }
       }
-      if (!isElection(trace, row)) return { role: 'change' }
-      const text = `${capitalize(broker('leader'))} becomes the leader of ${partitionAt(trace, row)}.`
+      if (!isElection(trace, event)) return { role: 'change' }
+      const text = `${capitalize(broker('leader'))} becomes the leader of ${partitionAt(trace, event)}.`
       return { role: isOfTopic ? 'election' : 'change', ...(has(rule.CLEAN_ELECTION) && { text }) }
     }
     case kind.QUORUM:
       if (has(rule.CONTROLLER_ELECTED)) return { role: 'election', effect: 'another controller becomes active' }
-      return { role: lacksMajority(trace, row) ? 'harm' : 'change' }
+      return { role: lacksMajority(trace, event) ? 'harm' : 'change' }
     case kind.PROCESS:
       if (has(rule.REGISTRATION_TIMEOUT) || has(rule.SHUTDOWN_TIMEOUT)) return { role: 'expiry' }
-      return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, row, 'state'))
+      return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, event, 'state'))
         ? { role: 'change' }
         : undefined
     case kind.LOCKED:
       return {
         role: 'expiry',
-        effect: `at its next check, the leader blocks ${partitionAt(trace, row)} until ZooKeeper answers`,
+        effect: `at its next check, the leader blocks ${partitionAt(trace, event)} until ZooKeeper answers`,
       }
     case kind.UNLOCKED:
     case kind.HEARTBEAT_WAITS:
@@ -95,7 +103,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
     case kind.TRUNCATED:
       return { role: 'harm' }
     case WAIT_EXPIRED: {
-      const action = wordAt(trace, row, 'api') === 'setup' ? 'stops connecting to' : 'disconnects from'
+      const action = wordAt(trace, event, 'api') === 'setup' ? 'stops connecting to' : 'disconnects from'
       return { role: 'expiry', effect: `the consumer ${action} ${broker('broker')}` }
     }
     case COORDINATOR_MOVED:
@@ -103,6 +111,6 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
     case REMOVED_BY_REPLACED:
       return { role: 'change' }
     default:
-      return clientMilestoneOf(trace, row) ?? groupMilestoneOf(trace, row)
+      return clientMilestoneOf(trace, event) ?? groupMilestoneOf(trace, event)
   }
 }

@@ -5,13 +5,14 @@ import { capitalize, formatCount, formatList } from '../../../base/core/text/gra
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
   restFieldsOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/cluster/trace/events.ts'
@@ -20,10 +21,10 @@ import { requestSentence } from '../../shared/client/events/requests/sentences.t
 import { isControllerFault } from '../scenario/zones.ts'
 import { brokerName, isElection, isFencedWhileHealthy, lacksMajority } from '../trace/rows.ts'
 
-/** A row with its readers. `who` is its subject, capitalized. */
+/** An event with its readers. `who` is its subject, capitalized. */
 type Event = {
   readonly trace: Trace
-  readonly row: number
+  readonly event: EventIndex
   readonly who: string
   field(name: string): number
   has(why: number): boolean
@@ -32,23 +33,23 @@ type Event = {
   brokers(name: string): string
 }
 
-export function sentence(trace: Trace, row: number): string {
-  const field = (name: string): number => fieldOf(trace, row, name)
-  const own = describers.get(kindOf(trace, row))?.({
+export function sentence(trace: Trace, event: EventIndex): string {
+  const field = (name: string): number => fieldOf(trace, event, name)
+  const own = describers.get(kindOf(trace, event))?.({
     trace,
-    row,
-    who: capitalize(subjectAt(trace, row).name),
+    event,
+    who: capitalize(subjectAt(trace, event).name),
     field,
-    has: (why) => hasRule(trace, row, why),
+    has: (why) => hasRule(trace, event, why),
     broker: (name) => brokerName(trace, field(name)),
     brokers: (name) => formatList(kind.fromBits(field(name)).map((each) => brokerName(trace, each))) || 'empty',
   })
-  return own ?? requestSentence(trace, row)
+  return own ?? requestSentence(trace, event)
 }
 
 /** The offsets partition has the number after those of the topic. */
-export const partitionAt = (trace: Trace, row: number): string =>
-  trace.subjects.find(({ partition }) => partition === fieldOf(trace, row, 'partition'))?.name ??
+export const partitionAt = (trace: Trace, event: EventIndex): string =>
+  trace.subjects.find(({ partition }) => partition === fieldOf(trace, event, 'partition'))?.name ??
   'the offsets partition'
 
 const faultTexts: { readonly [what: string]: readonly [start: string, end?: string] | undefined } = {
@@ -61,16 +62,16 @@ const faultTexts: { readonly [what: string]: readonly [start: string, end?: stri
   'cut controller': ['is offline.', 'is back online.'],
 }
 
-function describeFault({ trace, row, who }: Event): string | undefined {
-  const what = wordAt(trace, row, 'what')
+function describeFault({ trace, event, who }: Event): string | undefined {
+  const what = wordAt(trace, event, 'what')
   if (what === 'rolling restart') return 'A rolling restart begins.'
   const subject = isControllerFault({ kind: what }) ? 'A controller' : who
-  const text = faultTexts[what]?.[kindOf(trace, row) === FAULT ? 0 : 1]
+  const text = faultTexts[what]?.[kindOf(trace, event) === FAULT ? 0 : 1]
   return text && `${subject} ${text}`
 }
 
-function describeProcess({ trace, row, who, has }: Event): string {
-  const state = wordAt(trace, row, 'state')
+function describeProcess({ trace, event, who, has }: Event): string {
+  const state = wordAt(trace, event, 'state')
   if (state === 'starting') return `${who} starts.`
   if (state === 'running') return `${who} accepts clients again.`
   if (state === 'stopping') return `${who} begins a controlled shutdown.`
@@ -78,20 +79,20 @@ function describeProcess({ trace, row, who, has }: Event): string {
   if (has(rule.SHUTDOWN_TIMEOUT)) return `${who} exits, because no controller has approved its shutdown in time.`
   return has(rule.OLD_NODE)
     ? `${who} exits, because its previous process is still registered in ZooKeeper.`
-    : `The process of ${subjectAt(trace, row).name} ends.`
+    : `The process of ${subjectAt(trace, event).name} ends.`
 }
 
-function describeSession({ trace, row, has, ...event }: Event): string {
+function describeSession({ trace, event: eventIndex, has, ...event }: Event): string {
   const broker = event.broker('broker')
-  const contact = armedByOf(trace, row)
-  if (isFencedWhileHealthy(trace, row))
+  const contact = armedByOf(trace, eventIndex)
+  if (isFencedWhileHealthy(trace, eventIndex))
     return `The controller fences ${broker} although it is healthy, because its heartbeat has not arrived.`
   if (has(rule.SESSION_EXPIRED) && contact >= 0 && kindOf(trace, contact) === kind.QUORUM)
     return `The new controller fences ${broker}, one full session timeout after the election.`
   if (has(rule.RENEWED_SESSION))
     return capitalize(`${broker} cannot register, because the new controller has started its old session again.`)
   const since =
-    contact < 0 ? '' : `, ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, contact))} after its last`
+    contact < 0 ? '' : `, ${formatDuration(timeOf(trace, eventIndex) - timeOf(trace, contact))} after its last`
   if (has(rule.SESSION_EXPIRED)) return `The controller fences ${broker}${since && `${since} heartbeat`}.`
   if (has(rule.ZOOKEEPER_SESSION_EXPIRED)) return `The ZooKeeper session of ${broker} ends${since && `${since} ping`}.`
   const texts: { readonly [state in kind.SessionState]: string } = {
@@ -101,14 +102,14 @@ function describeSession({ trace, row, has, ...event }: Event): string {
     stopping: `the controller prepares the shutdown of ${broker}.`,
     fenced: `the controlled shutdown of ${broker} is complete.`,
   }
-  return capitalize(texts[wordAt(trace, row, 'state') as kind.SessionState])
+  return capitalize(texts[wordAt(trace, eventIndex, 'state') as kind.SessionState])
 }
 
-function describePartition({ trace, row, field, has, broker, brokers }: Event): string {
-  const partition = partitionAt(trace, row)
+function describePartition({ trace, event, field, has, broker, brokers }: Event): string {
+  const partition = partitionAt(trace, event)
   const sets = `The ISR is ${brokers('isr')}.${field('elr') === 0 ? '' : ` The ELR is ${brokers('elr')}.`}`
   const although = has(rule.CLEAN_ELECTION) ? '' : ', although it is not in the ISR'
-  if (isElection(trace, row))
+  if (isElection(trace, event))
     return `The controller makes ${broker('leader')} the leader of ${partition}${although}. ${sets}`
   if (has(rule.NO_CANDIDATE)) return `None of the available replicas is allowed to lead ${partition}. ${sets}`
   if (has(rule.FOLLOWER_JOINS)) return `The leader of ${partition} adds ${brokers('changed')} to the ISR. ${sets}`
@@ -118,17 +119,17 @@ function describePartition({ trace, row, field, has, broker, brokers }: Event): 
   return `The controller removes ${brokers('changed')} from the ISR of ${partition}. ${sets}`
 }
 
-function describeRole({ trace, row, who, field, broker, brokers }: Event): string {
-  const partition = partitionAt(trace, row)
+function describeRole({ trace, event, who, field, broker, brokers }: Event): string {
+  const partition = partitionAt(trace, event)
   if (field('leader') === kind.NO_LEADER) return `${who} learns that ${partition} has no leader.`
-  if (field('leader') === subjectAt(trace, row).host)
+  if (field('leader') === subjectAt(trace, event).host)
     return `${who} leads ${partition}, with ${brokers('isr')} in the ISR.`
   return `${who} follows ${broker('leader')} for ${partition}.`
 }
 
-/** What follows the name of a partition, for a row with its `state` and `broker`. */
-export function writeStateText(trace: Trace, row: number): string {
-  const broker = (name: string): string => brokerName(trace, fieldOf(trace, row, name))
+/** What follows the name of a partition, for an event with its `state` and `broker`. */
+export function writeStateText(trace: Trace, event: EventIndex): string {
+  const broker = (name: string): string => brokerName(trace, fieldOf(trace, event, name))
   const texts: { readonly [state in kind.WriteState]: string } = {
     writable: 'can acknowledge writes',
     'leader failed': `is still assigned to ${broker('broker')}, which is not working`,
@@ -140,15 +141,15 @@ export function writeStateText(trace: Trace, row: number): string {
     'follower backs off': `waits for ${broker('broker')}, which pauses after a failed fetch`,
     'high watermark stuck': 'does not confirm its waiting records until another write arrives',
   }
-  return texts[wordAt(trace, row, 'state') as kind.WriteState]
+  return texts[wordAt(trace, event, 'state') as kind.WriteState]
 }
 
-function describeQuorum({ trace, row, field, has }: Event): string {
+function describeQuorum({ trace, event, field, has }: Event): string {
   const name = `Controller ${field('active') + 1}`
   if (has(rule.CONTROLLER_ELECTED)) return `${name} becomes active, and restarts the session timeout of every broker.`
   if (field('active') !== kind.NO_LEADER)
     return `${name} stays active, because the controllers recover before they elect another one.`
-  if (lacksMajority(trace, row))
+  if (lacksMajority(trace, event))
     return `With ${field('running')} of ${formatCount(field('voters'), 'controller')}, there is no majority.`
   return 'No controller is active, so an election is needed.'
 }
@@ -161,7 +162,7 @@ const describers = new Map<number, (event: Event) => string | undefined>([
   [kind.PARTITION, describePartition],
   [kind.QUORUM, describeQuorum],
   [kind.ROLE, describeRole],
-  [kind.WRITES, ({ trace, row, field }) => `Partition ${field('partition')} ${writeStateText(trace, row)}.`],
+  [kind.WRITES, ({ trace, event, field }) => `Partition ${field('partition')} ${writeStateText(trace, event)}.`],
   [kind.HEARTBEAT, ({ who, field }) => `${who} renews its session until ${formatDuration(field('expiresAt'))}.`],
   [
     kind.HEARTBEAT_WAITS,
@@ -173,27 +174,27 @@ const describers = new Map<number, (event: Event) => string | undefined>([
   [kind.HEARTBEAT_EXPIRED, ({ who }) => `${who}’s heartbeat times out.`],
   [
     kind.LOCKED,
-    ({ trace, row, who, brokers }) =>
-      `${who} tries to remove ${brokers('lagging')} from the ISR, and blocks ${partitionAt(trace, row)} until ZooKeeper answers.`,
+    ({ trace, event, who, brokers }) =>
+      `${who} tries to remove ${brokers('lagging')} from the ISR, and blocks ${partitionAt(trace, event)} until ZooKeeper answers.`,
   ],
   [
     kind.UNLOCKED,
-    ({ trace, row, who }) =>
-      `${who} reaches ZooKeeper again, and handles the requests that wait for ${partitionAt(trace, row)}.`,
+    ({ trace, event, who }) =>
+      `${who} reaches ZooKeeper again, and handles the requests that wait for ${partitionAt(trace, event)}.`,
   ],
   [
     kind.COPIED,
-    ({ trace, row, who, field, broker }) =>
-      `${who} has fetched ${formatCount(field('logEnd'), 'batch', 'batches')} of ${partitionAt(trace, row)} from ${broker('leader')}.`,
+    ({ trace, event, who, field, broker }) =>
+      `${who} has fetched ${formatCount(field('logEnd'), 'batch', 'batches')} of ${partitionAt(trace, event)} from ${broker('leader')}.`,
   ],
   [
     kind.HIGH_WATERMARK,
-    ({ trace, row, field }) =>
-      `The whole ISR has the first ${formatCount(field('offset'), 'batch', 'batches')} of ${partitionAt(trace, row)}.`,
+    ({ trace, event, field }) =>
+      `The whole ISR has the first ${formatCount(field('offset'), 'batch', 'batches')} of ${partitionAt(trace, event)}.`,
   ],
   [
     kind.TRUNCATED,
-    ({ trace, row, who }) =>
-      `${who} removes ${formatCount(restFieldsOf(trace, row).length, 'batch', 'batches')} from ${partitionAt(trace, row)}, to match the leader’s log.`,
+    ({ trace, event, who }) =>
+      `${who} removes ${formatCount(restFieldsOf(trace, event).length, 'batch', 'batches')} from ${partitionAt(trace, event)}, to match the leader’s log.`,
   ],
 ])

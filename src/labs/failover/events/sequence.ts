@@ -10,7 +10,7 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../simulation/client/trace/events.ts'
@@ -37,23 +37,23 @@ export function sequence(trace: Trace): Sequence {
   const [client, controller] = [subject('client'), subject('controller')]
   const messages: SequenceMessage[] = []
   const notes: SequenceNote[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    const broker = (): number => subject('broker', subjectAt(trace, row).host)
+  for (let event = 0; event < trace.eventCount; event++) {
+    const what = kindOf(trace, event)
+    const broker = (): number => subject('broker', subjectAt(trace, event).host)
     const add = (from: number, to: number, api: string, rest: Partial<SequenceMessage>): number =>
-      messages.push({ at: timeOfRow(trace, row), row, from, to, api, kind: 'request', ...rest })
+      messages.push({ at: timeOf(trace, event), event, from, to, api, kind: 'request', ...rest })
     if (what === SEND || what === RECEIVE) {
-      const api = apiLabel(wordAt(trace, row, 'api'))
+      const api = apiLabel(wordAt(trace, event, 'api'))
       const isRoutine = api === 'Produce'
-      if (what === SEND) add(client, broker(), api, { endsAt: fieldOf(trace, row, 'arrivesAt'), isRoutine })
+      if (what === SEND) add(client, broker(), api, { endsAt: fieldOf(trace, event, 'arrivesAt'), isRoutine })
       else add(broker(), client, api, { kind: 'response', isRoutine })
     } else if (what === kind.HEARTBEAT) add(broker(), controller, 'heartbeat', { isRoutine: true })
     else if (what === kind.COPIED)
-      add(subject('broker', fieldOf(trace, row, 'leader')), broker(), 'records', { kind: 'notice', isRoutine: true })
-    else if (what === kind.ROLE && hasKind(trace, causeOf(trace, row), kind.PARTITION))
+      add(subject('broker', fieldOf(trace, event, 'leader')), broker(), 'records', { kind: 'notice', isRoutine: true })
+    else if (what === kind.ROLE && hasKind(trace, causeOf(trace, event), kind.PARTITION))
       add(controller, broker(), 'new metadata', { kind: 'notice' })
-    else if (what === CLOSE || what === DROPPED) notes.push({ row, over: client })
-    else if (NOTED_KINDS.has(what)) notes.push({ row, over: subjectOf(trace, row) })
+    else if (what === CLOSE || what === DROPPED) notes.push({ event, over: client })
+    else if (NOTED_KINDS.has(what)) notes.push({ event, over: subjectOf(trace, event) })
   }
   return {
     messages,

@@ -5,7 +5,7 @@ import type { WaitTimer } from '../../../analysis/results/waits/wait.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { timerOfRule } from '../../../base/core/timers.ts'
-import { hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasKind, hasRule, ruleOf, timeOf } from '../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -57,8 +57,8 @@ function aboutTimer(
   part: ConsumerPart,
   timer: WaitTimer,
 ): Omit<Reason, 'text' | 'suspects'> {
-  // librdkafka has several timers with one key. The rule of the part's first row tells them apart.
-  const rule = { ...ruleOf(trace, part.startRow), setting: timer.key }
+  // librdkafka has several timers with one key. The rule of the part's first event tells them apart.
+  const rule = { ...ruleOf(trace, part.startEvent), setting: timer.key }
   const declared = timerOfRule(failoverTimers(scenario)[0], rule)
   const timers = declared ? [declared.id] : []
   return hasExpired(timer) ? { timers, endedBy: timer.key, about: [] } : { timers, about: ['faults'] }
@@ -138,8 +138,8 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
       text: `${capitalize(consumer)} has stopped working, but it is still a member, because ${session} has not passed. So no other consumer takes over.`,
       ...tested,
     }
-  const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
-    (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
+  const isRenewed = eventsOfKind(trace, COORDINATOR_MOVED).some(
+    (event) => timeOf(trace, event) + input.workload.loadTime === timer.armedAt,
   )
   if (isRenewed)
     return {
@@ -185,8 +185,8 @@ function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): Reas
 function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
   const { from, to } = part
   const { world } = input.group
-  const isDelayed = rowsOfKind(trace, STATE).some(
-    (row) => hasRule(trace, row, INITIAL_DELAY) && from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= to,
+  const isDelayed = eventsOfKind(trace, STATE).some(
+    (event) => hasRule(trace, event, INITIAL_DELAY) && from <= timeOf(trace, event) && timeOf(trace, event) <= to,
   )
   if (isDelayed)
     return {
@@ -203,7 +203,7 @@ function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): Reas
 }
 
 function consumerProcessesBatch({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
-  const missesPoll = part.endRow < 0 || hasKind(trace, part.endRow, POLL_TIMEOUT)
+  const missesPoll = part.endEvent < 0 || hasKind(trace, part.endEvent, POLL_TIMEOUT)
   return {
     text: `${capitalize(consumerName(trace, part.consumer))} processes a batch for ${formatLength(part)}, and does not poll for new records in that time.`,
     suspects: suspectsOf(missesPoll ? 'poll timeout' : 'batch', input.group.world),

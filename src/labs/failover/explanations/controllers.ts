@@ -4,7 +4,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import type { Range } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { RENEWED_SESSION } from '../../../simulation/cluster/trace/rules.ts'
@@ -30,9 +30,9 @@ export function controllersHoldElection({ part, nameOf }: PartFacts): WrittenExp
 
 /** A replica cannot register, because a new controller has renewed its fenced session. */
 export function oldSessionIsRenewed({ trace, part, setting, timersOf }: PartFacts): Reason | undefined {
-  const refusal = rowsOfKind(trace, SESSION).find(
-    (row) =>
-      hasRule(trace, row, RENEWED_SESSION) && part.from <= timeOfRow(trace, row) && timeOfRow(trace, row) < part.to,
+  const refusal = eventsOfKind(trace, SESSION).find(
+    (event) =>
+      hasRule(trace, event, RENEWED_SESSION) && part.from <= timeOf(trace, event) && timeOf(trace, event) < part.to,
   )
   if (refusal === undefined) return undefined
   const broker = brokerName(trace, fieldOf(trace, refusal, 'broker'))
@@ -46,8 +46,8 @@ export function oldSessionIsRenewed({ trace, part, setting, timersOf }: PartFact
 /** A healthy broker is fenced in this time, because its heartbeat does not reach the active controller. */
 export function heartbeatWaitsForController(facts: Facts, { from, to }: Range): Reason | undefined {
   const { trace, input, setting } = facts
-  const fenced = rowsOfKind(trace, SESSION).find(
-    (row) => from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= to && isFencedWhileHealthy(trace, row),
+  const fenced = eventsOfKind(trace, SESSION).find(
+    (event) => from <= timeOf(trace, event) && timeOf(trace, event) <= to && isFencedWhileHealthy(trace, event),
   )
   if (fenced === undefined) return undefined
   const { length, decidedBy } = input.heartbeatTimeout
@@ -76,7 +76,7 @@ export function sessionIsShorterThanHeartbeat(facts: Facts): WrittenExplanation 
   const { trace, input, setting, timersOf } = facts
   const { sessionTimeout, heartbeatInterval } = input.config
   if (sessionTimeout >= heartbeatInterval) return undefined
-  const expiries = rowsOfKind(trace, SESSION).filter((row) => isSessionExpiry(trace, row))
+  const expiries = eventsOfKind(trace, SESSION).filter((event) => isSessionExpiry(trace, event))
   // Each broker can have one expiry because of a fault.
   if (expiries.length <= input.brokers.length) return undefined
   return {

@@ -5,11 +5,12 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
-  rowsOfKind,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -40,26 +41,26 @@ export const failedFollowerEntries: readonly ExplanationEntry<PartFacts>[] = [
 
 /** Returns whether the part ends because the session of its broker expires. */
 export function endsWithSession({ trace, part }: Pick<PartFacts, 'trace' | 'part'>): boolean {
-  if (!hasKind(trace, part.endRow, PARTITION) || timeOfRow(trace, part.endRow) > part.to) return false
-  return isSessionExpiry(trace, causeOf(trace, part.endRow))
+  if (!hasKind(trace, part.endEvent, PARTITION) || timeOf(trace, part.endEvent) > part.to) return false
+  return isSessionExpiry(trace, causeOf(trace, part.endEvent))
 }
 
 /** Returns whether the part ends because the leader removes a follower that lags. */
 export function endsWithLag({ trace, part, input }: PartFacts): boolean {
-  if (hasKind(trace, part.endRow, PARTITION)) return hasRule(trace, part.endRow, FOLLOWER_LAGS)
+  if (hasKind(trace, part.endEvent, PARTITION)) return hasRule(trace, part.endEvent, FOLLOWER_LAGS)
   // The last event of a consumer's part can differ from the change of the ISR.
-  return part.kind === 'follower failed' && part.endRow >= 0 && part.to - part.from >= input.config.lagTime
+  return part.kind === 'follower failed' && part.endEvent >= 0 && part.to - part.from >= input.config.lagTime
 }
 
 /** Returns whether the session that ends the part began with the election of a controller. */
 export function followsNewController({ trace, part }: PartFacts): boolean {
-  const sessionStart = armedByOf(trace, causeOf(trace, part.endRow))
+  const sessionStart = armedByOf(trace, causeOf(trace, part.endEvent))
   return sessionStart >= 0 && hasKind(trace, sessionStart, QUORUM)
 }
 
 /** Returns whether the part ends because its broker works again, while it still has its role. */
 function endsWithReturn({ trace, part, input }: PartFacts): boolean {
-  if (part.endRow < 0 || hasKind(trace, part.endRow, PARTITION)) return false
+  if (part.endEvent < 0 || hasKind(trace, part.endEvent, PARTITION)) return false
   return input.faults.some(({ broker, until }) => broker === part.broker && until === part.to)
 }
 
@@ -75,12 +76,12 @@ function newControllerRestartsSession(facts: PartFacts): WrittenExplanation | un
 
 function restartedLeaderIsRefused(facts: PartFacts): WrittenExplanation | undefined {
   const { trace, part, setting, sessionKey, timersOf } = facts
-  const isRefusal = (row: number): boolean =>
-    wordAt(trace, row, 'state') === 'refused' &&
-    fieldOf(trace, row, 'broker') === part.broker &&
-    part.from <= timeOfRow(trace, row) &&
-    row < part.endRow
-  if (!endsWithSession(facts) || !rowsOfKind(trace, SESSION).some(isRefusal)) return undefined
+  const isRefusal = (event: EventIndex): boolean =>
+    wordAt(trace, event, 'state') === 'refused' &&
+    fieldOf(trace, event, 'broker') === part.broker &&
+    part.from <= timeOf(trace, event) &&
+    event < part.endEvent
+  if (!endsWithSession(facts) || !eventsOfKind(trace, SESSION).some(isRefusal)) return undefined
   return {
     text: `${capitalize(brokerName(trace, part.broker))} starts again, but it cannot register while the session of its old process lasts. So the leader moves only when ${setting(sessionKey)} expires.`,
     timers: timersOf(sessionKey),
@@ -123,12 +124,12 @@ function leaderIsBackInTime(facts: PartFacts): WrittenExplanation | undefined {
   if (!endsWithReturn(facts)) return undefined
   const { trace, input, part, setting, sessionKey, nameOf, timersOf } = facts
   // A broker can be back too late for its next heartbeat to save the session.
-  const expiresAnyway = (row: number): boolean =>
-    isSessionExpiry(trace, row) &&
-    fieldOf(trace, row, 'broker') === part.broker &&
-    part.to <= timeOfRow(trace, row) &&
-    timeOfRow(trace, row) <= part.to + input.config.sessionTimeout
-  if (rowsOfKind(trace, SESSION).some(expiresAnyway)) return undefined
+  const expiresAnyway = (event: EventIndex): boolean =>
+    isSessionExpiry(trace, event) &&
+    fieldOf(trace, event, 'broker') === part.broker &&
+    part.to <= timeOf(trace, event) &&
+    timeOf(trace, event) <= part.to + input.config.sessionTimeout
+  if (eventsOfKind(trace, SESSION).some(expiresAnyway)) return undefined
   return {
     text: `${capitalize(nameOf(part.broker, part))} is back before its session expires (${setting(sessionKey)}). So it stays the leader, and its clients have to wait for it.`,
     timers: timersOf(sessionKey),

@@ -4,7 +4,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { causeOf, fieldOf, hasRule, rowsOfKind, ruleOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, fieldOf, hasRule, ruleOf, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
 import { QUEUE_FULL } from '../../../simulation/client/trace/producerRules.ts'
@@ -46,15 +46,15 @@ export function recordsFail(facts: Facts): Reason | undefined {
 
 /** Returns the outage of its partition in which a record fails. */
 export function outageOfFailure({ trace, outages }: FailoverRun, record: ProducedRecord): Outage | undefined {
-  const at = timeOfRow(trace, record.ended)
+  const at = timeOf(trace, record.ended)
   return outages.find((each) => each.partition === record.partition && each.from < at && at <= each.to)
 }
 
-/** Returns sentences about what holds up the records that fail by the same rule as the one at the row `first`. */
+/** Returns sentences about what holds up the records that fail by the same rule as the one at the event `first`. */
 function describeObstacles(facts: Facts, first: number): string[] {
   const { trace } = facts
-  const rows = new Set(facts.failed.filter((row) => ruleOf(trace, row) === ruleOf(trace, first)))
-  const failed = facts.records.filter(({ ended }) => rows.has(ended))
+  const events = new Set(facts.failed.filter((event) => ruleOf(trace, event) === ruleOf(trace, first)))
+  const failed = facts.records.filter(({ ended }) => events.has(ended))
   const obstacles = [...groupBy(failed, (record) => outageOfFailure(facts, record))].flatMap(([outage, records]) =>
     outage ? obstaclesIn(facts, outage, records) : [],
   )
@@ -79,7 +79,7 @@ function obstaclesIn(facts: Facts, outage: Outage, failed: readonly ProducedReco
     .map((part) => ({ part, text: describeObstacle(facts, part, outage.partition) ?? '' }))
     .filter(({ text }) => text !== '')
   const byLatest = groupBy(failed, ({ ended }) =>
-    described.findLast(({ part }) => part.from < timeOfRow(facts.trace, ended)),
+    described.findLast(({ part }) => part.from < timeOf(facts.trace, ended)),
   )
   return described
     .map((obstacle) => ({ ...obstacle, count: totalCountOf(byLatest.get(obstacle) ?? []) }))
@@ -117,8 +117,8 @@ function describeObstacle(facts: Facts, part: OutagePart, partition: number): st
 
 /** Returns whether the leader has rejected the last attempt of the record's batch for its sequence number. */
 function isOvertaken({ trace }: Facts, record: ProducedRecord | undefined): boolean {
-  const retry = rowsOfKind(trace, BATCH).findLast(
-    (row) => fieldOf(trace, row, 'batch') === record?.batch && wordAt(trace, row, 'to') === 'RETRYING',
+  const retry = eventsOfKind(trace, BATCH).findLast(
+    (event) => fieldOf(trace, event, 'batch') === record?.batch && wordAt(trace, event, 'to') === 'RETRYING',
   )
   return retry !== undefined && errorOf(trace, retry) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
 }

@@ -3,7 +3,15 @@
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { hasKind, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  hasKind,
+  hasRule,
+  subjectAt,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
 import { COORDINATOR_FOUND, COORDINATOR_MOVED } from '../../../simulation/cluster/trace/consumerEvents.ts'
@@ -24,12 +32,12 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   const { trace, input, setting } = facts
   const { world } = input.group
   const sinceCommit = measure === 'processedTwice' ? [nextOwnerRepeats(facts)] : []
-  const row = findFirstRemoval(facts)
-  if (row === undefined) return [...sinceCommit, ...restartReasonsOf(facts)]
-  if (hasKind(trace, row, POLL_TIMEOUT)) return [consumerMissesPoll(facts, row), ...sinceCommit]
+  const event = findFirstRemoval(facts)
+  if (event === undefined) return [...sinceCommit, ...restartReasonsOf(facts)]
+  if (hasKind(trace, event, POLL_TIMEOUT)) return [consumerMissesPoll(facts, event), ...sinceCommit]
 
-  const { name } = subjectAt(trace, row)
-  if (hasRule(trace, row, REBALANCE_TIMEOUT)) {
+  const { name } = subjectAt(trace, event)
+  if (hasRule(trace, event, REBALANCE_TIMEOUT)) {
     const missesRebalance: Reason = {
       text: `The coordinator removes ${name}, because that consumer does not respond to a rebalance within ${setting(keys.maxPollInterval)}.`,
       timers: ['rebalance'],
@@ -39,7 +47,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   }
   const sessionKey = keyInForce(keys.sessionTimeout, world)
   const [session, timers] = [setting(sessionKey), ['session']]
-  if (hasKind(trace, row, SESSION_LOST)) {
+  if (hasKind(trace, event, SESSION_LOST)) {
     const endsOwnSession: Reason = {
       text: `${capitalize(name)} gives up its partitions, because none of its heartbeats has succeeded for ${session}.`,
       timers,
@@ -49,7 +57,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
     return [endsOwnSession, ...sinceCommit]
   }
   const consumer = world.consumers.findIndex((_, each) => consumerName(trace, each) === name)
-  if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOfRow(trace, row))) {
+  if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOf(trace, event))) {
     const hasFailed: Reason = {
       text: `The coordinator removes ${name} after ${session} without a heartbeat.`,
       timers,
@@ -66,23 +74,25 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   return [isHealthy, ...sinceCommit]
 }
 
-/** Returns the first row at which a timeout ends the membership of a consumer. */
+/** Returns the first event at which a timeout ends the membership of a consumer. */
 function findFirstRemoval({ trace }: GroupFacts): number | undefined {
-  const isByTimeout = (row: number): boolean =>
-    !hasKind(trace, row, REMOVED) || hasRule(trace, row, SESSION_TIMEOUT) || hasRule(trace, row, REBALANCE_TIMEOUT)
-  return rowsOfKind(trace, POLL_TIMEOUT, SESSION_LOST, REMOVED).find(isByTimeout)
+  const isByTimeout = (event: EventIndex): boolean =>
+    !hasKind(trace, event, REMOVED) ||
+    hasRule(trace, event, SESSION_TIMEOUT) ||
+    hasRule(trace, event, REBALANCE_TIMEOUT)
+  return eventsOfKind(trace, POLL_TIMEOUT, SESSION_LOST, REMOVED).find(isByTimeout)
 }
 
 function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: GroupFacts): Reason | undefined {
-  const failures = rowsOfKind(trace, COMMIT_FAILED)
-  const hasTimedOut = failures.some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
+  const failures = eventsOfKind(trace, COMMIT_FAILED)
+  const hasTimedOut = failures.some((event) => wordAt(trace, event, 'error') === 'TimeoutException')
   if (hasTimedOut && !input.group.world.behavior.fetchesInBackground)
     return {
       text: `A commit fails, because no coordinator accepts it within ${setting(keys.apiTimeout)}.`,
       timers: ['commit'],
       suspects: [keys.apiTimeout, REQUEST_KEY, sessionKey, 'loadTime'],
     }
-  if (!failures.some((row) => hasRule(trace, row, COMMIT_RETRIES_USED))) return undefined
+  if (!failures.some((event) => hasRule(trace, event, COMMIT_RETRIES_USED))) return undefined
   return {
     text: 'A commit fails, because no coordinator accepts it before librdkafka has used up its retries.',
     suspects: [sessionKey, clusterKeys.offsetsMinIsr, 'loadTime'],
@@ -90,10 +100,10 @@ function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: Group
   }
 }
 
-/** `row` is the POLL_TIMEOUT. */
-export function consumerMissesPoll({ trace, input, setting }: GroupFacts, row: number): Reason {
+/** `event` is the POLL_TIMEOUT. */
+export function consumerMissesPoll({ trace, input, setting }: GroupFacts, event: EventIndex): Reason {
   return {
-    text: `${capitalize(subjectAt(trace, row).name)} does not poll within ${setting(keys.maxPollInterval)}, so it leaves the group.`,
+    text: `${capitalize(subjectAt(trace, event).name)} does not poll within ${setting(keys.maxPollInterval)}, so it leaves the group.`,
     timers: ['poll'],
     suspects: suspectsOf('poll timeout', input.group.world),
   }
@@ -160,9 +170,9 @@ export function consumersFindNewCoordinator({
   input,
   gaps,
 }: GroupFacts): WrittenExplanation | undefined {
-  const moved = rowsOfKind(trace, COORDINATOR_MOVED).at(0)
-  if (moved === undefined || gaps.length > 0 || rowsOfKind(trace, REMOVED, SESSION_LOST).length > 0) return undefined
-  if (!rowsOfKind(trace, COORDINATOR_FOUND).some((row) => row > moved)) return undefined
+  const moved = eventsOfKind(trace, COORDINATOR_MOVED).at(0)
+  if (moved === undefined || gaps.length > 0 || eventsOfKind(trace, REMOVED, SESSION_LOST).length > 0) return undefined
+  if (!eventsOfKind(trace, COORDINATOR_FOUND).some((event) => event > moved)) return undefined
   const session = setting(keyInForce(keys.sessionTimeout, input.group.world))
   return {
     text: `The consumers keep reading while their coordinator is replaced. They find the new coordinator within ${session}, so they stay in the group.`,

@@ -44,7 +44,7 @@ function nothingFails(facts: Facts): WrittenExplanation | undefined {
 function shutdownHandsOver(facts: Facts): WrittenExplanation | undefined {
   const handovers = handoversOf(facts)
   if (handovers.length === 0) return undefined
-  if (handovers.some((row) => isElection(facts.trace, row)))
+  if (handovers.some((event) => isElection(facts.trace, event)))
     return {
       text: 'A broker that shuts down tells the controller, which moves its partitions to another leader first. So nobody has to wait for a timeout.',
     }

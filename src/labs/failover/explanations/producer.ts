@@ -112,10 +112,10 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
   const broker = brokerName(trace, wait.broker)
   // Another broker can end the outage while the request to the old leader is still waiting.
   const endsInOutage = wait.to <= parts[parts.length - 1].to
-  const expires = endsInOutage && hasKind(trace, wait.endRow, CLOSE)
+  const expires = endsInOutage && hasKind(trace, wait.endEvent, CLOSE)
   const lateMs = latenessOf(trace, wait)
 
-  if (endsInOutage && wait.endRow >= 0 && lateMs > 0)
+  if (endsInOutage && wait.endEvent >= 0 && lateMs > 0)
     return { text: `The producer notices ${formatResultDuration(lateMs)} too late that ${timeout} has passed.`, timers }
   if (expires && hasOtherLeader(facts))
     return { text: `The producer turns to the new leader only when ${timeout} expires.`, timers, endedBy: key }
@@ -130,7 +130,7 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
 export function waitsForSessionAndRequest(facts: PartFacts): WrittenExplanation | undefined {
   const { trace, part, parts, setting, sessionKey, nameOf, timersOf } = facts
   const last = parts.findLast(({ wait }) => wait?.broker === part.broker)
-  if (!last?.wait || last.from < part.to || !hasKind(trace, last.endRow, CLOSE)) return undefined
+  if (!last?.wait || last.from < part.to || !hasKind(trace, last.endEvent, CLOSE)) return undefined
   const isNotable = last.to - part.to >= lengthOf(part) / 5
   if (!isNotable || last.wait.to > last.to) return undefined
   const { key } = timerOf(trace, last.wait)
@@ -154,7 +154,7 @@ export function connectionIsFull({ setting }: PartFacts): WrittenExplanation {
 }
 
 export function producerBacksOff({ part }: PartFacts): WrittenExplanation {
-  if (part.endRow < 0)
+  if (part.endEvent < 0)
     return { text: 'The leader is ready, but the producer backs off, because its attempts to write have failed.' }
   return {
     text: `The leader is ready, but the producer pauses between its attempts. It needs ${formatLength(part)} to find the leader and to send its records there.`,

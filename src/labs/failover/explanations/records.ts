@@ -2,7 +2,7 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasKind, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, hasKind, ruleOf, subjectAt, timeOf } from '../../../base/core/trace/trace.ts'
 import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client/trace/producerEvents.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -19,25 +19,25 @@ const IDEMPOTENCE_KEY = 'enable.idempotence'
 
 /** Returns the reasons for the first lost record, the most important first. Empty if no record is lost. */
 export function lossReasonsOf(facts: Facts): Reason[] {
-  const { trace, lost, lossRow, setting, input } = facts
-  if (lossRow < 0) return []
+  const { trace, lost, lossEvent, setting, input } = facts
+  if (lossEvent < 0) return []
   const acks = setting('acks')
   const isolated = input.config.waitsForIsr ? undefined : findIsolatedWriter(facts)
   if (isolated !== undefined) return [isolatedLeaderLosesRecords(facts, isolated)]
-  if (hasKind(trace, lossRow, TRUNCATED))
+  if (hasKind(trace, lossEvent, TRUNCATED))
     return [
       {
         text: `The old leader does not know yet that it was replaced. With ${acks}, it accepts records on its own, and deletes them when it follows the new leader.`,
         suspects: ['acks', 'metadataDelay', 'metadataSpread'],
       },
     ]
-  if (!hasKind(trace, lossRow, PARTITION))
+  if (!hasKind(trace, lossEvent, PARTITION))
     return [
       { text: `With ${acks}, the producer does not notice that its records never reach a leader.`, suspects: ['acks'] },
     ]
 
-  const leader = brokerName(trace, fieldOf(trace, lossRow, 'leader'))
-  if (lossRow < lost[0] && !input.config.waitsForIsr)
+  const leader = brokerName(trace, fieldOf(trace, lossEvent, 'leader'))
+  if (lossEvent < lost[0] && !input.config.waitsForIsr)
     return [
       {
         text: `The old leader does not know yet that ${leader} has replaced it. With ${acks}, it still accepts records, which ${leader} never gets.`,
@@ -48,7 +48,7 @@ export function lossReasonsOf(facts: Facts): Reason[] {
     text: `With ${acks}, the records count as written before ${leader} has them. ${capitalize(leader)} then becomes the leader without those records.`,
     suspects: ['acks', keys.minIsr],
   }
-  const { setting: allowedBy } = ruleOf(trace, lossRow)
+  const { setting: allowedBy } = ruleOf(trace, lossEvent)
   if (!allowedBy) return [countsTooEarly]
   const leadsOutOfSync: Reason = {
     text: `No in-sync replica is available, and ${setting(allowedBy)} lets ${leader} become the leader, although it lacks the newest records.`,
@@ -59,7 +59,7 @@ export function lossReasonsOf(facts: Facts): Reason[] {
 
 function isolatedLeaderLosesRecords({ trace, input, lost, setting, timersOf }: Facts, broker: number): Reason {
   const [acks, name] = [setting('acks'), brokerName(trace, broker)]
-  const sinceLoss = { from: timeOfRow(trace, lost[0]), to: trace.until }
+  const sinceLoss = { from: timeOf(trace, lost[0]), to: trace.until }
   // With acks=0, the records that wait at a locked partition are lost too.
   if (input.producer.config.acknowledged && isLockedIn(trace, broker, sinceLoss))
     return {
@@ -78,16 +78,16 @@ function isolatedLeaderLosesRecords({ trace, input, lost, setting, timersOf }: F
 /** Returns the broker that appended the first lost record while it was isolated, or too shortly before to replicate it. */
 function findIsolatedWriter({ trace, input, records, lost, usualWait }: Facts): number | undefined {
   const { batch } = records.find(({ ended }) => ended === lost[0]) ?? {}
-  const row = rowsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
-  if (row === undefined) return undefined
-  const [{ host }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
+  const event = eventsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
+  if (event === undefined) return undefined
+  const [{ host }, now] = [subjectAt(trace, event), timeOf(trace, event)]
   const isolations = input.faults.filter(({ kind }) => effectOnBroker(kind).state === 'isolated')
   return isolations.find(({ broker, at, until }) => broker === host && at - usualWait <= now && now < until)?.broker
 }
 
 export function oldLeaderCannotAcknowledge({ trace, input, lost, failed }: Facts): WrittenExplanation | undefined {
   if (!input.config.waitsForIsr || lost.length + failed.length > 0) return undefined
-  if (rowsOfKind(trace, TRUNCATED).length === 0) return undefined
+  if (eventsOfKind(trace, TRUNCATED).length === 0) return undefined
   return {
     text: 'With acks=all, the old leader cannot acknowledge records that its followers do not have. So the producer sends them again, and the new leader writes them.',
   }
@@ -127,7 +127,7 @@ function retryHasNewNumber(facts: Facts): Reason {
 }
 
 export function leaderRecognizesRetry({ trace, duplicates }: Facts): WrittenExplanation | undefined {
-  if (duplicates.length > 0 || rowsOfKind(trace, KNOWN_AGAIN).length === 0) return undefined
+  if (duplicates.length > 0 || eventsOfKind(trace, KNOWN_AGAIN).length === 0) return undefined
   return {
     text: 'The producer sends batches again that are already in the log. With idempotence, the leader recognizes their sequence numbers and does not write them twice.',
   }

@@ -36,7 +36,7 @@ export function explainOutage(facts: Facts, outage: Outage): WrittenExplanation 
 
 export function explainReadGap(facts: GroupFacts, gap: ReadGap): WrittenExplanation | undefined {
   const parts = readPartsOf(facts, gap)
-  const isOver = gap.row >= 0
+  const isOver = gap.event >= 0
   const part = findDecidingPart(parts, byReadInfluence(parts), isOver)
   const explanation = part && explainReadPart(facts, gap, part, parts)
   return isOver ? explanation : withoutEnd(explanation)
@@ -89,7 +89,7 @@ function consumerWaitsForProducer({
   timersOf,
 }: PartFacts): WrittenExplanation | undefined {
   const { wait } = part
-  if (!wait || wait.to > part.to || !hasKind(trace, wait.endRow, CLOSE)) return undefined
+  if (!wait || wait.to > part.to || !hasKind(trace, wait.endEvent, CLOSE)) return undefined
   const { key } = timerOf(trace, wait)
   return {
     text: `The consumer is ready, but there is nothing new to read. The producer waits for ${nameOf(wait.broker, wait)} until the producer’s ${setting(key)} expires.`,

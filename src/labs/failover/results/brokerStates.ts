@@ -3,7 +3,7 @@
 import { detailed, type LabelSource, labelText } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, subjectAt, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { effectOnBroker, type FaultState } from '../../../simulation/cluster/input/faultEffects.ts'
 import {
   fromBits,
@@ -19,7 +19,7 @@ import type { FailoverRun } from './failoverRun.ts'
 
 export type BrokerState = {
   readonly at: number
-  readonly row: number
+  readonly event: EventIndex
   readonly label: LabelSource
   readonly tone: Tone
   /** It serves no clients. */
@@ -56,18 +56,18 @@ export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker:
     hasReplica,
     faults: new Map(),
   }
-  const states: BrokerState[] = [{ at: 0, row: 0, ...styleOf(facts) }]
-  for (let row = 0; row < trace.rows; row++) {
-    const kind = kindOf(trace, row)
+  const states: BrokerState[] = [{ at: 0, event: 0, ...styleOf(facts) }]
+  for (let event = 0; event < trace.eventCount; event++) {
+    const kind = kindOf(trace, event)
     if (!kinds.has(kind)) continue
-    const field = (name: string): number => fieldOf(trace, row, name)
-    const isOwn = subjectAt(trace, row).host === broker
-    if (kind === FAULT && isOwn) facts.faults.set(field('fault'), wordAt(trace, row, 'what'))
+    const field = (name: string): number => fieldOf(trace, event, name)
+    const isOwn = subjectAt(trace, event).host === broker
+    if (kind === FAULT && isOwn) facts.faults.set(field('fault'), wordAt(trace, event, 'what'))
     else if (kind === HEALED) facts.faults.delete(field('fault'))
-    else if (kind === PROCESS && isOwn) facts.process = wordAt(trace, row, 'state') as ProcessState
+    else if (kind === PROCESS && isOwn) facts.process = wordAt(trace, event, 'state') as ProcessState
     else if (kind === ROLE && isOwn && field('partition') === partition) facts.leads = field('leader') === broker
-    else if (kind === SESSION && field('broker') === broker && wordAt(trace, row, 'state') !== 'refused')
-      facts.isFenced = ['fenced', 'registered'].includes(wordAt(trace, row, 'state'))
+    else if (kind === SESSION && field('broker') === broker && wordAt(trace, event, 'state') !== 'refused')
+      facts.isFenced = ['fenced', 'registered'].includes(wordAt(trace, event, 'state'))
     else if (kind === PARTITION && field('partition') === partition) {
       facts.isLeader = field('leader') === broker
       facts.isInIsr = fromBits(field('isr')).includes(broker)
@@ -75,7 +75,7 @@ export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker:
     if (isOwn && (kind === LOCKED || kind === UNLOCKED || facts.process === 'down')) facts.isLocked = kind === LOCKED
     const style = styleOf(facts)
     if (labelText(style.label) !== labelText(states[states.length - 1].label))
-      states.push({ at: timeOfRow(trace, row), row, ...style })
+      states.push({ at: timeOf(trace, event), event, ...style })
   }
   return states
 }

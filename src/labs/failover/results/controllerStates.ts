@@ -1,6 +1,6 @@
 // Which controller is active over time, for its lane.
 
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, timeOf } from '../../../base/core/trace/trace.ts'
 import { NO_LEADER, QUORUM } from '../../../simulation/cluster/trace/events.ts'
 import { zoneOf } from '../scenario/zones.ts'
 import { brokerName, lacksMajority } from '../trace/rows.ts'
@@ -16,12 +16,12 @@ export function controllerStatesOf({ trace, input: { controllers, workload } }: 
     label: index < controllers.combined ? `on ${brokerName(trace, index)}` : separate(index),
     tone: 'leads',
   })
-  const changes = rowsOfKind(trace, QUORUM).map((row): BrokerState => {
-    const [at, index] = [timeOfRow(trace, row), fieldOf(trace, row, 'active')]
-    if (index !== NO_LEADER) return { at, row, ...active(index) }
-    return lacksMajority(trace, row)
-      ? { at, row, label: 'no majority', tone: 'failed' }
-      : { at, row, label: 'election', tone: 'changing' }
+  const changes = eventsOfKind(trace, QUORUM).map((event): BrokerState => {
+    const [at, index] = [timeOf(trace, event), fieldOf(trace, event, 'active')]
+    if (index !== NO_LEADER) return { at, event, ...active(index) }
+    return lacksMajority(trace, event)
+      ? { at, event, label: 'no majority', tone: 'failed' }
+      : { at, event, label: 'election', tone: 'changing' }
   })
-  return [{ at: 0, row: 0, ...active(controllers.active) }, ...changes]
+  return [{ at: 0, event: 0, ...active(controllers.active) }, ...changes]
 }

@@ -1,6 +1,6 @@
 import { countReading, type Readings } from '../../../base/core/measure.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
-import { hasRule, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasRule, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { FOLLOWER_LAGS, SHRINK_RESUMES } from '../../../simulation/cluster/trace/rules.ts'
 import { timeoutReadingsOf } from '../../shared/client/results/timeoutReadings.ts'
@@ -12,18 +12,18 @@ export function extraReadingsOf(
   trace: Trace,
   { failed }: Readings,
 ): Readings<typeof extraFailoverMeasures, FailoverWordingId> {
-  const shrinks = rowsOfKind(trace, PARTITION).filter(
-    (row) => hasRule(trace, row, FOLLOWER_LAGS) || hasRule(trace, row, SHRINK_RESUMES),
+  const shrinks = eventsOfKind(trace, PARTITION).filter(
+    (event) => hasRule(trace, event, FOLLOWER_LAGS) || hasRule(trace, event, SHRINK_RESUMES),
   )
-  const [fault = 0] = rowsOfKind(trace, FAULT)
+  const [fault = 0] = eventsOfKind(trace, FAULT)
   return {
     ...timeoutReadingsOf(trace),
     isrShrinks: countReading(shrinks, 'ordinary', 'cluster count', 'ISR shrink'),
     ...(failed &&
-      failed.row >= 0 && {
+      failed.event >= 0 && {
         firstError: {
-          value: Math.max(0, timeOfRow(trace, failed.row) - timeOfRow(trace, fault)),
-          row: failed.row,
+          value: Math.max(0, timeOf(trace, failed.event) - timeOf(trace, fault)),
+          event: failed.event,
           severity: 'ordinary',
           wording: 'first error',
         },

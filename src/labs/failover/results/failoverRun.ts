@@ -3,7 +3,15 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { causeOf, fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasRule,
+  type Trace,
+  timeOf,
+} from '../../../base/core/trace/trace.ts'
 import { type FailoverInput, usualWaitOf } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
@@ -78,8 +86,8 @@ function longestBlockOf(trace: Trace, records: readonly ProducedRecord[]): Failo
   let longest: FailoverRun['blocked']
   records.forEach((record, n) => {
     if (record.blocked < 0) return
-    const from = timeOfRow(trace, record.sent) - (delays[n] ?? 0)
-    const to = record.returned < 0 ? trace.until : timeOfRow(trace, record.returned)
+    const from = timeOf(trace, record.sent) - (delays[n] ?? 0)
+    const to = record.returned < 0 ? trace.until : timeOf(trace, record.returned)
     if (!longest || to - from > lengthOf(longest)) longest = { from, to, record }
   })
   return longest
@@ -101,10 +109,10 @@ export function outageWithoutLeader({ leaderless, outages }: FailoverRun): Outag
 export const partsWithoutLeader = (parts: readonly OutagePart[]): OutagePart[] =>
   sortByInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))
 
-/** Returns the rows at which a controlled shutdown changes the leader or the ISR of a partition of the topic. */
+/** Returns the events at which a controlled shutdown changes the leader or the ISR of a partition of the topic. */
 export function handoversOf({ trace, input }: FailoverRun): number[] {
-  const isOfTopic = (row: number): boolean => fieldOf(trace, row, 'partition') < input.assignments.length
-  return rowsOfKind(trace, PARTITION).filter(
-    (row) => isOfTopic(row) && hasRule(trace, causeOf(trace, row), CONTROLLED_SHUTDOWN),
+  const isOfTopic = (event: EventIndex): boolean => fieldOf(trace, event, 'partition') < input.assignments.length
+  return eventsOfKind(trace, PARTITION).filter(
+    (event) => isOfTopic(event) && hasRule(trace, causeOf(trace, event), CONTROLLED_SHUTDOWN),
   )
 }

@@ -6,7 +6,7 @@
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { ROUGH_FACTOR } from '../../../base/core/measure.ts'
-import { rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { QUORUM } from '../../../simulation/cluster/trace/events.ts'
@@ -66,7 +66,7 @@ function canControllersFailInTurn({ input }: FailoverRun): boolean {
 /** Returns whether the controllers lose their majority, and later have one again. */
 function regainsMajority(trace: Trace): boolean {
   // A QUORUM event records each change among the controllers.
-  const quorumEvents = rowsOfKind(trace, QUORUM)
+  const quorumEvents = eventsOfKind(trace, QUORUM)
   const firstLossEvent = quorumEvents.find((event) => lacksMajority(trace, event))
   if (firstLossEvent === undefined) return false
   return quorumEvents.some((event) => event > firstLossEvent && !lacksMajority(trace, event))
@@ -81,5 +81,5 @@ function hasCooperativeAssignor(scenario: Scenario, variant: number): boolean {
 }
 
 function failsCommitInRebalance(trace: Trace): boolean {
-  return rowsOfKind(trace, COMMIT_FAILED).some((event) => wordAt(trace, event, 'error') === 'REBALANCE_IN_PROGRESS')
+  return eventsOfKind(trace, COMMIT_FAILED).some((event) => wordAt(trace, event, 'error') === 'REBALANCE_IN_PROGRESS')
 }

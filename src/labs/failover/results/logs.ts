@@ -3,7 +3,15 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { fieldOf, kindOf, rowsOfKind, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  kindOf,
+  subjectAt,
+  type Trace,
+  timeOf,
+} from '../../../base/core/trace/trace.ts'
 import { APPENDED } from '../../../simulation/client/trace/producerEvents.ts'
 import { COPIED, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 
@@ -24,8 +32,8 @@ export function truncated(log: ReplicaLog, length: number): ReplicaLog {
   return last
 }
 
-const rowsByPartition = memoize((trace: Trace) =>
-  groupBy(rowsOfKind(trace, APPENDED, COPIED, TRUNCATED), (row) => fieldOf(trace, row, 'partition')),
+const eventsByPartition = memoize((trace: Trace) =>
+  groupBy(eventsOfKind(trace, APPENDED, COPIED, TRUNCATED), (event) => fieldOf(trace, event, 'partition')),
 )
 
 /** Returns a function that gives a broker's log of the partition at an instant in ms. `sizes` has the records of each batch. */
@@ -36,18 +44,18 @@ export function indexLogs(
 ): (broker: number, at: number) => ReplicaLog {
   const versions: { readonly at: number; readonly log: ReplicaLog }[][] = trace.subjects.map(() => [])
   const latest = (broker: number): ReplicaLog => versions[broker].at(-1)?.log
-  const appended = (before: ReplicaLog, row: number): ReplicaLog => {
-    const batch = fieldOf(trace, row, 'batch')
-    return { batch, length: fieldOf(trace, row, 'offset') + 1, end: (before?.end ?? 0) + (sizes[batch] ?? 1), before }
+  const appended = (before: ReplicaLog, event: EventIndex): ReplicaLog => {
+    const batch = fieldOf(trace, event, 'batch')
+    return { batch, length: fieldOf(trace, event, 'offset') + 1, end: (before?.end ?? 0) + (sizes[batch] ?? 1), before }
   }
-  for (const row of rowsByPartition(trace).get(partition) ?? []) {
-    const kind = kindOf(trace, row)
-    const broker = subjectAt(trace, row).host ?? 0
+  for (const event of eventsByPartition(trace).get(partition) ?? []) {
+    const kind = kindOf(trace, event)
+    const broker = subjectAt(trace, event).host ?? 0
     const log =
       kind === APPENDED
-        ? appended(latest(broker), row)
-        : truncated(latest(kind === COPIED ? fieldOf(trace, row, 'leader') : broker), fieldOf(trace, row, 'logEnd'))
-    versions[broker].push({ at: timeOfRow(trace, row), log })
+        ? appended(latest(broker), event)
+        : truncated(latest(kind === COPIED ? fieldOf(trace, event, 'leader') : broker), fieldOf(trace, event, 'logEnd'))
+    versions[broker].push({ at: timeOf(trace, event), log })
   }
   return (broker, at) => versions[broker][countUpTo(versions[broker], at, (each) => each.at) - 1]?.log
 }

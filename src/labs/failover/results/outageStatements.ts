@@ -74,7 +74,7 @@ function testedFor(facts: PartFacts): Tested | undefined {
 function testedForDetection(facts: PartFacts): Tested {
   const { trace, part, sessionKey } = facts
   const hasLagged = endsWithLag(facts)
-  if (!hasKind(trace, part.endRow, PARTITION) && !hasLagged)
+  if (!hasKind(trace, part.endEvent, PARTITION) && !hasLagged)
     return { suspects: part.kind === 'leader failed' ? [sessionKey] : [sessionKey, keys.lagTime], about: ['faults'] }
   return { suspects: [hasLagged && !followsNewController(facts) ? keys.lagTime : sessionKey] }
 }
@@ -90,6 +90,6 @@ function testedForProducerWait({ trace, part }: PartFacts): Tested | undefined {
   const { key, deadline } = timerOf(trace, part.wait)
   const suspects = withMaximumKey(key)
   // The Sender checks its requests only when its poll() returns, so a wait can outlast its deadline.
-  const hasPassed = hasKind(trace, part.endRow, CLOSE) || part.wait.to > deadline
+  const hasPassed = hasKind(trace, part.endEvent, CLOSE) || part.wait.to > deadline
   return hasPassed ? { suspects } : { suspects, about: ['faults'] }
 }

@@ -13,14 +13,14 @@
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasKind,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { BATCH, HELD } from '../../../simulation/client/trace/producerEvents.ts'
@@ -51,7 +51,7 @@ export type Outage = {
  * - `backoff`: the producer has not sent the record that ends the outage, for any other reason.
  * - `request`: the last request or its response is on its way.
  */
-export type OutagePart = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
+export type OutagePart = Pick<Period, 'broker' | 'from' | 'to' | 'startEvent' | 'endEvent'> & {
   readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'backlog' | 'sequence gap' | 'request'
   readonly wait?: ProducerWait
 }
@@ -81,8 +81,8 @@ export function findAcknowledgmentWaits(trace: Trace, records: readonly Produced
     while (oldestOpenIndex < records.length && hasEndedBy(records[oldestOpenIndex], previousAckEvent)) oldestOpenIndex++
     if (oldestOpenIndex === records.length) break
 
-    const from = timeOfRow(trace, Math.max(previousAckEvent, records[oldestOpenIndex].sent))
-    const to = next ? timeOfRow(trace, next.ended) : trace.until
+    const from = timeOf(trace, Math.max(previousAckEvent, records[oldestOpenIndex].sent))
+    const to = next ? timeOf(trace, next.ended) : trace.until
     outages.push({ partition, queue, from, to, next })
     if (next) previousAckEvent = next.ended
   }
@@ -118,11 +118,11 @@ export function splitOutage(trace: Trace, outage: Outage, history: PartitionHist
  * Returns the parts of a period in which the cluster could acknowledge a record, so that the producer causes the delay.
  */
 function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, history: PartitionHistory): OutagePart[] {
-  const { leader, startRow } = period
+  const { leader, startEvent } = period
   const waits = findRelevantWaits(period, history)
   // `next` is the record that ends the outage. From the last time that its batch is sent, only the request is awaited.
   const lastSendEvent = (next && history.lastSends[next.batch]) ?? NO_EVENT
-  const lastSendAt = lastSendEvent === NO_EVENT ? Infinity : timeOfRow(trace, lastSendEvent)
+  const lastSendAt = lastSendEvent === NO_EVENT ? Infinity : timeOf(trace, lastSendEvent)
   const ackEvent = next?.ended ?? NO_EVENT
 
   const requestPart = (from: number, to: number): OutagePart => ({
@@ -130,8 +130,8 @@ function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, his
     broker: leader,
     from,
     to,
-    startRow: lastSendEvent,
-    endRow: ackEvent,
+    startEvent: lastSendEvent,
+    endEvent: ackEvent,
   })
 
   /**
@@ -152,7 +152,7 @@ function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, his
     const to = Math.min(period.to, ...laterStarts)
     if (from >= lastSendAt) return requestPart(from, to)
     const kind = classifyDelay(trace, history, { from, to })
-    return { kind, broker: leader, from, to, startRow, endRow: to === lastSendAt ? lastSendEvent : NO_EVENT }
+    return { kind, broker: leader, from, to, startEvent, endEvent: to === lastSendAt ? lastSendEvent : NO_EVENT }
   }
 
   const parts: OutagePart[] = []
@@ -188,7 +188,7 @@ function hasBacklog(trace: Trace, { records, lastSends, usualWait }: PartitionHi
   const batchesOfPartition = new Set(records.map(({ batch }) => batch))
   let isSending = false
   let isQueued = false
-  for (let event = firstRowFrom(trace, from); event < trace.rows && timeOfRow(trace, event) < to; event++) {
+  for (let event = firstEventFrom(trace, from); event < trace.eventCount && timeOf(trace, event) < to; event++) {
     // BATCH is a change of a batch’s state, and HELD says why the producer holds a batch back.
     const changesBatchState = hasKind(trace, event, BATCH)
     if (!changesBatchState && !hasKind(trace, event, HELD)) continue
@@ -198,7 +198,7 @@ function hasBacklog(trace: Trace, { records, lastSends, usualWait }: PartitionHi
 
     const sendEvent = lastSends[batch] ?? NO_EVENT
     // A backlog needs both: some batch is sent within this time, and some batch waits behind earlier ones.
-    isSending ||= sendEvent > event && timeOfRow(trace, sendEvent) < to
+    isSending ||= sendEvent > event && timeOf(trace, sendEvent) < to
     isQueued ||= isBacklogRule(ruleOf(trace, event))
   }
   return isSending && isQueued
@@ -210,7 +210,7 @@ const MIN_REJECTIONS_FOR_GAP = 3
 /** Returns whether the leader keeps rejecting one of these records, because a batch before it is missing. */
 function hasSequenceGap(trace: Trace, records: readonly ProducedRecord[], { from, to }: Range): boolean {
   const rejectionsByBatch = new Map<number, number>()
-  for (let event = firstRowFrom(trace, from); event < trace.rows && timeOfRow(trace, event) < to; event++) {
+  for (let event = firstEventFrom(trace, from); event < trace.eventCount && timeOf(trace, event) < to; event++) {
     const isRejection = hasKind(trace, event, BATCH) && errorOf(trace, event) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
     if (!isRejection) continue
     const batch = fieldOf(trace, event, 'batch')
@@ -230,8 +230,8 @@ export function sortByInfluence(parts: readonly OutagePart[]): OutagePart[] {
 
 /** Returns whether the KRaft controllers lack a majority at some moment of this time. */
 export function lacksMajorityIn(trace: Trace, { from, to }: Range): boolean {
-  const quorumEvents = rowsOfKind(trace, QUORUM).filter((event) => timeOfRow(trace, event) < to)
+  const quorumEvents = eventsOfKind(trace, QUORUM).filter((event) => timeOf(trace, event) < to)
   // The last change before the range decides the state at its start.
-  const firstRelevantEvent = quorumEvents.findLast((event) => timeOfRow(trace, event) <= from) ?? 0
+  const firstRelevantEvent = quorumEvents.findLast((event) => timeOf(trace, event) <= from) ?? 0
   return quorumEvents.some((event) => event >= firstRelevantEvent && lacksMajority(trace, event))
 }

@@ -2,7 +2,15 @@
 
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { causeOf, fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { NO_LEADER, WRITES, type WriteState } from '../../../simulation/cluster/trace/events.ts'
 
 export type Period = {
@@ -13,34 +21,34 @@ export type Period = {
   readonly from: number
   readonly to: number
   /** The events that begin and end it. The end is -1 if the run ends first. */
-  readonly startRow: number
-  readonly endRow: number
+  readonly startEvent: EventIndex
+  readonly endEvent: EventIndex
 }
 
 /** The longest item, or the first of several. */
 export const longestOf = <Item extends Pick<Period, 'from' | 'to'>>(items: readonly Item[]): Item | undefined =>
   items.reduce((best, item) => (lengthOf(item) > lengthOf(best) ? item : best), items[0])
 
-/** Returns the event that changes the state in a WRITES row. The end of a fault changes no role, so only that row shows it. */
-export const eventBehindWrites = (trace: Trace, row: number): number =>
-  timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row) ? causeOf(trace, row) : row
+/** Returns the event that changes the state in a WRITES event. The end of a fault changes no role, so only that event shows it. */
+export const eventBehindWrites = (trace: Trace, event: EventIndex): number =>
+  timeOf(trace, causeOf(trace, event)) === timeOf(trace, event) ? causeOf(trace, event) : event
 
 /** By partition, in order of time. */
 export function periodsOf(trace: Trace, partitions: number): Period[][] {
-  const rows = rowsOfKind(trace, WRITES)
+  const events = eventsOfKind(trace, WRITES)
   return Array.from({ length: partitions }, (_, partition) =>
-    rows
-      .filter((row) => fieldOf(trace, row, 'partition') === partition)
-      .map((row, n, own) => ({
-        state: wordAt(trace, row, 'state') as WriteState,
-        leader: fieldOf(trace, row, 'leader'),
-        broker: fieldOf(trace, row, 'broker'),
-        from: timeOfRow(trace, row),
-        to: n + 1 < own.length ? timeOfRow(trace, own[n + 1]) : trace.until,
-        startRow: eventBehindWrites(trace, row),
-        endRow: n + 1 < own.length ? eventBehindWrites(trace, own[n + 1]) : -1,
+    events
+      .filter((event) => fieldOf(trace, event, 'partition') === partition)
+      .map((event, n, own) => ({
+        state: wordAt(trace, event, 'state') as WriteState,
+        leader: fieldOf(trace, event, 'leader'),
+        broker: fieldOf(trace, event, 'broker'),
+        from: timeOf(trace, event),
+        to: n + 1 < own.length ? timeOf(trace, own[n + 1]) : trace.until,
+        startEvent: eventBehindWrites(trace, event),
+        endEvent: n + 1 < own.length ? eventBehindWrites(trace, own[n + 1]) : -1,
       }))
-      .filter((period) => lengthOf(period) > 0 || period.endRow < 0),
+      .filter((period) => lengthOf(period) > 0 || period.endEvent < 0),
   )
 }
 
@@ -50,7 +58,7 @@ export function joinPeriods(periods: readonly Period[], keyOf: (period: Period) 
   for (const period of periods) {
     const last = joined.at(-1)
     if (last && keyOf(last) === keyOf(period))
-      joined[joined.length - 1] = { ...last, to: period.to, endRow: period.endRow }
+      joined[joined.length - 1] = { ...last, to: period.to, endEvent: period.endEvent }
     else joined.push(period)
   }
   return joined

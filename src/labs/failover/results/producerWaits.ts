@@ -2,6 +2,7 @@
 
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -10,7 +11,7 @@ import {
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
@@ -23,17 +24,17 @@ export type ProducerWait = {
   readonly broker: number
   readonly from: number
   readonly to: number
-  /** The SEND row of the oldest request, or the CONNECT row. */
-  readonly startRow: number
+  /** The SEND event of the oldest request, or the CONNECT event. */
+  readonly startEvent: EventIndex
   /** The response, or what closed the connection. -1 if the run ends first. */
-  readonly endRow: number
+  readonly endEvent: EventIndex
   /** The batches of all requests in flight. */
   readonly batches: readonly number[]
 }
 
 export type ProducerWaits = {
   readonly waits: readonly ProducerWait[]
-  /** By batch, the row of its last PRODUCE. */
+  /** By batch, the event of its last PRODUCE. */
   readonly lastSends: readonly (number | undefined)[]
 }
 
@@ -41,28 +42,28 @@ export type ProducerWaits = {
 export function producerWaitsOf(trace: Trace, usual: number, isAcknowledged: boolean): ProducerWaits {
   const waits: ProducerWait[] = []
   const lastSends: number[] = []
-  /** By connection: its open SEND or CONNECT rows, and since when it waits for the first. */
+  /** By connection: its open SEND or CONNECT events, and since when it waits for the first. */
   const connections = trace.subjects.map(() => ({ open: [] as number[], since: 0 }))
-  const end = (subject: number, endRow: number, to: number): void => {
+  const end = (subject: number, endEvent: EventIndex, to: number): void => {
     const { open, since } = connections[subject]
     connections[subject].since = to
     if (open.length === 0 || to - since <= usual) return
-    const batches = open.flatMap((row) => (kindOf(trace, row) === SEND ? restFieldsOf(trace, row) : []))
-    waits.push({ broker: trace.subjects[subject].host ?? 0, from: since, to, startRow: open[0], endRow, batches })
+    const batches = open.flatMap((event) => (kindOf(trace, event) === SEND ? restFieldsOf(trace, event) : []))
+    waits.push({ broker: trace.subjects[subject].host ?? 0, from: since, to, startEvent: open[0], endEvent, batches })
   }
-  for (let row = 0; row < trace.rows; row++) {
-    const [kind, subject] = [kindOf(trace, row), subjectOf(trace, row)]
+  for (let event = 0; event < trace.eventCount; event++) {
+    const [kind, subject] = [kindOf(trace, event), subjectOf(trace, event)]
     const connection = connections[subject]
     if (kind === SEND || kind === CONNECT) {
-      const batches = kind === SEND ? restFieldsOf(trace, row) : []
-      for (const batch of batches) lastSends[batch] = row
-      if (connection.open.length === 0) connection.since = timeOfRow(trace, row)
-      if (isAcknowledged || batches.length === 0) connection.open.push(row)
+      const batches = kind === SEND ? restFieldsOf(trace, event) : []
+      for (const batch of batches) lastSends[batch] = event
+      if (connection.open.length === 0) connection.since = timeOf(trace, event)
+      if (isAcknowledged || batches.length === 0) connection.open.push(event)
     } else if (kind === RECEIVE || kind === CONNECTED) {
-      end(subject, row, timeOfRow(trace, row))
+      end(subject, event, timeOf(trace, event))
       connection.open.shift()
-    } else if (kind === STATE && wordAt(trace, row, 'to') === 'DISCONNECTED') {
-      end(subject, causeOf(trace, row), timeOfRow(trace, row))
+    } else if (kind === STATE && wordAt(trace, event, 'to') === 'DISCONNECTED') {
+      end(subject, causeOf(trace, event), timeOf(trace, event))
       connection.open = []
     }
   }
@@ -71,28 +72,28 @@ export function producerWaitsOf(trace: Trace, usual: number, isAcknowledged: boo
 }
 
 /** Whether the wait ends because the broker responds or accepts the connection. */
-export const hasResponse = (trace: Trace, { endRow }: ProducerWait): boolean =>
-  hasKind(trace, endRow, RECEIVE) || hasKind(trace, endRow, CONNECTED)
+export const hasResponse = (trace: Trace, { endEvent }: ProducerWait): boolean =>
+  hasKind(trace, endEvent, RECEIVE) || hasKind(trace, endEvent, CONNECTED)
 
 /** The timer that limits a wait. */
 export function timerOf(
   trace: Trace,
-  { startRow, endRow }: ProducerWait,
+  { startEvent, endEvent }: ProducerWait,
 ): { key: string; armedAt: number; deadline: number } {
-  const armedAt = timeOfRow(trace, startRow)
+  const armedAt = timeOf(trace, startEvent)
   // librdkafka has other limits for ApiVersions, and for a request whose oldest record expires.
-  const limit = ruleOf(trace, endRow >= 0 && isRequestTimeout(ruleOf(trace, endRow)) ? endRow : startRow)
-  return kindOf(trace, startRow) === SEND
+  const limit = ruleOf(trace, endEvent >= 0 && isRequestTimeout(ruleOf(trace, endEvent)) ? endEvent : startEvent)
+  return kindOf(trace, startEvent) === SEND
     ? {
         key:
           limit.setting ??
-          (hasRule(trace, startRow, API_VERSIONS_LIMITED) ? API_VERSION_TIMEOUT_KEY : 'request.timeout.ms'),
+          (hasRule(trace, startEvent, API_VERSIONS_LIMITED) ? API_VERSION_TIMEOUT_KEY : 'request.timeout.ms'),
         armedAt,
-        deadline: fieldOf(trace, startRow, 'expiresAt'),
+        deadline: fieldOf(trace, startEvent, 'expiresAt'),
       }
     : {
         key: 'socket.connection.setup.timeout.ms',
         armedAt,
-        deadline: armedAt + fieldOf(trace, startRow, 'setupTimeout'),
+        deadline: armedAt + fieldOf(trace, startEvent, 'setupTimeout'),
       }
 }

@@ -12,12 +12,12 @@ import { lengthOf, type Range } from '../../../base/core/range.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
@@ -51,11 +51,11 @@ export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures, 
 // `countReading` counts simulated records. Each of the next 4 readings replaces that value with the number of real
 // records.
 
-function readLostRecords({ lost, lossRow, counts, input }: FailoverRun): FailoverReading {
+function readLostRecords({ lost, lossEvent, counts, input }: FailoverRun): FailoverReading {
   const wording = lost.length > 0 ? 'records lost' : 'no record lost'
   // With acks=0, no record is acknowledged.
   const noun = input.producer.config.acknowledged ? 'acknowledged record' : 'record'
-  return { ...countReading(lost, 'failure', wording, noun), value: counts.lost, row: lossRow }
+  return { ...countReading(lost, 'failure', wording, noun), value: counts.lost, event: lossEvent }
 }
 
 function readFailedRecords(run: FailoverRun): FailoverReading {
@@ -86,14 +86,14 @@ function readOutage({ longest, outages, usualWait, input }: FailoverRun): Failov
   const lengthMs = longest ? lengthOf(longest) : 0
   // `next` is the record whose acknowledgment ends the outage.
   const ackEvent = longest?.next?.ended ?? NO_EVENT
-  if (outages.length === 0) return { value: lengthMs, row: ackEvent, severity: 'none', wording: 'writes go on' }
+  if (outages.length === 0) return { value: lengthMs, event: ackEvent, severity: 'none', wording: 'writes go on' }
 
   const outlastsRun = ackEvent === NO_EVENT
   const isNotable = lengthMs >= usualWait + NOTABLE_MS
   const severityIfNotable = outlastsRun ? 'failure' : 'problem'
   return {
     value: lengthMs,
-    row: ackEvent,
+    event: ackEvent,
     atLeast: outlastsRun,
     severity: isNotable ? severityIfNotable : 'ordinary',
     wording: 'writes stop',
@@ -103,11 +103,11 @@ function readOutage({ longest, outages, usualWait, input }: FailoverRun): Failov
 }
 
 function readLeaderlessTime({ leaderless, input }: FailoverRun): FailoverReading {
-  if (!leaderless) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'always a leader' }
-  const outlastsRun = leaderless.endRow === NO_EVENT
+  if (!leaderless) return { value: 0, event: NO_EVENT, severity: 'none', wording: 'always a leader' }
+  const outlastsRun = leaderless.endEvent === NO_EVENT
   return {
     value: lengthOf(leaderless),
-    row: outlastsRun ? leaderless.startRow : leaderless.endRow,
+    event: outlastsRun ? leaderless.startEvent : leaderless.endEvent,
     atLeast: outlastsRun,
     // The outage says what this means for the producer.
     severity: 'ordinary',
@@ -118,7 +118,7 @@ function readLeaderlessTime({ leaderless, input }: FailoverRun): FailoverReading
 }
 
 function readExpiredSessions({ trace, input: { faults, config } }: FailoverRun): FailoverReading {
-  const expiryEvents = rowsOfKind(trace, SESSION).filter((event) => isSessionExpiry(trace, event))
+  const expiryEvents = eventsOfKind(trace, SESSION).filter((event) => isSessionExpiry(trace, event))
   // After a crash, a session is meant to expire. It should outlast a pause that is shorter than its timeout.
   const hasOnlyShortPauses = faults.every(
     ({ kind, at, until }) => kind === 'pause' && until - at < config.sessionTimeout,
@@ -134,14 +134,14 @@ function readBlockedSend({ trace, blocked, usualWait, input }: FailoverRun): Fai
   const lengthMs = blocked ? lengthOf(blocked) : 0
   if (!blocked || lengthMs <= usualWait) {
     const wording = oneThread ? 'application does not block' : 'send does not block'
-    return { value: lengthMs, row: NO_EVENT, severity: 'none', name, wording }
+    return { value: lengthMs, event: NO_EVENT, severity: 'none', name, wording }
   }
 
   const { blocked: blockEvent, returned: returnEvent } = blocked.record
   const outlastsRun = returnEvent === NO_EVENT
   return {
     value: lengthMs,
-    row: outlastsRun ? blockEvent : returnEvent,
+    event: outlastsRun ? blockEvent : returnEvent,
     atLeast: outlastsRun,
     severity: lengthMs < NOTABLE_MS ? 'ordinary' : 'problem',
     wording: oneThread ? 'application falls behind' : 'send blocks',
@@ -220,9 +220,9 @@ export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
 const isClusterChanging = (trace: Trace): boolean => trace.totals?.isChanging === 1
 
 function findLastClusterChangeAt(trace: Trace): number {
-  let event: EventIndex = trace.rows - 1
+  let event: EventIndex = trace.eventCount - 1
   while (event > 0 && !CLUSTER_CHANGE_KINDS.includes(kindOf(trace, event))) event--
-  return timeOfRow(trace, event)
+  return timeOf(trace, event)
 }
 
 /**
@@ -237,8 +237,8 @@ function findRecoveryTimes({ trace, input, records, lost }: FailoverRun, lastCha
   records.forEach(({ partition, isAcknowledged, sent: sendEvent, ended: ackEvent }, index) => {
     if (recoveredAt[partition] !== Infinity) return
     if (!isAcknowledged || lostAckEvents.has(ackEvent)) return
-    const dueAt = timeOfRow(trace, sendEvent) - (sendDelaysMs[index] ?? 0)
-    if (dueAt > lastChangeAt) recoveredAt[partition] = timeOfRow(trace, ackEvent)
+    const dueAt = timeOf(trace, sendEvent) - (sendDelaysMs[index] ?? 0)
+    if (dueAt > lastChangeAt) recoveredAt[partition] = timeOf(trace, ackEvent)
   })
   return recoveredAt
 }
@@ -259,7 +259,7 @@ function describeOngoing(
   if (isClusterChanging(trace)) return 'the cluster is still changing'
 
   const recentSince = Math.max(lastChangeAt, trace.until - workload.recordEvery - TAIL_MS)
-  if (lost.some((ackEvent) => timeOfRow(trace, ackEvent) > recentSince)) return 'records are still being lost'
+  if (lost.some((ackEvent) => timeOf(trace, ackEvent) > recentSince)) return 'records are still being lost'
   return undefined
 }
 
@@ -288,9 +288,9 @@ function estimateLatestRecoveryAt({ trace, input }: FailoverRun, faultsEndAt: nu
  */
 function findLastShutdownDeadline(trace: Trace): number {
   const deadlineByBroker = new Map<number, number>()
-  for (const event of rowsOfKind(trace, PROCESS)) {
+  for (const event of eventsOfKind(trace, PROCESS)) {
     const broker = subjectOf(trace, event)
-    const at = timeOfRow(trace, event)
+    const at = timeOf(trace, event)
     // PROCESS is a change of a broker’s process. Any other change before the deadline means that the shutdown is over.
     if (wordAt(trace, event, 'state') === 'stopping') deadlineByBroker.set(broker, at + SHUTDOWN_TIMEOUT_MS)
     else if (at < (deadlineByBroker.get(broker) ?? 0)) deadlineByBroker.delete(broker)

@@ -8,7 +8,7 @@
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
-import { firstRowFrom, hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { firstEventFrom, hasKind, hasRule, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { CONNECT, SEND } from '../../../simulation/client/trace/events.ts'
 import { API_VERSIONS_LIMITED } from '../../../simulation/client/trace/sparseRules.ts'
@@ -57,7 +57,7 @@ function isAttemptAtOldLeader(run: FailoverRun, wait: ProducerWait): boolean {
   const periodAtStart = run.periods[partition].findLast((period) => period.from <= wait.from)
   if (periodAtStart?.leader === wait.broker) return false
 
-  const startEvent = wait.startRow
+  const startEvent = wait.startEvent
   // Setting up a connection has two steps: TCP, and then the ApiVersions request.
   if (hasKind(trace, startEvent, CONNECT)) return true
   if (wordAt(trace, startEvent, 'api') !== 'API_VERSIONS') return false
@@ -73,8 +73,8 @@ function replacesMetadataRequest({ trace, producer }: FailoverRun, attempt: Prod
   const previousWait = producer().waits.findLast(({ broker, to }) => broker === attempt.broker && to <= attempt.from)
   if (!previousWait || hasResponse(trace, attempt)) return false
 
-  const firstEvent = firstRowFrom(trace, previousWait.to)
-  for (let event = firstEvent; event < trace.rows && timeOfRow(trace, event) < attempt.to; event++) {
+  const firstEvent = firstEventFrom(trace, previousWait.to)
+  for (let event = firstEvent; event < trace.eventCount && timeOf(trace, event) < attempt.to; event++) {
     const sendsMetadataRequest = hasKind(trace, event, SEND) && wordAt(trace, event, 'api') === 'METADATA'
     if (sendsMetadataRequest) return false
   }

@@ -1,14 +1,15 @@
 // What has become of the records of a run: in the producer, and in the logs at the end.
 
 import {
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
   restFieldsOf,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import {
@@ -34,18 +35,18 @@ export type ProducedRecord = {
   readonly count: number
   /** How many offsets it takes in a log. A change of the cluster corrects `count` after the send(), but not this. */
   readonly size: number
-  /** The rows of its send() and of its outcome. That is -1 if it has none yet. */
+  /** The events of its send() and of its outcome. That is -1 if it has none yet. */
   readonly sent: number
   ended: number
   isAcknowledged: boolean
   /** -1 if it is in none. */
   batch: number
-  /** The row at which its send() starts to wait, and the row at which it returns. They are -1 if it has none. */
+  /** The event at which its send() starts to wait, and the event at which it returns. They are -1 if it has none. */
   blocked: number
   returned: number
 }
 
-/** Each list has a row for each simulated record. */
+/** Each list has an event for each simulated record. */
 export type RecordOutcomes = {
   readonly records: readonly ProducedRecord[]
   readonly failed: readonly number[]
@@ -57,9 +58,9 @@ export type RecordOutcomes = {
   /** The real records behind each list. In a reduced run, they are rounded. */
   readonly counts: { readonly [list in 'failed' | 'failedButWritten' | 'lost' | 'duplicates']: number }
   /** The election or truncation that removed the first lost record, or -1. */
-  readonly lossRow: number
+  readonly lossEvent: EventIndex
   /** The last append of a record that is in the log more than once, or -1. */
-  duplicateRowOf(record: ProducedRecord): number
+  duplicateEventOf(record: ProducedRecord): EventIndex
 }
 
 export const totalCountOf = (records: readonly ProducedRecord[]): number =>
@@ -77,13 +78,13 @@ export function recordOutcomesOf(
     for (const batch of finalLogOf(trace, partition)) copies[batch] = (copies[batch] ?? 0) + 1
   const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
   const leaders = assignments.map(([first]) => first)
-  for (const row of rowsOfKind(trace, PARTITION)) {
-    const leader = fieldOf(trace, row, 'leader')
-    if (leader !== NO_LEADER) leaders[fieldOf(trace, row, 'partition')] = leader
+  for (const event of eventsOfKind(trace, PARTITION)) {
+    const leader = fieldOf(trace, event, 'leader')
+    if (leader !== NO_LEADER) leaders[fieldOf(trace, event, 'partition')] = leader
   }
   // With acks=0, a record is complete before it reaches the broker.
   const isInTransit = ({ batch, ended, partition }: ProducedRecord): boolean => {
-    const sentAt = timeOfRow(trace, ended)
+    const sentAt = timeOf(trace, ended)
     const { latencyOut, service } = activeCondition(world.hosts[leaders[partition]].conditions[0], sentAt)
     return appends[batch] === undefined && trace.until - sentAt <= latencyOut + service
   }
@@ -108,12 +109,12 @@ export function recordOutcomesOf(
     duplicates: records.flatMap(({ batch }) =>
       copies[batch] > 1 ? Array(copies[batch] - 1).fill(appends[batch]) : [],
     ),
-    duplicateRowOf: ({ batch }) => (copies[batch] > 1 ? (appends[batch] ?? -1) : -1),
-    lossRow: lost.length > 0 ? lossRowOf(trace, lost[0], appends[lost[0].batch]) : -1,
+    duplicateEventOf: ({ batch }) => (copies[batch] > 1 ? (appends[batch] ?? -1) : -1),
+    lossEvent: lost.length > 0 ? lossEventOf(trace, lost[0], appends[lost[0].batch]) : -1,
   }
 }
 
-/** `appends` has the last APPENDED row of each batch. */
+/** `appends` has the last APPENDED event of each batch. */
 function readRecords(
   trace: Trace,
   partitions: number,
@@ -121,15 +122,15 @@ function readRecords(
 ): { records: ProducedRecord[]; appends: (number | undefined)[] } {
   const records: ProducedRecord[] = []
   const appends: number[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const kind = kindOf(trace, row)
+  for (let event = 0; event < trace.eventCount; event++) {
+    const kind = kindOf(trace, event)
     if (kind === ASKED)
       records.push({
-        partition: fieldOf(trace, row, 'partition') % partitions,
-        queue: fieldOf(trace, row, 'partition'),
+        partition: fieldOf(trace, event, 'partition') % partitions,
+        queue: fieldOf(trace, event, 'partition'),
         count: (trace.series?.counts[records.length] ?? 1) * producers,
         size: (trace.series?.sizes[records.length] ?? 1) * producers,
-        sent: row,
+        sent: event,
         ended: -1,
         isAcknowledged: false,
         batch: -1,
@@ -137,33 +138,37 @@ function readRecords(
         returned: -1,
       })
     else if (kind === APPEND) {
-      const record = records[fieldOf(trace, row, 'record')]
-      record.batch = fieldOf(trace, row, 'batch')
-      record.returned = row
-    } else if (kind === AWAITS || kind === AWAITS_MEMORY) records[fieldOf(trace, row, 'record')].blocked = row
-    else if (kind === APPENDED) appends[fieldOf(trace, row, 'batch')] = row
+      const record = records[fieldOf(trace, event, 'record')]
+      record.batch = fieldOf(trace, event, 'batch')
+      record.returned = event
+    } else if (kind === AWAITS || kind === AWAITS_MEMORY) records[fieldOf(trace, event, 'record')].blocked = event
+    else if (kind === APPENDED) appends[fieldOf(trace, event, 'batch')] = event
     else if (kind === CALLBACK || kind === THREW) {
-      const record = records[fieldOf(trace, row, 'record')]
-      record.ended = row
-      if (record.returned < 0) record.returned = row
-      record.isAcknowledged = fieldOf(trace, row, 'outcome') === OK
+      const record = records[fieldOf(trace, event, 'record')]
+      record.ended = event
+      if (record.returned < 0) record.returned = event
+      record.isAcknowledged = fieldOf(trace, event, 'outcome') === OK
     }
   }
   return { records, appends }
 }
 
-function lossRowOf(trace: Trace, { batch, partition, ended }: ProducedRecord, appended: number | undefined): number {
+function lossEventOf(
+  trace: Trace,
+  { batch, partition, ended }: ProducedRecord,
+  appended: number | undefined,
+): EventIndex {
   if (appended === undefined) return ended
-  const elections = rowsOfKind(trace, PARTITION).filter(
-    (row) => fieldOf(trace, row, 'partition') === partition && isElection(trace, row),
+  const elections = eventsOfKind(trace, PARTITION).filter(
+    (event) => fieldOf(trace, event, 'partition') === partition && isElection(trace, event),
   )
-  const before = elections.findLast((row) => row < appended)
+  const before = elections.findLast((event) => event < appended)
   const wasReplaced = before !== undefined && fieldOf(trace, before, 'leader') !== subjectAt(trace, appended).host
-  const truncation = rowsOfKind(trace, TRUNCATED).find(
-    (row) => row > appended && restFieldsOf(trace, row).includes(batch),
+  const truncation = eventsOfKind(trace, TRUNCATED).find(
+    (event) => event > appended && restFieldsOf(trace, event).includes(batch),
   )
   if (wasReplaced) return truncation ?? before
   // After an election between in-sync replicas, a later one can be the one that loses the record.
-  const later = elections.filter((row) => row > appended && row < (truncation ?? Infinity))
-  return later.find((row) => !hasRule(trace, row, CLEAN_ELECTION)) ?? later.at(0) ?? truncation ?? ended
+  const later = elections.filter((event) => event > appended && event < (truncation ?? Infinity))
+  return later.find((event) => !hasRule(trace, event, CLEAN_ELECTION)) ?? later.at(0) ?? truncation ?? ended
 }

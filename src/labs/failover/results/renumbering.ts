@@ -6,7 +6,7 @@
 // because it is not the leader yet. It then becomes the leader, and rejects the second with OUT_OF_ORDER_SEQUENCE_NUMBER.
 // Meanwhile, broker 2 has written a batch of another partition, whose request times out. Its retry has a new number.
 
-import { causeOf, fieldOf, hasRule, rowsOfKind, subjectAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, fieldOf, hasRule, subjectAt } from '../../../base/core/trace/trace.ts'
 import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
 import { BATCH_EXPIRED } from '../../../simulation/client/trace/producerRules.ts'
 import { errorOf } from '../../shared/client/results/batchError.ts'
@@ -19,12 +19,12 @@ import type { FailoverRun } from './failoverRun.ts'
  */
 export function findGapReporter({ trace, duplicates }: FailoverRun): string | undefined {
   if (duplicates.length === 0) return undefined
-  const [copyRow] = duplicates
-  const batch = fieldOf(trace, copyRow, 'batch')
-  const earlier = rowsOfKind(trace, BATCH).filter((row) => row < copyRow)
-  const meanwhile = earlier.slice(earlier.findIndex((row) => fieldOf(trace, row, 'batch') === batch))
-  if (meanwhile.some((row) => hasRule(trace, row, BATCH_EXPIRED))) return undefined
-  const rejected = meanwhile.find((row) => errorOf(trace, row) === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+  const [copyEvent] = duplicates
+  const batch = fieldOf(trace, copyEvent, 'batch')
+  const earlier = eventsOfKind(trace, BATCH).filter((event) => event < copyEvent)
+  const meanwhile = earlier.slice(earlier.findIndex((event) => fieldOf(trace, event, 'batch') === batch))
+  if (meanwhile.some((event) => hasRule(trace, event, BATCH_EXPIRED))) return undefined
+  const rejected = meanwhile.find((event) => errorOf(trace, event) === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
   if (rejected === undefined) return undefined
   const { host } = subjectAt(trace, causeOf(trace, rejected))
   return host === undefined ? undefined : brokerName(trace, host)

@@ -9,7 +9,7 @@ import { readingsOf } from './readings.ts'
 import { totalCountOf } from './records.ts'
 
 export function resultOf(run: FailoverRun): VariantResult {
-  const { value, row = -1, atLeast } = readingsOf(run).outage ?? {}
+  const { value, event = -1, atLeast } = readingsOf(run).outage ?? {}
   const sum = (records: FailoverRun['records']): number => roundedCount(run.trace, totalCountOf(records))
   const acknowledged = sum(run.records.filter(({ isAcknowledged }) => isAcknowledged))
   const all = sum(run.records)
@@ -19,7 +19,7 @@ export function resultOf(run: FailoverRun): VariantResult {
   return {
     headline: value,
     of: `without an acknowledgment${atLeast ? ' when the run ends' : ''}`,
-    row,
+    event,
     facts: [[`Acknowledged when the run ends: ${share} ${formatCount(all, 'record')}.`]],
   }
 }

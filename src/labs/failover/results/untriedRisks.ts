@@ -3,7 +3,7 @@
 // choose broker 1.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
-import { type EventIndex, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, hasRule, subjectAt, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -37,7 +37,7 @@ export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: nu
 /** Returns a note if a broker exits while it starts, so that the result relies on something that restarts it. */
 function noteRestartedBroker(run: FailoverRun): string | undefined {
   const { trace, input } = run
-  const exitsAtStart = rowsOfKind(trace, PROCESS).some(
+  const exitsAtStart = eventsOfKind(trace, PROCESS).some(
     (event) => hasRule(trace, event, REGISTRATION_TIMEOUT) || startsCutOff(run, event),
   )
   if (!exitsAtStart) return undefined
@@ -51,7 +51,7 @@ function noteRestartedBroker(run: FailoverRun): string | undefined {
 function startsCutOff({ trace, input }: FailoverRun, event: EventIndex): boolean {
   if (input.behavior.mode !== 'KRaft' || wordAt(trace, event, 'state') !== 'starting') return false
   const startingBroker = subjectAt(trace, event).host
-  const firstAttemptAt = timeOfRow(trace, event) + input.workload.startupTime
+  const firstAttemptAt = timeOf(trace, event) + input.workload.startupTime
   const exitsAt = firstAttemptAt + input.config.registrationTimeout
   const blackHoles = input.faults.filter(({ kind, broker }) => kind === 'black hole' && broker === startingBroker)
   return blackHoles.some(({ at, until }) => at <= firstAttemptAt && exitsAt < Math.min(until, trace.until))

@@ -17,12 +17,12 @@ import type { Rule } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  eventsOfKind,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import { AWAITS_MEMORY } from '../../../simulation/client/trace/producerEvents.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -67,7 +67,7 @@ function findRetriedLeader({ trace }: FailoverRun, parts: readonly OutagePart[])
 
   const previousPart = earlierParts.at(-1)
   if (previousPart?.kind !== 'backoff') return undefined
-  const faultEndTimes = rowsOfKind(trace, HEALED).map((event) => timeOfRow(trace, event))
+  const faultEndTimes = eventsOfKind(trace, HEALED).map((event) => timeOf(trace, event))
   const faultEndsInBackoff = faultEndTimes.some((at) => previousPart.from < at && at <= previousPart.to)
   return faultEndsInBackoff ? leader : undefined
 }
@@ -84,12 +84,12 @@ function describeFirstFailure(run: FailoverRun, timers: readonly Timer[]): Wait 
   const expiredKey = failingLimitOf(trace, timers, record.ended)
   if (!expiredKey) return undefined
 
-  const range = { from: timeOfRow(trace, record.sent), to: timeOfRow(trace, record.ended) }
+  const range = { from: timeOf(trace, record.sent), to: timeOf(trace, record.ended) }
   // `isOfCount` says that the measure counts failures, and that this is the wait of the first. `deadline` is the
   // setting that ends it.
   const wait = { measure: 'failed', isOfCount: true, deadline: expiredKey } as const
   const waitsForMemory = expiredKey === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY)
-  if (waitsForMemory) return { ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }
+  if (waitsForMemory) return { ...wait, parts: [{ ...range, event: record.ended, ...FULL_BUFFER }] }
 
   const overlapping = outages.filter(
     ({ queue, from, to }) => queue === record.queue && from < range.to && to > range.from,
@@ -130,20 +130,20 @@ function isDetection({ kind }: OutagePart): boolean {
 
 /** Returns whether a part is a detection that ends without a timeout, as when the broker comes back. */
 function isInterruptedDetection(run: FailoverRun, part: OutagePart): boolean {
-  return isDetection(part) && part.endRow !== NO_EVENT && !findDetectionTimer(run, part)
+  return isDetection(part) && part.endEvent !== NO_EVENT && !findDetectionTimer(run, part)
 }
 
 /** Describes one part by itself: gives it a label, a timer and a rule. */
 export function labelOutagePart(run: FailoverRun, part: OutagePart): WaitPart {
-  const { kind, from, to, startRow, endRow } = part
+  const { kind, from, to, startEvent, endEvent } = part
   const timer = findTimer(run, part)
   const setting = findEndingSetting(run, part, timer)
   const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
   const { label, tone } = chooseLabel(run, part, timer)
-  const event = endRow === NO_EVENT ? startRow : endRow
+  const event = endEvent === NO_EVENT ? startEvent : endEvent
   const error = kind === 'sequence gap' ? 'OUT_OF_ORDER_SEQUENCE_NUMBER' : undefined
   // A part without any event points to the first one of the run.
-  return { label, from, to, row: Math.max(0, event), rule, timer, tone, error, isBacklog: kind === 'backlog' }
+  return { label, from, to, event: Math.max(0, event), rule, timer, tone, error, isBacklog: kind === 'backlog' }
 }
 
 /** Returns the words that follow "waits for", and a color if the part does not take that of its rule. */
@@ -198,13 +198,15 @@ function findProducerTimer({ trace }: FailoverRun, wait: ProducerWait): WaitTime
 
 /** Returns the timer whose expiry ends a detection: a follower's lag time, or a broker's session. */
 function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: OutagePart): WaitTimer | undefined {
-  const { from, to, endRow: endEvent } = part
+  const { from, to, endEvent: endEvent } = part
   // A timeout ends a detection with a change of the partition: a smaller ISR or a new leader.
   if (!hasKind(trace, endEvent, PARTITION)) return undefined
 
   if (hasRule(trace, endEvent, FOLLOWER_LAGS)) {
     // `trace.periods` has each time that a timer has run.
-    const lagPeriod = trace.periods?.find(({ timer, endRow }) => timer === 'replica-lag' && endRow === endEvent)
+    const lagPeriod = trace.periods?.find(
+      ({ timer, endEvent: ownEndEvent }) => timer === 'replica-lag' && ownEndEvent === endEvent,
+    )
     // A trial records no periods. There, the start of the part stands for the last time that the follower caught up.
     const armedAt = lagPeriod?.armedAt ?? Math.min(from, to - config.lagTime)
     return { key: keys.lagTime, armedAt, deadline: armedAt + config.lagTime, to }
@@ -214,7 +216,7 @@ function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: Out
   const { setting } = ruleOf(trace, fenceEvent)
   if (!setting || !hasKind(trace, fenceEvent, SESSION)) return undefined
   // `armedByOf` returns the event that has last restarted the session, or -1 if it has run since the start.
-  const armedAt = timeOfRow(trace, Math.max(0, armedByOf(trace, fenceEvent)))
+  const armedAt = timeOf(trace, Math.max(0, armedByOf(trace, fenceEvent)))
   return { key: setting, armedAt, deadline: armedAt + config.sessionTimeout, to }
 }
 
@@ -239,9 +241,9 @@ function endsByExpiry(run: FailoverRun, part: OutagePart, timer: WaitTimer): boo
 }
 
 /** Returns whether a time without a controller ends with an election that has waited for the quorum's fetch timeout. */
-function followsFetchTimeout({ trace, input }: FailoverRun, { from, to, endRow }: OutagePart): boolean {
+function followsFetchTimeout({ trace, input }: FailoverRun, { from, to, endEvent }: OutagePart): boolean {
   const { election, controllers } = input
-  if (endRow === NO_EVENT || controllers?.count === 1) return false
+  if (endEvent === NO_EVENT || controllers?.count === 1) return false
   // If the majority is back only at the start of the part, the fetch timeout has expired before.
   if (lacksMajorityIn(trace, { from: from - 1, to })) return false
   // `least` is the shortest time that an election takes, and `decidedBy` is the setting behind it. A scenario can

@@ -8,7 +8,7 @@ import { DEFAULT_IDLE_LIMIT } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
-import type { FaultRow } from '../../../simulation/client/input/world.ts'
+import type { FaultEvent } from '../../../simulation/client/input/world.ts'
 import type { ClusterBehavior } from '../../../simulation/cluster/input/behavior.ts'
 import { isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
 import { queuesOf } from '../../../simulation/cluster/input/scale.ts'
@@ -34,11 +34,11 @@ import { scaleOf, stepsOf } from './reduction.ts'
 import { failoverOf } from './types.ts'
 import { controllersOf, faultsByBroker, isControllerFault } from './zones.ts'
 
-/** Of all variants together. With their records and logs, this many rows fit into 1 GB. */
-const MAX_ROWS = 6_000_000
+/** Of all variants together. With their records and logs, this many events fit into 1 GB. */
+const MAX_EVENTS = 6_000_000
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
-export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): FailoverInput {
+export function compile(scenario: Scenario, variant: number, eventLimit: number = limits.events): FailoverInput {
   const real = failoverOf(scenario)
   const {
     faults,
@@ -71,12 +71,12 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     service: Math.max(scenario.world.service, 1),
   })
   const world = worldOf(ofClient, variant)
-  const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
-  const compiled = compileClient(ofClient, variant, setting, ownRows)
-  const controllerRows = ofControllers
+  const ownEvents = Math.min(eventLimit, Math.floor(MAX_EVENTS / scenario.variants.length))
+  const compiled = compileClient(ofClient, variant, setting, ownEvents)
+  const controllerEvents = ofControllers
     .filter(({ at }) => at <= compiled.until)
     .map(
-      ({ index, at, until, endsProcess }): FaultRow => ({
+      ({ index, at, until, endsProcess }): FaultEvent => ({
         at: instant(at),
         until: until < Infinity ? instant(until) : NEVER,
         host: undefined,
@@ -88,7 +88,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     cluster: { lab: scenario.lab },
     skippedDraws: scale.isReduced ? ('certain' as const) : undefined,
     ...compiled,
-    faults: [...compiled.faults, ...controllerRows],
+    faults: [...compiled.faults, ...controllerEvents],
   }
   const config = configOf(setting, behavior, tickTime)
   const assignments = scale.firstPartitions.map((partition) => placed[partition])

@@ -186,8 +186,8 @@ export function reductionOf(scenario: Scenario): Reduction | undefined {
   const isFormer = isNarrow && scenario.world.nodes.length <= FORMER_LIMITS.brokers && !usesNewFields
   const records = (perSecond * length) / 1000
   const fits = isFormer
-    ? records * LEAST_EVENTS_PER_RECORD <= limits.rows
+    ? records * LEAST_EVENTS_PER_RECORD <= limits.events
     : partitions <= USUAL_PARTITIONS && records * USUAL_EVENTS_PER_RECORD <= SMALL_RUN_EVENTS
-  const exactEvents = isFormer ? limits.rows : SMALL_RUN_EVENTS
+  const exactEvents = isFormer ? limits.events : SMALL_RUN_EVENTS
   return { scenario: withDetail(scenario, 'reduced'), exactEvents: fits ? exactEvents : 0 }
 }

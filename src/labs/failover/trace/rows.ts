@@ -7,13 +7,13 @@ import { toSignificant } from '../../../base/core/text/number.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import {
@@ -61,12 +61,14 @@ export function lacksMajority(trace: Trace, event: EventIndex): boolean {
  */
 export function isLockedIn(trace: Trace, broker: number, { from, to }: Range): boolean {
   // A lock lasts until the broker's next such event. That can be a change of its process, such as a crash.
-  const events = rowsOfKind(trace, LOCKED, UNLOCKED, PROCESS).filter((event) => subjectAt(trace, event).host === broker)
+  const events = eventsOfKind(trace, LOCKED, UNLOCKED, PROCESS).filter(
+    (event) => subjectAt(trace, event).host === broker,
+  )
   return events.some((event, index) => {
     if (!hasKind(trace, event, LOCKED)) return false
     const nextEvent = events.at(index + 1)
-    const unlockedAt = nextEvent === undefined ? Infinity : timeOfRow(trace, nextEvent)
-    return timeOfRow(trace, event) < to && from < unlockedAt
+    const unlockedAt = nextEvent === undefined ? Infinity : timeOf(trace, nextEvent)
+    return timeOf(trace, event) < to && from < unlockedAt
   })
 }
 

@@ -50,7 +50,7 @@ export function report(print: (line: string) => void, median: (work: () => void,
       // A copy of the trace has no cached analysis.
       const lanes = median(() => buildLanes(engine.lanes({ ...trace }, input).builder), rounds)
       print(
-        `  ${name.padEnd(48)}${String(trace.rows).padStart(6)}${run.toFixed(1).padStart(10)}${lanes.toFixed(1).padStart(12)}`,
+        `  ${name.padEnd(48)}${String(trace.eventCount).padStart(6)}${run.toFixed(1).padStart(10)}${lanes.toFixed(1).padStart(12)}`,
       )
     }
   }

@@ -3,13 +3,14 @@
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { History } from '../../../drawing/cluster/history.ts'
@@ -24,7 +25,7 @@ import { removesOldMember } from '../../shared/group/trace/oldMembers.ts'
 export type ConsumerState = {
   readonly activity: kind.ConsumerActivity
   /** The event that began the activity, or -1 before its first start. */
-  readonly row: number
+  readonly event: EventIndex
   /** When its process started. A session from before then is that of a former process. */
   readonly startedAt: number
   /** The partitions that its process takes for its own, and those of them that it reads. */
@@ -45,14 +46,14 @@ type PartitionState = { readonly owner: number; readonly readers: number; readon
 
 type CoordinatorState = {
   readonly state: ShownGroupState
-  readonly row: number
+  readonly event: EventIndex
   readonly generation: number
   /** When it last had something new to tell the members in a heartbeat response. */
   readonly newsAt: number
 }
 
 export class GroupHistory {
-  readonly coordinator = new History<CoordinatorState>({ state: 'Empty', row: -1, generation: 0, newsAt: 0 })
+  readonly coordinator = new History<CoordinatorState>({ state: 'Empty', event: -1, generation: 0, newsAt: 0 })
   readonly consumers: readonly History<ConsumerState>[]
   readonly partitions: readonly History<PartitionState>[]
   private readonly progress: readonly History<{ readonly offset: number }>[]
@@ -61,20 +62,20 @@ export class GroupHistory {
     private readonly trace: Trace,
     private readonly world: GroupWorld,
   ) {
-    const unstarted = { row: -1, startedAt: 0, assigned: [], reading: [], isMember: false, batchAt: -1, repeated: 0 }
+    const unstarted = { event: -1, startedAt: 0, assigned: [], reading: [], isMember: false, batchAt: -1, repeated: 0 }
     this.consumers = world.consumers.map(() => new History<ConsumerState>({ activity: 'down', ...unstarted }))
     this.partitions = arrayOf(world.partitions, () => new History({ owner: NO_OWNER, readers: 0, unreadSince: 0 }))
     this.progress = arrayOf(world.partitions, () => new History({ offset: 0 }))
     const { progress } = trace.series as kind.GroupSeries
     for (let i = 0; i < progress.length; i += 3)
       this.progress[progress[i + 1]].update(progress[i], { offset: progress[i + 2] })
-    const states = new Map(groupStatesOf(trace).map(({ row, state }) => [row, state]))
-    for (let row = 0; row < trace.rows; row++) {
-      const state = states.get(row)
-      if (state) this.coordinator.update(timeOfRow(trace, row), { state, row })
-      const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
-      if (consumer >= 0) this.readConsumer(row, timeOfRow(trace, row), consumer)
-      else this.readCoordinator(row, timeOfRow(trace, row))
+    const states = new Map(groupStatesOf(trace).map(({ event, state }) => [event, state]))
+    for (let event = 0; event < trace.eventCount; event++) {
+      const state = states.get(event)
+      if (state) this.coordinator.update(timeOf(trace, event), { state, event })
+      const consumer = subjectOf(trace, event) - kind.FIRST_CONSUMER_SUBJECT
+      if (consumer >= 0) this.readConsumer(event, timeOf(trace, event), consumer)
+      else this.readCoordinator(event, timeOf(trace, event))
     }
   }
 
@@ -93,48 +94,48 @@ export class GroupHistory {
     return [this.coordinator, ...this.consumers, ...this.partitions].flatMap(({ times }) => times)
   }
 
-  private readCoordinator(row: number, at: number): void {
+  private readCoordinator(event: EventIndex, at: number): void {
     const { trace, coordinator } = this
-    if (kindOf(trace, row) === kind.TARGET)
-      coordinator.update(at, { generation: fieldOf(trace, row, 'epoch'), newsAt: at })
-    if (kindOf(trace, row) === kind.STATE)
-      coordinator.update(at, { generation: fieldOf(trace, row, 'generation'), newsAt: at })
+    if (kindOf(trace, event) === kind.TARGET)
+      coordinator.update(at, { generation: fieldOf(trace, event, 'epoch'), newsAt: at })
+    if (kindOf(trace, event) === kind.STATE)
+      coordinator.update(at, { generation: fieldOf(trace, event, 'generation'), newsAt: at })
   }
 
-  private readConsumer(row: number, at: number, index: number): void {
+  private readConsumer(event: EventIndex, at: number, index: number): void {
     const { trace } = this
     const consumer = this.consumers[index]
     const last = consumer.latest
-    switch (kindOf(trace, row)) {
+    switch (kindOf(trace, event)) {
       case kind.ACTIVITY:
-        if (last.activity === 'down' && last.row >= 0) consumer.update(at, { startedAt: at, assigned: [] })
-        return consumer.update(at, { activity: wordAt(trace, row, 'activity') as kind.ConsumerActivity, row })
+        if (last.activity === 'down' && last.event >= 0) consumer.update(at, { startedAt: at, assigned: [] })
+        return consumer.update(at, { activity: wordAt(trace, event, 'activity') as kind.ConsumerActivity, event })
       case kind.READING:
-        return this.changeReading(at, consumer, restFieldsOf(trace, row))
+        return this.changeReading(at, consumer, restFieldsOf(trace, event))
       case kind.ASSIGNED: {
-        const added = restFieldsOf(trace, row)
-        const isMember = last.isMember || hasRule(trace, row, AT_START)
+        const added = restFieldsOf(trace, event)
+        const isMember = last.isMember || hasRule(trace, event, AT_START)
         if (isMember) for (const each of added) this.partitions[each].update(at, { owner: index })
         return consumer.update(at, { isMember, assigned: union(last.assigned, added) })
       }
       case kind.REVOKED:
       case kind.LOST:
-        this.release(at, index, restFieldsOf(trace, row))
-        return consumer.update(at, { assigned: without(last.assigned, restFieldsOf(trace, row)) })
+        this.release(at, index, restFieldsOf(trace, event))
+        return consumer.update(at, { assigned: without(last.assigned, restFieldsOf(trace, event)) })
       case kind.ADDED:
         // A static member takes over the session of its former process.
-        return consumer.update(at, { isMember: true, ...(hasRule(trace, row, STATIC_RETURN) && { startedAt: 0 }) })
+        return consumer.update(at, { isMember: true, ...(hasRule(trace, event, STATIC_RETURN) && { startedAt: 0 }) })
       case kind.REMOVED: {
         const all = [...this.partitions.keys()]
-        if (removesOldMember(trace, row)) return this.release(at, index, without(all, last.assigned))
+        if (removesOldMember(trace, event)) return this.release(at, index, without(all, last.assigned))
         this.release(at, index, all)
-        return consumer.update(at, { isMember: false, removal: { at, hasLeft: hasRule(trace, row, LEFT_GROUP) } })
+        return consumer.update(at, { isMember: false, removal: { at, hasLeft: hasRule(trace, event, LEFT_GROUP) } })
       }
       case kind.BATCH:
       case kind.LONG_BATCH:
         return consumer.update(at, { batchAt: at })
       case kind.REPEATED:
-        return consumer.update(at, { repeated: last.repeated + fieldOf(trace, row, 'records') })
+        return consumer.update(at, { repeated: last.repeated + fieldOf(trace, event, 'records') })
     }
   }
 

@@ -3,7 +3,7 @@
 import { type DecidingFactor, withSetting } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { linkedText, type RichText } from '../../../base/core/text/richText.ts'
-import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
@@ -14,13 +14,14 @@ import { sentence } from '../../shared/group/events/sentences.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 
 /** For the errors of a former member, it is the timeout that ended the membership. */
-export function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
+export function decided(trace: Trace, event: EventIndex, scenario: Scenario, variant: number): DecidingFactor {
   const world = groupWorldOf(scenario, variant)
-  const timeout = timeoutBehind(trace, row)
-  const deciding = timeout < 0 ? row : timeout
+  const timeout = timeoutBehind(trace, event)
+  const deciding = timeout < 0 ? event : timeout
   const general = ruleOf(trace, deciding)
   const rule = general.setting ? { ...general, setting: keyInForce(general.setting, world) } : general
-  const description = deciding === row ? noteOn(trace, row, world) : ['The deciding event: ', linkTo(trace, deciding)]
+  const description =
+    deciding === event ? noteOn(trace, event, world) : ['The deciding event: ', linkTo(trace, deciding)]
   const factor = withSetting({ owner: rule.owner, rule, ...(description && { description }) }, (key) =>
     settingValue(scenario, variant, key),
   )
@@ -28,11 +29,11 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
   return factor.owner === 'setting' && !factor.setting ? { ...factor, owner: 'client' } : factor
 }
 
-const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), row)
+const linkTo = (trace: Trace, event: EventIndex) => linkedText(sentence(trace, event), event)
 
-function noteOn(trace: Trace, row: number, world: GroupWorld): RichText | undefined {
-  if (!hasKind(trace, row, kind.REMOVED) || !hasRule(trace, row, SESSION_TIMEOUT)) return undefined
-  if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, row), kind.LONG_BATCH))
+function noteOn(trace: Trace, event: EventIndex, world: GroupWorld): RichText | undefined {
+  if (!hasKind(trace, event, kind.REMOVED) || !hasRule(trace, event, SESSION_TIMEOUT)) return undefined
+  if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, event), kind.LONG_BATCH))
     return ['Without a heartbeat thread (KIP-62), a consumer cannot send heartbeats while it processes a batch.']
   const request = world.config.protocol === 'consumer' ? 'heartbeat' : 'heartbeat or commit'
   return [`The session timer runs from the last ${request} that reached the coordinator.`]

@@ -2,7 +2,7 @@
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
-import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
 import { nameAt } from '../../shared/group/events/rows.ts'
 
@@ -34,9 +34,9 @@ const notableByKind = new Map<number, readonly [one: string, many: string]>([
   [kind.COMMIT_FAILED, ['failed commit', 'failed commits']],
 ])
 
-function notableOf(trace: Trace, row: number): string | undefined {
-  const what = kindOf(trace, row)
-  if (what === kind.STATE && kind.startsRebalance(trace, row)) return 'rebalance'
+function notableOf(trace: Trace, event: EventIndex): string | undefined {
+  const what = kindOf(trace, event)
+  if (what === kind.STATE && kind.startsRebalance(trace, event)) return 'rebalance'
   return notableByKind.get(what)?.[0]
 }
 
@@ -49,11 +49,11 @@ const snapLabels = new Map([
   [kind.TARGET, 'target assignment'],
 ])
 
-function snapText(trace: Trace, row: number): string | undefined {
-  const what = kindOf(trace, row)
+function snapText(trace: Trace, event: EventIndex): string | undefined {
+  const what = kindOf(trace, event)
   const field = what === kind.STATE ? 'state' : what === kind.REQUEST && 'api'
-  const label = field ? wordAt(trace, row, field) : snapLabels.get(what)
-  return label && `${nameAt(trace, row)}: ${label}`
+  const label = field ? wordAt(trace, event, field) : snapLabels.get(what)
+  return label && `${nameAt(trace, event)}: ${label}`
 }
 
 export const eventDetails: Pick<LabEvents, 'topics' | 'topicOf' | 'notable' | 'notableOf' | 'snapText'> = {

@@ -24,12 +24,12 @@ export const events: LabEvents = {
   ...eventDetails,
   sequence,
   sentence,
-  causes: (trace, row) => causesWith(eventText, (rule) => ruleTextIn(trace, rule))(trace, row),
+  causes: (trace, event) => causesWith(eventText, (rule) => ruleTextIn(trace, rule))(trace, event),
   decided,
   milestoneOf,
-  ruleText: (trace, row) => ruleTextIn(trace, ruleOf(trace, row)),
+  ruleText: (trace, event) => ruleTextIn(trace, ruleOf(trace, event)),
   comparison: {
     ignores: (kind) => kind === SKIPPED,
-    given: (trace, row) => (hasRule(trace, row, AT_START) ? 'starts' : undefined),
+    given: (trace, event) => (hasRule(trace, event, AT_START) ? 'starts' : undefined),
   },
 }

@@ -4,13 +4,14 @@ import type { Sequence, SequenceMessage, SequenceNote } from '../../../analysis/
 import { FAULT, HEALED, LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import {
+  type EventIndex,
   hasKind,
   hasRule,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
@@ -34,44 +35,46 @@ const NOTED_KINDS = new Set([
 export function sequence(trace: Trace): Sequence {
   const messages = periodicHeartbeats(trace)
   const notes: SequenceNote[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if (what === kind.REQUEST) messages.push(request(trace, row))
-    else if (what === kind.RESPONSE) messages.push(response(trace, row))
-    else if (isNoted(trace, row))
-      notes.push({ row, over: what === kind.REMOVED ? kind.COORDINATOR_SUBJECT : subjectOf(trace, row) })
+  for (let event = 0; event < trace.eventCount; event++) {
+    const what = kindOf(trace, event)
+    if (what === kind.REQUEST) messages.push(request(trace, event))
+    else if (what === kind.RESPONSE) messages.push(response(trace, event))
+    else if (isNoted(trace, event))
+      notes.push({ event, over: what === kind.REMOVED ? kind.COORDINATOR_SUBJECT : subjectOf(trace, event) })
   }
   const remark =
     'Commits, routine heartbeat responses and heartbeats in skipped time are not shown. Responses and periodic heartbeats are shown at the time at which they are handled.'
   return { messages, notes, remark }
 }
 
-function isNoted(trace: Trace, row: number): boolean {
-  const what = kindOf(trace, row)
-  if (what === kind.STATE) return kind.startsRebalance(trace, row) || ruleOf(trace, row).owner === 'setting'
+function isNoted(trace: Trace, event: EventIndex): boolean {
+  const what = kindOf(trace, event)
+  if (what === kind.STATE) return kind.startsRebalance(trace, event) || ruleOf(trace, event).owner === 'setting'
   if (what !== kind.ASSIGNED && what !== kind.REVOKED) return NOTED_KINDS.has(what)
   // In an eager rebalance, each JoinGroup implies a revocation.
-  return hasPartitions(trace, row) && !hasRule(trace, row, rule.AT_START) && !hasRule(trace, row, rule.EAGER_REVOKE)
+  return (
+    hasPartitions(trace, event) && !hasRule(trace, event, rule.AT_START) && !hasRule(trace, event, rule.EAGER_REVOKE)
+  )
 }
 
-const toCoordinator = (trace: Trace, row: number): SequenceMessage => ({
-  at: timeOfRow(trace, row),
-  row,
-  from: subjectOf(trace, row),
+const toCoordinator = (trace: Trace, event: EventIndex): SequenceMessage => ({
+  at: timeOf(trace, event),
+  event,
+  from: subjectOf(trace, event),
   to: kind.COORDINATOR_SUBJECT,
-  api: wordAt(trace, row, 'api'),
+  api: wordAt(trace, event, 'api'),
   kind: 'request',
 })
 
-function request(trace: Trace, row: number): SequenceMessage {
-  const message = toCoordinator(trace, row)
+function request(trace: Trace, event: EventIndex): SequenceMessage {
+  const message = toCoordinator(trace, event)
   return message.api === 'ConsumerGroupHeartbeat'
-    ? { ...message, detail: `to ${heartbeatPurpose(trace, row)}` }
+    ? { ...message, detail: `to ${heartbeatPurpose(trace, event)}` }
     : message
 }
 
-function response(trace: Trace, row: number): SequenceMessage {
-  const [message, error] = [toCoordinator(trace, row), wordAt(trace, row, 'error')]
+function response(trace: Trace, event: EventIndex): SequenceMessage {
+  const [message, error] = [toCoordinator(trace, event), wordAt(trace, event, 'error')]
   const success = message.api === 'ConsumerGroupHeartbeat' && { detail: 'new assignment' }
   return {
     ...message,
@@ -83,39 +86,39 @@ function response(trace: Trace, row: number): SequenceMessage {
 }
 
 /**
- * A periodic heartbeat has no REQUEST row, but it restarts the session timer. It is routine unless it is the last one
+ * A periodic heartbeat has no REQUEST event, but it restarts the session timer. It is routine unless it is the last one
  * before a session timeout or a heartbeat response.
  */
 function periodicHeartbeats(trace: Trace): SequenceMessage[] {
-  const rows: number[] = []
+  const events: EventIndex[] = []
   const important = new Set<number | undefined>()
-  /** By consumer: its latest heartbeat, as a REQUEST row until that arrives. */
+  /** By consumer: its latest heartbeat, as a REQUEST event until that arrives. */
   const latest = new Map<number, number>()
-  for (let row = 0; row < trace.rows; row++) {
-    const [what, consumer] = [kindOf(trace, row), subjectOf(trace, row)]
-    if (what === kind.REQUEST && isHeartbeat(trace, row)) latest.set(consumer, row)
-    else if (what === kind.SESSION && isHeartbeatArrival(trace, row)) {
-      if (!hasKind(trace, latest.get(consumer) ?? -1, kind.REQUEST)) rows.push(row)
-      latest.set(consumer, row)
-    } else if (followsHeartbeat(trace, row)) important.add(latest.get(consumer))
+  for (let event = 0; event < trace.eventCount; event++) {
+    const [what, consumer] = [kindOf(trace, event), subjectOf(trace, event)]
+    if (what === kind.REQUEST && isHeartbeat(trace, event)) latest.set(consumer, event)
+    else if (what === kind.SESSION && isHeartbeatArrival(trace, event)) {
+      if (!hasKind(trace, latest.get(consumer) ?? -1, kind.REQUEST)) events.push(event)
+      latest.set(consumer, event)
+    } else if (followsHeartbeat(trace, event)) important.add(latest.get(consumer))
   }
-  return rows.map((row) => ({
-    ...toCoordinator(trace, row),
-    isRoutine: !important.has(row),
+  return events.map((event) => ({
+    ...toCoordinator(trace, event),
+    isRoutine: !important.has(event),
   }))
 }
 
-const isHeartbeat = (trace: Trace, row: number): boolean => wordAt(trace, row, 'api').endsWith('Heartbeat')
+const isHeartbeat = (trace: Trace, event: EventIndex): boolean => wordAt(trace, event, 'api').endsWith('Heartbeat')
 
-const followsHeartbeat = (trace: Trace, row: number): boolean =>
-  hasKind(trace, row, kind.RESPONSE)
-    ? isHeartbeat(trace, row)
-    : hasKind(trace, row, kind.REMOVED) && hasRule(trace, row, rule.SESSION_TIMEOUT)
+const followsHeartbeat = (trace: Trace, event: EventIndex): boolean =>
+  hasKind(trace, event, kind.RESPONSE)
+    ? isHeartbeat(trace, event)
+    : hasKind(trace, event, kind.REMOVED) && hasRule(trace, event, rule.SESSION_TIMEOUT)
 
 /** The start of the run and a move of the coordinator set the session timers without a heartbeat. */
-function isHeartbeatArrival(trace: Trace, row: number): boolean {
-  if (!isHeartbeat(trace, row) || hasRule(trace, row, rule.AT_START)) return false
-  for (let before = row - 1; before >= 0 && timeOfRow(trace, before) === timeOfRow(trace, row); before--)
+function isHeartbeatArrival(trace: Trace, event: EventIndex): boolean {
+  if (!isHeartbeat(trace, event) || hasRule(trace, event, rule.AT_START)) return false
+  for (let before = event - 1; before >= 0 && timeOf(trace, before) === timeOf(trace, event); before--)
     if (hasKind(trace, before, kind.STATE) && hasRule(trace, before, INJECTED_FAULT)) return false
   return true
 }

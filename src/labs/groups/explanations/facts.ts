@@ -2,7 +2,16 @@
 
 import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, rowsOfKind, subjectOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasRule,
+  kindOf,
+  subjectOf,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { GroupFault, GroupFaultKind, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
@@ -13,7 +22,7 @@ export type GroupEntry = ExplanationEntry<GroupRun>
 
 /** A run, and the event to explain: a timeout, or what ends the largest part of a wait. */
 export type EventFacts = GroupRun & {
-  readonly row: number
+  readonly event: EventIndex
   readonly atMs: number
   /** The start of the wait. For a timeout that is explained by itself, it is `atMs`. */
   readonly fromMs: number
@@ -27,17 +36,21 @@ export type EventFacts = GroupRun & {
 
 export type EventEntry = ExplanationEntry<EventFacts>
 
-export function eventFactsOf(run: GroupRun, row: number, fromMs = timeOfRow(run.trace, row)): EventFacts {
+export function eventFactsOf(run: GroupRun, event: EventIndex, fromMs = timeOf(run.trace, event)): EventFacts {
   const { trace } = run
-  const name = nameAt(trace, row)
-  const consumer = subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT
-  return { ...run, row, atMs: timeOfRow(trace, row), fromMs, consumer, name, title: capitalize(name) }
+  const name = nameAt(trace, event)
+  const consumer = subjectOf(trace, event) - FIRST_CONSUMER_SUBJECT
+  return { ...run, event, atMs: timeOf(trace, event), fromMs, consumer, name, title: capitalize(name) }
 }
 
-/** Returns those of the rows that are about the same consumer as `row`, from `fromMs` up to it. */
-export function ownRowsSince({ trace, row }: EventFacts, rows: readonly number[], fromMs: number): number[] {
-  return rows.filter(
-    (each) => each < row && subjectOf(trace, each) === subjectOf(trace, row) && timeOfRow(trace, each) >= fromMs,
+/** Returns those of the events that are about the same consumer as `event`, from `fromMs` up to it. */
+export function ownEventsSince(
+  { trace, event }: EventFacts,
+  events: readonly EventIndex[],
+  fromMs: number,
+): EventIndex[] {
+  return events.filter(
+    (each) => each < event && subjectOf(trace, each) === subjectOf(trace, event) && timeOf(trace, each) >= fromMs,
   )
 }
 
@@ -49,37 +62,37 @@ export function findOwnFault(facts: EventFacts, kind: GroupFaultKind, fromMs: nu
   )
 }
 
-/** Returns the LONG_BATCH row of the batch that the consumer of `row` has started by then, if it lasts until `untilMs`. */
+/** Returns the LONG_BATCH event of the batch that the consumer of `event` has started by then, if it lasts until `untilMs`. */
 export function findRunningBatch(
   { trace, longBatches }: GroupRun,
-  row: number,
-  untilMs = timeOfRow(trace, row),
+  event: EventIndex,
+  untilMs = timeOf(trace, event),
 ): number | undefined {
-  const batch = longBatches.findLast((each) => each < row && subjectOf(trace, each) === subjectOf(trace, row))
+  const batch = longBatches.findLast((each) => each < event && subjectOf(trace, each) === subjectOf(trace, event))
   if (batch === undefined) return undefined
-  return timeOfRow(trace, batch) + fieldOf(trace, batch, 'takes') < untilMs ? undefined : batch
+  return timeOf(trace, batch) + fieldOf(trace, batch, 'takes') < untilMs ? undefined : batch
 }
 
-/** Returns the row at which the initial delay of a new group first ends. */
+/** Returns the event at which the initial delay of a new group first ends. */
 export const findEndOfInitialDelay = ({ trace }: GroupRun): number | undefined =>
-  rowsOfKind(trace, STATE).find(
-    (row) => hasRule(trace, row, INITIAL_DELAY) && wordAt(trace, row, 'state') === 'CompletingRebalance',
+  eventsOfKind(trace, STATE).find(
+    (event) => hasRule(trace, event, INITIAL_DELAY) && wordAt(trace, event, 'state') === 'CompletingRebalance',
   )
 
 export const hasStaticMembers = ({ world }: GroupRun): boolean =>
   world.consumers.some(({ instance }) => instance !== undefined)
 
-export const isEventOf = ({ trace, row }: EventFacts, kind: number, rule: number): boolean =>
-  kindOf(trace, row) === kind && hasRule(trace, row, rule)
+export const isEventOf = ({ trace, event }: EventFacts, kind: number, rule: number): boolean =>
+  kindOf(trace, event) === kind && hasRule(trace, event, rule)
 
 /** Returns the facts for the end of a wait. If the rebalance timeout ends it, they are about the member that is removed. */
-export function waitFactsOf(run: GroupRun, row: number, fromMs: number): EventFacts {
+export function waitFactsOf(run: GroupRun, event: EventIndex, fromMs: number): EventFacts {
   const { trace, removals } = run
-  if (!hasRule(trace, row, REBALANCE_TIMEOUT)) return eventFactsOf(run, row, fromMs)
+  if (!hasRule(trace, event, REBALANCE_TIMEOUT)) return eventFactsOf(run, event, fromMs)
   const removal = removals.find(
-    (each) => hasRule(trace, each, REBALANCE_TIMEOUT) && timeOfRow(trace, each) === timeOfRow(trace, row),
+    (each) => hasRule(trace, each, REBALANCE_TIMEOUT) && timeOf(trace, each) === timeOf(trace, event),
   )
-  return eventFactsOf(run, removal ?? row, fromMs)
+  return eventFactsOf(run, removal ?? event, fromMs)
 }
 
 /** Returns `max.poll.interval.ms=300000`. */

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
 import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { ADDED, ASSIGNED, BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import { LEFT_GROUP, NEW_MEMBER, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
@@ -15,7 +15,7 @@ import { findEndOfInitialDelay, type GroupEntry } from './facts.ts'
 const NOTABLE_BATCH_SHARE = 0.02
 
 export const findStaticReturn = ({ trace }: GroupRun): number | undefined =>
-  rowsOfKind(trace, ADDED).find((row) => hasRule(trace, row, STATIC_RETURN))
+  eventsOfKind(trace, ADDED).find((event) => hasRule(trace, event, STATIC_RETURN))
 
 export const staticMemberReturns: GroupEntry = (run) => {
   if (run.rebalances.length > 0 || findStaticReturn(run) === undefined) return undefined
@@ -26,9 +26,9 @@ export const staticMemberReturns: GroupEntry = (run) => {
 }
 
 export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances }) => {
-  const leave = removals.find((row) => hasRule(trace, row, LEFT_GROUP))
+  const leave = removals.find((event) => hasRule(trace, event, LEFT_GROUP))
   if (leave === undefined || rebalances.length === 0) return undefined
-  const joinsLater = rowsOfKind(trace, ADDED).some((row) => row > leave && hasRule(trace, row, NEW_MEMBER))
+  const joinsLater = eventsOfKind(trace, ADDED).some((event) => event > leave && hasRule(trace, event, NEW_MEMBER))
   if (!joinsLater)
     return {
       text: 'A consumer tells the group that it is leaving, so the group rebalances at once and no timeout is needed.',
@@ -39,13 +39,13 @@ export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances })
 }
 
 const onlyFormsGroup = ({ trace, rebalances }: GroupRun): boolean =>
-  rebalances.length === 1 && rebalances[0] < rowsOfKind(trace, ASSIGNED)[0]
+  rebalances.length === 1 && rebalances[0] < eventsOfKind(trace, ASSIGNED)[0]
 
 export const lateConsumersRebalanceAgain: GroupEntry = (run) => {
   const { trace, world, rebalances } = run
   const delayEnd = findEndOfInitialDelay(run)
   if (delayEnd === undefined || rebalances.length < 2) return undefined
-  if (!world.faults.some(({ kind, at }) => kind === 'start' && at >= timeOfRow(trace, delayEnd))) return undefined
+  if (!world.faults.some(({ kind, at }) => kind === 'start' && at >= timeOf(trace, delayEnd))) return undefined
   return {
     text: 'The first rebalance waits for more consumers only during the initial delay. A consumer that starts later makes the group rebalance again.',
     timers: ['initial-delay'],
@@ -80,7 +80,7 @@ export const groupOnlyForms: GroupEntry = (run) => {
 }
 
 export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
-  if (rebalances.length === 0 || !rowsOfKind(trace, ADDED).some((row) => hasRule(trace, row, NEW_MEMBER)))
+  if (rebalances.length === 0 || !eventsOfKind(trace, ADDED).some((event) => hasRule(trace, event, NEW_MEMBER)))
     return undefined
   if (world.config.protocol === 'cooperative' && rebalances.length > 1)
     return {
@@ -101,7 +101,7 @@ function findToleratedFault(run: GroupRun, kind: GroupFaultKind): GroupFault | u
 
 export const heartbeatsContinueInBatch: GroupEntry = (run) => {
   const { trace, world } = run
-  const done = rowsOfKind(trace, BATCH_DONE).at(0)
+  const done = eventsOfKind(trace, BATCH_DONE).at(0)
   if (done === undefined || !hasNoTimeout(run) || !world.behavior.heartbeatThread) return undefined
   return {
     text: `A background thread keeps sending heartbeats during the long batch. The batch ends within max.poll.interval.ms, so ${nameAt(trace, done)} stays in the group.`,

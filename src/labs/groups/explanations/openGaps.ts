@@ -1,7 +1,7 @@
 // Explains why partitions are still unread when the run ends.
 
 import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
-import { hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasRule } from '../../../base/core/trace/trace.ts'
 import type { GroupFault } from '../../../simulation/group/input/world.ts'
 import { RESPONSE } from '../../../simulation/group/trace/events.ts'
 import { SESSION_LIMITS } from '../../../simulation/group/trace/rules.ts'
@@ -18,7 +18,9 @@ const SILENT_FAULTS = ['crash', 'close without leaving', 'pause', 'cut link']
 
 /** Returns the first response that rejects the session timeout of a consumer. */
 export const findRejectedJoin = ({ trace, world }: GroupRun): number | undefined =>
-  world.rejectsSession ? rowsOfKind(trace, RESPONSE).find((row) => hasRule(trace, row, SESSION_LIMITS)) : undefined
+  world.rejectsSession
+    ? eventsOfKind(trace, RESPONSE).find((event) => hasRule(trace, event, SESSION_LIMITS))
+    : undefined
 
 export const coordinatorRejectsJoin: GroupEntry = (run) => {
   if (findRejectedJoin(run) === undefined) return undefined
@@ -32,7 +34,7 @@ const faultsOfLastReader = ({ trace, world, gap }: GapFacts): GroupFault[] =>
   world.faults.filter(({ consumer, at, until }) => consumer === gap.consumer && at < trace.until && until > gap.from)
 
 const hasTimeoutInGap = ({ removals, pollTimeouts, gap }: GapFacts): boolean =>
-  [...removals, ...pollTimeouts].some((row) => row >= gap.startRow)
+  [...removals, ...pollTimeouts].some((event) => event >= gap.startEvent)
 
 export const sessionIsStillRunning: GapEntry = (facts) => {
   const { trace, gap } = facts
@@ -41,17 +43,17 @@ export const sessionIsStillRunning: GapEntry = (facts) => {
   )
   if (!staysSilent || hasTimeoutInGap(facts)) return undefined
   return {
-    text: `The coordinator moves the partitions of ${nameAt(trace, gap.startRow)} only after the session timeout. The simulation ends before that.`,
+    text: `The coordinator moves the partitions of ${nameAt(trace, gap.startEvent)} only after the session timeout. The simulation ends before that.`,
     timers: ['session'],
   }
 }
 
 export const batchIsStillRunning: GapEntry = (facts) => {
   const { trace, gap } = facts
-  if (hasTimeoutInGap(facts) || findRunningBatch(facts, gap.startRow, trace.until) === undefined) return undefined
+  if (hasTimeoutInGap(facts) || findRunningBatch(facts, gap.startEvent, trace.until) === undefined) return undefined
   if (faultsOfLastReader(facts).some(({ kind }) => kind === 'crash')) return undefined
   return {
-    text: `A consumer keeps its partitions while it processes a batch. The simulation ends before ${nameAt(trace, gap.startRow)} finishes its batch or times out.`,
+    text: `A consumer keeps its partitions while it processes a batch. The simulation ends before ${nameAt(trace, gap.startEvent)} finishes its batch or times out.`,
   }
 }
 

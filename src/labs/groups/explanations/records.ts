@@ -45,7 +45,7 @@ export const backlogRemains: GroupEntry = ({ world }) => {
   return { text: 'The group starts with a backlog, and the simulation ends before the consumers have cleared it.' }
 }
 
-/** Returns the REPEATED row with the most records. */
+/** Returns the REPEATED event with the most records. */
 export function findLargestRepeat({ trace, repeats }: GroupRun): number | undefined {
   if (repeats.length === 0) return undefined
   return repeats.reduce((most, each) =>
@@ -55,14 +55,14 @@ export function findLargestRepeat({ trace, repeats }: GroupRun): number | undefi
 
 export const recordsAreRepeated: GroupEntry = (run) => {
   const { trace, world } = run
-  const row = findLargestRepeat(run)
-  if (row === undefined) return { text: 'No consumer takes over records that were processed but not committed.' }
-  if (hasRule(trace, row, SINCE_AUTO_COMMIT))
+  const event = findLargestRepeat(run)
+  if (event === undefined) return { text: 'No consumer takes over records that were processed but not committed.' }
+  if (hasRule(trace, event, SINCE_AUTO_COMMIT))
     return {
       text: `The next owner of a partition starts at the committed offset. Auto-commit runs every ${formatDuration(world.config.autoCommitInterval)}, so the records processed since the last commit are processed again.`,
       timers: ['auto-commit'],
     }
-  if (hasRule(trace, row, SINCE_SYNC_COMMIT))
+  if (hasRule(trace, event, SINCE_SYNC_COMMIT))
     return {
       text: 'The next owner of a partition starts at the committed offset. The consumer commits after each batch, so only a batch that was not committed is processed again.',
     }

@@ -2,7 +2,7 @@
 
 import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { causeOf, fieldOf, hasKind, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, fieldOf, hasKind, hasRule } from '../../../base/core/trace/trace.ts'
 import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import {
@@ -12,7 +12,7 @@ import {
   findRunningBatch,
   hasStaticMembers,
   isEventOf,
-  ownRowsSince,
+  ownEventsSince,
 } from './facts.ts'
 
 const aboutSession = (text: string): WrittenExplanation => ({ text, timers: ['session'] })
@@ -20,10 +20,10 @@ const aboutSession = (text: string): WrittenExplanation => ({ text, timers: ['se
 const formatSession = ({ world }: EventFacts): string => formatDuration(world.config.sessionTimeout)
 
 /** Returns the time at which the session timer last restarted. */
-const silentSinceMs = ({ trace, row, atMs }: EventFacts): number => atMs - fieldOf(trace, row, 'since')
+const silentSinceMs = ({ trace, event, atMs }: EventFacts): number => atMs - fieldOf(trace, event, 'since')
 
-const closesWithoutLeaving: EventEntry = ({ trace, row, title }) => {
-  if (!hasRule(trace, causeOf(trace, row), REMAIN_IN_GROUP)) return undefined
+const closesWithoutLeaving: EventEntry = ({ trace, event, title }) => {
+  if (!hasRule(trace, causeOf(trace, event), REMAIN_IN_GROUP)) return undefined
   return aboutSession(
     `${title} closes without telling the group. The coordinator keeps it as a member, with its partitions, until the session timeout passes without a heartbeat.`,
   )
@@ -55,7 +55,7 @@ const killedConsumerIsSilent: EventEntry = (facts) => {
 
 const staticMemberStaysAway: EventEntry = (facts) => {
   const { trace } = facts
-  const lastChange = ownRowsSince(facts, rowsOfKind(trace, CLOSED, ADDED), 0).at(-1) ?? -1
+  const lastChange = ownEventsSince(facts, eventsOfKind(trace, CLOSED, ADDED), 0).at(-1) ?? -1
   if (!hasKind(trace, lastChange, CLOSED) || !hasStaticMembers(facts)) return undefined
   return aboutSession(
     `A static member does not leave the group when it closes. ${facts.title} is not back within the session timeout, so the coordinator then removes it.`,
@@ -63,7 +63,7 @@ const staticMemberStaysAway: EventEntry = (facts) => {
 }
 
 const staticMemberStopsHeartbeats: EventEntry = (facts) => {
-  const pollTimeouts = ownRowsSince(facts, facts.pollTimeouts, silentSinceMs(facts))
+  const pollTimeouts = ownEventsSince(facts, facts.pollTimeouts, silentSinceMs(facts))
   if (pollTimeouts.length === 0 || !hasStaticMembers(facts)) return undefined
   return {
     text: `${facts.title} does not poll within max.poll.interval.ms, so it stops its heartbeats. A static member does not leave, so it is removed only after the session timeout.`,
@@ -92,7 +92,7 @@ const linkHoldsHeartbeats: EventEntry = (facts) => {
 }
 
 const batchHoldsHeartbeats: EventEntry = (facts) => {
-  if (facts.world.behavior.heartbeatThread || findRunningBatch(facts, facts.row) === undefined) return undefined
+  if (facts.world.behavior.heartbeatThread || findRunningBatch(facts, facts.event) === undefined) return undefined
   return aboutSession(
     `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} takes longer than the session timeout, so the coordinator removes the consumer.`,
   )

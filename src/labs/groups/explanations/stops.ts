@@ -11,9 +11,9 @@ import { waitsForBatch } from './waits.ts'
 
 /** Returns one sentence about what the stopped consumers wait for. */
 function explainLateMember(facts: EventFacts): WrittenExplanation | undefined {
-  const { trace, row, consumer, name, title } = facts
+  const { trace, event, consumer, name, title } = facts
   if (waitsForBatch(facts)) return { text: `${title} can join only after it has finished its batch.` }
-  if (hasKind(trace, row, POLL_TIMEOUT))
+  if (hasKind(trace, event, POLL_TIMEOUT))
     return {
       text: `${title} does not call poll(), so the others wait until it gives up after max.poll.interval.ms.`,
       timers: ['poll'],
@@ -28,10 +28,10 @@ function explainLateMember(facts: EventFacts): WrittenExplanation | undefined {
       text: `${title} does not join, so the others wait until it is removed after the rebalance timeout.`,
       timers: ['rebalance'],
     }
-  if (hasRule(trace, row, rule.HEARTBEAT_INTERVAL))
+  if (hasRule(trace, event, rule.HEARTBEAT_INTERVAL))
     return { text: 'Each member learns of the rebalance only with its next heartbeat.', timers: ['heartbeat'] }
-  if (hasKind(trace, row, HEALED) && consumer >= 0) return { text: `${title} can join only when it is back.` }
-  if (hasRule(trace, row, LATENCY)) return { text: 'That takes a few round trips to the coordinator.' }
+  if (hasKind(trace, event, HEALED) && consumer >= 0) return { text: `${title} can join only when it is back.` }
+  if (hasRule(trace, event, LATENCY)) return { text: 'That takes a few round trips to the coordinator.' }
   return undefined
 }
 

@@ -36,16 +36,16 @@ function withEndingSetting(
   explanation: WrittenExplanation | undefined,
   facts: EventFacts,
 ): WrittenExplanation | undefined {
-  const { trace, row, world } = facts
-  const { setting } = ruleOf(trace, row)
-  const isTimeout = hasKind(trace, row, REMOVED) || hasKind(trace, row, POLL_TIMEOUT)
+  const { trace, event, world } = facts
+  const { setting } = ruleOf(trace, event)
+  const isTimeout = hasKind(trace, event, REMOVED) || hasKind(trace, event, POLL_TIMEOUT)
   if (!explanation || !isTimeout || !setting) return explanation
   return { ...explanation, endedBy: keyInForce(setting, world) }
 }
 
 function explainGap(run: GroupRun, gap: Gap): WrittenExplanation | undefined {
-  if (hasRule(run.trace, gap.startRow, NO_COORDINATOR)) return explainWaitEnd(eventFactsOf(run, gap.startRow))
-  if (gap.endRow < 0) return findExplanation(openGaps, { ...run, gap })
+  if (hasRule(run.trace, gap.startEvent, NO_COORDINATOR)) return explainWaitEnd(eventFactsOf(run, gap.startEvent))
+  if (gap.endEvent < 0) return findExplanation(openGaps, { ...run, gap })
   const facts = waitFactsOf(run, findEventDecidingGap(run.trace, gap), gap.from)
   const ofStop = gap === run.longestStop ? consumersWaitForEachOther(facts) : undefined
   return withEndingSetting(ofStop ?? explainWaitEnd(facts), facts)
@@ -58,14 +58,14 @@ const consumersStop: GroupEntry = (run) => {
   const { longestStop } = run
   if (!longestStop) return undefined
   const largest = sharesOf(partsOf(waitsOf(run), 'stopped')).at(0)
-  if (!largest || longestStop.endRow < 0) return explainGap(run, longestStop)
-  const facts = waitFactsOf(run, largest.row, largest.from)
+  if (!largest || longestStop.endEvent < 0) return explainGap(run, longestStop)
+  const facts = waitFactsOf(run, largest.event, largest.from)
   return withEndingSetting(consumersWaitForEachOther(facts) ?? explainWaitEnd(facts), facts)
 }
 
 const timeoutRemovesConsumer: GroupEntry = (run) => {
-  const row = usualTimeoutOf(run) ?? run.pollTimeouts.at(0)
-  return row === undefined ? undefined : timeoutEndsMembership(eventFactsOf(run, row))
+  const event = usualTimeoutOf(run) ?? run.pollTimeouts.at(0)
+  return event === undefined ? undefined : timeoutEndsMembership(eventFactsOf(run, event))
 }
 
 const timeoutsCauseRebalances: GroupEntry = (run) =>
@@ -88,7 +88,7 @@ const withoutGap =
   (run) =>
     run.longestGap ? undefined : entry(run)
 
-const nobodyReads: GroupEntry = (run) => (run.longestGap?.endRow === -1 ? open.noConsumerIsLeft(run) : undefined)
+const nobodyReads: GroupEntry = (run) => (run.longestGap?.endEvent === -1 ? open.noConsumerIsLeft(run) : undefined)
 
 /** What happens if no timeout removes a consumer. */
 const toleratedFaults: readonly GroupEntry[] = [

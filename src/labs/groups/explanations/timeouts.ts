@@ -18,8 +18,8 @@ import {
 } from './facts.ts'
 import { sessionTimesOut } from './sessionTimeouts.ts'
 
-const pollDoesNotRestartTimer: EventEntry = ({ trace, row, world, title }) => {
-  if (!hasRule(trace, row, rule.SKIPPED_POLL_EVENT)) return undefined
+const pollDoesNotRestartTimer: EventEntry = ({ trace, event, world, title }) => {
+  if (!hasRule(trace, event, rule.SKIPPED_POLL_EVENT)) return undefined
   return {
     text: `${title} polls in time, but only every second poll restarts the timer of ${formatPollLimit(world)}. This may be a bug in Kafka.`,
     timers: ['poll'],
@@ -27,9 +27,9 @@ const pollDoesNotRestartTimer: EventEntry = ({ trace, row, world, title }) => {
 }
 
 const fullBatchesKeepTimingOut: EventEntry = (facts) => {
-  const { trace, row } = facts
-  const batch = findRunningBatch(facts, row)
-  if (!hasKind(trace, row, POLL_TIMEOUT) || batch === undefined) return undefined
+  const { trace, event } = facts
+  const batch = findRunningBatch(facts, event)
+  if (!hasKind(trace, event, POLL_TIMEOUT) || batch === undefined) return undefined
   if (!hasRule(trace, batch, rule.BATCH_SIZE) || !keepsRebalancing(facts)) return undefined
   const records = formatCount(fieldOf(trace, batch, 'records'), 'record')
   return {
@@ -40,8 +40,8 @@ const fullBatchesKeepTimingOut: EventEntry = (facts) => {
 
 /** Returns the sentence that says why a consumer does not call poll(). */
 function describeMissingPoll(facts: EventFacts): string {
-  const { trace, row, title } = facts
-  const batch = findRunningBatch(facts, row)
+  const { trace, event, title } = facts
+  const batch = findRunningBatch(facts, event)
   if (batch === undefined) return `${title} does not call poll() in time.`
   const takesMs = fieldOf(trace, batch, 'takes')
   if (takesMs === Infinity) return `${title} never finishes its batch, so it does not call poll() again.`
@@ -49,15 +49,15 @@ function describeMissingPoll(facts: EventFacts): string {
 }
 
 const pollComesTooLate: EventEntry = (facts) => {
-  if (!hasKind(facts.trace, facts.row, POLL_TIMEOUT)) return undefined
+  if (!hasKind(facts.trace, facts.event, POLL_TIMEOUT)) return undefined
   const consequence = hasStaticMembers(facts)
     ? `It stops its heartbeats after ${formatPollLimit(facts.world)}.`
     : `It gives up its partitions and leaves the group only after ${formatPollLimit(facts.world)}.`
   return { text: `${describeMissingPoll(facts)} ${consequence}`, timers: ['poll'] }
 }
 
-const consumerEndsOwnSession: EventEntry = ({ trace, row, title }) => {
-  if (!hasRule(trace, row, rule.OWN_SESSION_TIMEOUT)) return undefined
+const consumerEndsOwnSession: EventEntry = ({ trace, event, title }) => {
+  if (!hasRule(trace, event, rule.OWN_SESSION_TIMEOUT)) return undefined
   return {
     text: `${title} does not get a successful heartbeat response within the session timeout. So it assumes that it was removed, and gives up its partitions.`,
     timers: ['session'],
@@ -65,17 +65,17 @@ const consumerEndsOwnSession: EventEntry = ({ trace, row, title }) => {
 }
 
 /** Returns whether a member misses the rebalance timeout although each of its batches fits into that time. */
-export function needsSeveralBatches({ trace, row, world }: EventFacts): boolean {
+export function needsSeveralBatches({ trace, event, world }: EventFacts): boolean {
   const { batches, fullBatch, verdict } = checkBatches(world)
-  return batches > 1 && fullBatch > 0 && verdict !== 'enough' && hasKind(trace, row, REMOVED)
+  return batches > 1 && fullBatch > 0 && verdict !== 'enough' && hasKind(trace, event, REMOVED)
 }
 
 function describeMissedRebalance(facts: EventFacts): string {
-  const { trace, row, world, name, title, atMs } = facts
-  if (!hasKind(trace, row, REMOVED))
+  const { trace, event, world, name, title, atMs } = facts
+  if (!hasKind(trace, event, REMOVED))
     return 'A rebalance waits for every member. One member does not respond, so the group continues only after the rebalance timeout.'
   if (findOwnFault(facts, 'slow batch', atMs) || !needsSeveralBatches(facts)) {
-    if (findRunningBatch(facts, row) === undefined)
+    if (findRunningBatch(facts, event) === undefined)
       return `A rebalance waits for every member. ${title} does not respond, so the coordinator removes it after the rebalance timeout.`
     return `A rebalance waits until every member calls poll(), but ${name} is still in its batch. The coordinator removes it after the rebalance timeout.`
   }
@@ -86,7 +86,7 @@ function describeMissedRebalance(facts: EventFacts): string {
 }
 
 const memberMissesRebalance: EventEntry = (facts) => {
-  if (!hasRule(facts.trace, facts.row, rule.REBALANCE_TIMEOUT)) return undefined
+  if (!hasRule(facts.trace, facts.event, rule.REBALANCE_TIMEOUT)) return undefined
   return { text: describeMissedRebalance(facts), timers: ['rebalance'] }
 }
 

@@ -4,29 +4,29 @@ import { findExplanation, type WrittenExplanation } from '../../../analysis/resu
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
-import { hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, hasKind, hasRule, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
 import { BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/rows.ts'
-import { type EventEntry, type EventFacts, hasStaticMembers, ownRowsSince } from './facts.ts'
+import { type EventEntry, type EventFacts, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 
-const isDuringWait = ({ trace, fromMs, atMs }: EventFacts, row: number): boolean =>
-  fromMs <= timeOfRow(trace, row) && timeOfRow(trace, row) <= atMs
+const isDuringWait = ({ trace, fromMs, atMs }: EventFacts, event: EventIndex): boolean =>
+  fromMs <= timeOf(trace, event) && timeOf(trace, event) <= atMs
 
 /** Returns whether the event's consumer is neither removed nor leaves during the wait. */
 const staysMember = (facts: EventFacts): boolean =>
-  ownRowsSince(facts, [...facts.removals, ...facts.pollTimeouts], facts.fromMs).length === 0
+  ownEventsSince(facts, [...facts.removals, ...facts.pollTimeouts], facts.fromMs).length === 0
 
-export const waitsForBatch = ({ trace, row }: EventFacts): boolean =>
-  hasRule(trace, row, rule.PROCESSING) || hasRule(trace, row, rule.BATCH_SIZE)
+export const waitsForBatch = ({ trace, event }: EventFacts): boolean =>
+  hasRule(trace, event, rule.PROCESSING) || hasRule(trace, event, rule.BATCH_SIZE)
 
 const consumerIsBusyWithBatch: EventEntry = (facts) => {
-  const { trace, row, world, name, title } = facts
+  const { trace, event, world, name, title } = facts
   if (!waitsForBatch(facts)) return undefined
-  if (!hasKind(trace, row, BATCH_DONE) && facts.rebalances.some((each) => each < row))
+  if (!hasKind(trace, event, BATCH_DONE) && facts.rebalances.some((each) => each < event))
     return {
       text: `A consumer takes part in a rebalance only when it calls poll(). So the partitions wait until ${name} has finished its batch.`,
     }
@@ -39,8 +39,8 @@ const consumerIsBusyWithBatch: EventEntry = (facts) => {
 }
 
 const othersLearnWithHeartbeat: EventEntry = (facts) => {
-  const { trace, row, removals, timeouts } = facts
-  if (!hasRule(trace, row, rule.HEARTBEAT_INTERVAL)) return undefined
+  const { trace, event, removals, timeouts } = facts
+  if (!hasRule(trace, event, rule.HEARTBEAT_INTERVAL)) return undefined
   const leave = removals.find((each) => hasRule(trace, each, rule.LEFT_GROUP) && isDuringWait(facts, each))
   if (leave === undefined || timeouts.some((each) => isDuringWait(facts, each)))
     return {
@@ -54,9 +54,9 @@ const othersLearnWithHeartbeat: EventEntry = (facts) => {
 }
 
 const faultEnds: EventEntry = (facts) => {
-  const { trace, row, name, title } = facts
-  if (!hasKind(trace, row, HEALED)) return undefined
-  const fault = wordAt(trace, row, 'what')
+  const { trace, event, name, title } = facts
+  if (!hasKind(trace, event, HEALED)) return undefined
+  const fault = wordAt(trace, event, 'what')
   if (fault === 'move coordinator')
     return {
       text: 'A consumer can join or commit only through the coordinator, so the group waits until its new coordinator is ready.',
@@ -80,13 +80,13 @@ const faultEnds: EventEntry = (facts) => {
   return { text: `No other consumer takes over the partitions before ${name} is back.` }
 }
 
-const commitBlocks: EventEntry = ({ trace, row, world, title }) => {
-  if (hasRule(trace, row, rule.COMMIT_TIMEOUT))
+const commitBlocks: EventEntry = ({ trace, event, world, title }) => {
+  if (hasRule(trace, event, rule.COMMIT_TIMEOUT))
     return {
       text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call throws a TimeoutException after default.api.timeout.ms=${world.config.commitTimeout}.`,
       timers: ['commit'],
     }
-  if (!hasRule(trace, row, rule.SLOW_COMMIT)) return undefined
+  if (!hasRule(trace, event, rule.SLOW_COMMIT)) return undefined
   return {
     text: `${title} does not poll while it waits in ${termsOf(trace, 'consumers').commit} for the coordinator’s response.`,
   }
@@ -116,7 +116,8 @@ const explanationsByRule = new Map<number, WrittenExplanation>([
   ],
 ])
 
-const ruleDecides: EventEntry = ({ trace, row }) => [...explanationsByRule].find(([id]) => hasRule(trace, row, id))?.[1]
+const ruleDecides: EventEntry = ({ trace, event }) =>
+  [...explanationsByRule].find(([id]) => hasRule(trace, event, id))?.[1]
 
 const waits: readonly EventEntry[] = [
   timeoutEndsMembership,

@@ -2,7 +2,7 @@
 
 import { builderAtOnce, type LaneBuilder } from '../../../base/core/lanes/laneBuilder.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { rangeOfRows } from '../../../base/core/trace/rangeOfRows.ts'
+import { rangeOfEvents } from '../../../base/core/trace/rangeOfRows.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
@@ -33,7 +33,7 @@ function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined
   const { heartbeatInterval } = world.config
   const length = Math.max(lengthOf(longestGap), heartbeatInterval)
   const pad = Math.max(Math.round(length * PAD), heartbeatInterval)
-  const events = rangeOfRows(trace, [...rebalances, ...removals, ...repeats, gaps[0].startRow])
+  const events = rangeOfEvents(trace, [...rebalances, ...removals, ...repeats, gaps[0].startEvent])
   const { commits } = trace.series as GroupSeries
   return {
     rank: length,

@@ -6,13 +6,14 @@ import type { Lane, NodeLane, Tone, Track } from '../../../base/core/lanes/lane.
 import { formatDuration } from '../../../base/core/text/duration.ts'
 
 import {
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   restFieldsOf,
-  rowsOfKind,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
@@ -44,8 +45,8 @@ export function membersLane(trace: Trace, world: GroupWorld): Lane {
   const lane = { id: 'state', name: 'Reads', about: '' }
   if (world.consumers.length > MAX_ROWS) {
     const { gaps } = analyzeRun(trace, world)
-    const [first] = rowsOfKind(trace, READING)
-    const from = Math.min(gaps[0]?.from ?? trace.until, first === undefined ? trace.until : timeOfRow(trace, first))
+    const [first] = eventsOfKind(trace, READING)
+    const from = Math.min(gaps[0]?.from ?? trace.until, first === undefined ? trace.until : timeOf(trace, first))
     return { ...lane, ...summaryOf(trace, gaps, from) }
   }
   const labels = new Labels()
@@ -70,25 +71,25 @@ export function nodeStatesOf(trace: Trace, world: GroupWorld): NodeLane[] {
 
 /** Returns the events that change the state of a consumer, by its index. */
 function groupEventsByConsumer(trace: Trace): Map<number, number[]> {
-  const events = rowsOfKind(trace, ACTIVITY, READING, LONG_BATCH)
+  const events = eventsOfKind(trace, ACTIVITY, READING, LONG_BATCH)
   return groupBy(events, (event) => subjectOf(trace, event) - FIRST_CONSUMER_SUBJECT)
 }
 
-function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {
+function trackOf(trace: Trace, events: readonly EventIndex[], labels: Labels): Track {
   const states = new StateColumns(labels)
   states.enter(0, 'plain', 'not started', 0)
   let activity: ConsumerActivity = 'down'
   let partitions = 0
   let batchTime = 0
-  for (const row of rows) {
-    if (hasKind(trace, row, READING)) partitions = restFieldsOf(trace, row).length
-    else if (hasKind(trace, row, LONG_BATCH)) batchTime = fieldOf(trace, row, 'takes')
-    else activity = wordAt(trace, row, 'activity') as ConsumerActivity
-    const at = timeOfRow(trace, row)
-    if (partitions > 0) states.enter(at, 'healthy', 'reads', row)
+  for (const event of events) {
+    if (hasKind(trace, event, READING)) partitions = restFieldsOf(trace, event).length
+    else if (hasKind(trace, event, LONG_BATCH)) batchTime = fieldOf(trace, event, 'takes')
+    else activity = wordAt(trace, event, 'activity') as ConsumerActivity
+    const at = timeOf(trace, event)
+    if (partitions > 0) states.enter(at, 'healthy', 'reads', event)
     else if (activity === 'processing' && batchTime < Infinity)
-      states.enter(at, 'changing', `batch of ${formatDuration(batchTime)}`, row)
-    else states.enter(at, ...idleStyles[activity], row)
+      states.enter(at, 'changing', `batch of ${formatDuration(batchTime)}`, event)
+    else states.enter(at, ...idleStyles[activity], event)
   }
   return states.finish(trace.until)
 }

@@ -9,4 +9,4 @@ export const unreadTimeOf = ({ longestGap }: GroupMetrics): number => (longestGa
 
 /** `3.4 s`, `at least 50 s`. */
 export const formatUnread = (run: GroupMetrics): string =>
-  `${run.longestGap?.endRow === -1 ? 'at least ' : ''}${formatResultDuration(unreadTimeOf(run))}`
+  `${run.longestGap?.endEvent === -1 ? 'at least ' : ''}${formatResultDuration(unreadTimeOf(run))}`

@@ -4,14 +4,15 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
   restFieldsOf,
-  rowsOfKind,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
@@ -24,38 +25,38 @@ import type { Gap, GroupMetrics, Stop } from './metrics.ts'
 export const analyzeRun = memoize(measure)
 
 function measure(trace: Trace, world: GroupWorld): GroupMetrics {
-  const rowsOf = (...kinds: [number, number?, number?]): number[] => rowsOfKind(trace, ...kinds)
-  const gaps = gapsOf(trace, world, rowsOf(FAULT, kind.LONG_BATCH, kind.READING))
-  const repeats = rowsOf(kind.REPEATED)
+  const eventsOf = (...kinds: [number, number?, number?]): EventIndex[] => eventsOfKind(trace, ...kinds)
+  const gaps = gapsOf(trace, world, eventsOf(FAULT, kind.LONG_BATCH, kind.READING))
+  const repeats = eventsOf(kind.REPEATED)
   return {
     gaps,
     longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
-    processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
+    processedTwice: repeats.reduce((sum, event) => sum + fieldOf(trace, event, 'records'), 0),
     stoodStill: totalLengthOf(stopsOf(trace, world)),
-    rebalances: rowsOf(kind.STATE, kind.TARGET).filter((row) => kind.startsRebalance(trace, row)),
-    faults: rowsOf(FAULT),
-    removals: rowsOf(kind.REMOVED),
-    pollTimeouts: rowsOf(kind.POLL_TIMEOUT),
-    longBatches: rowsOf(kind.LONG_BATCH),
-    failedCommits: rowsOf(kind.COMMIT_FAILED),
+    rebalances: eventsOf(kind.STATE, kind.TARGET).filter((event) => kind.startsRebalance(trace, event)),
+    faults: eventsOf(FAULT),
+    removals: eventsOf(kind.REMOVED),
+    pollTimeouts: eventsOf(kind.POLL_TIMEOUT),
+    longBatches: eventsOf(kind.LONG_BATCH),
+    failedCommits: eventsOf(kind.COMMIT_FAILED),
     repeats,
-    skips: rowsOf(kind.SKIPPED),
+    skips: eventsOf(kind.SKIPPED),
   }
 }
 
-function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[] {
+function gapsOf(trace: Trace, world: GroupWorld, events: readonly EventIndex[]): Gap[] {
   const finder = new GapFinder(world.partitions, trace.until)
   const startLater = new Set(world.faults.filter(({ kind }) => kind === 'start').map(({ consumer }) => consumer))
   if (world.rejectsSession && startLater.size < world.consumers.length) finder.begin(0, 0)
   const batchAt: number[] = []
-  for (const row of rows) {
-    const at = timeOfRow(trace, row)
-    const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
-    const what = kindOf(trace, row)
-    if (hasRule(trace, row, SLOW_COMMIT)) batchAt[consumer] = at
-    if (what === kind.READING) finder.read(at, row, consumer, restFieldsOf(trace, row), batchAt[consumer] === at)
+  for (const event of events) {
+    const at = timeOf(trace, event)
+    const consumer = subjectOf(trace, event) - kind.FIRST_CONSUMER_SUBJECT
+    const what = kindOf(trace, event)
+    if (hasRule(trace, event, SLOW_COMMIT)) batchAt[consumer] = at
+    if (what === kind.READING) finder.read(at, event, consumer, restFieldsOf(trace, event), batchAt[consumer] === at)
     else if (what === kind.LONG_BATCH) batchAt[consumer] = at
-    else if (wordAt(trace, row, 'what') === 'start') finder.begin(at, row)
+    else if (wordAt(trace, event, 'what') === 'start') finder.begin(at, event)
   }
   return finder.finish()
 }
@@ -63,15 +64,15 @@ function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[]
 /** The times in which one member waits without its partitions, of the member that waits longest in total. */
 export function stopsOf(trace: Trace, world: GroupWorld): Stop[] {
   const stops = world.consumers.map((): Stop[] => [])
-  const nextRows: number[] = []
-  for (const row of rowsOfKind(trace, kind.ACTIVITY).toReversed()) {
-    const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
-    const endRow = nextRows[consumer] ?? -1
-    if (wordAt(trace, row, 'activity') === 'waiting') {
-      const to = endRow < 0 ? trace.until : timeOfRow(trace, endRow)
-      stops[consumer].push({ from: timeOfRow(trace, row), to, startRow: row, endRow })
+  const nextEvents: EventIndex[] = []
+  for (const event of eventsOfKind(trace, kind.ACTIVITY).toReversed()) {
+    const consumer = subjectOf(trace, event) - kind.FIRST_CONSUMER_SUBJECT
+    const endEvent = nextEvents[consumer] ?? -1
+    if (wordAt(trace, event, 'activity') === 'waiting') {
+      const to = endEvent < 0 ? trace.until : timeOf(trace, endEvent)
+      stops[consumer].push({ from: timeOf(trace, event), to, startEvent: event, endEvent })
     }
-    nextRows[consumer] = row
+    nextEvents[consumer] = event
   }
   return stops.reduce((most, own) => (totalLengthOf(own) > totalLengthOf(most) ? own : most), []).toReversed()
 }

@@ -20,7 +20,7 @@ export type GroupRun = GroupMetrics &
   GroupTotals & {
     readonly trace: Trace
     readonly world: GroupWorld
-    /** One row for each time that a timeout removes a member: POLL_TIMEOUT if it leaves, otherwise REMOVED. */
+    /** One event for each time that a timeout removes a member: POLL_TIMEOUT if it leaves, otherwise REMOVED. */
     readonly timeouts: readonly number[]
     /** The longest gap that starts when a consumer stops reading all its partitions for a rebalance. */
     readonly longestStop: Gap | undefined
@@ -32,9 +32,9 @@ export const measureGroup = memoize(measure)
 function measure(trace: Trace, world: GroupWorld): GroupRun {
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
-    .filter(({ startRow }) => hasRule(trace, startRow, EAGER_REVOKE) || hasRule(trace, startRow, POLL_BLOCKS))
+    .filter(({ startEvent }) => hasRule(trace, startEvent, EAGER_REVOKE) || hasRule(trace, startEvent, POLL_BLOCKS))
     .sort((a, b) => lengthOf(b) - lengthOf(a))
-  const timeouts = metrics.removals.flatMap((row) => timeoutOf(trace, row) ?? [])
+  const timeouts = metrics.removals.flatMap((event) => timeoutOf(trace, event) ?? [])
   return { longestStop, trace, world, timeouts, ...metrics, ...(trace.totals as GroupTotals) }
 }
 
@@ -47,7 +47,7 @@ function timeoutOf(trace: Trace, removal: number): number | undefined {
 
 /** Returns the first timeout of the most frequent kind. */
 export function usualTimeoutOf({ trace, timeouts }: GroupRun): number | undefined {
-  const timeoutsByRule = [...groupBy(timeouts, (row) => ruleOf(trace, row)).values()]
+  const timeoutsByRule = [...groupBy(timeouts, (event) => ruleOf(trace, event)).values()]
   return timeoutsByRule.sort((a, b) => b.length - a.length)[0]?.[0]
 }
 

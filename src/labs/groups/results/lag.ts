@@ -7,7 +7,7 @@
 // A `backlog` is the lag with which a run starts. Times are in ms.
 
 import { MINUTE_MS } from '../../../base/core/time.ts'
-import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { usualBacklogOf } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupSeries } from '../../../simulation/group/trace/events.ts'
@@ -97,7 +97,7 @@ function endsInLongFullBatch({ trace, longBatches }: GroupRun): boolean {
   // length in ms.
   const batchEvent = longBatches.at(-1)
   if (batchEvent === undefined || !hasRule(trace, batchEvent, BATCH_SIZE)) return false
-  const batchEndsAt = timeOfRow(trace, batchEvent) + fieldOf(trace, batchEvent, 'takes')
+  const batchEndsAt = timeOf(trace, batchEvent) + fieldOf(trace, batchEvent, 'takes')
   return batchEndsAt >= trace.until
 }
 
@@ -107,7 +107,7 @@ function keepsTimingOutAfterFaults({ trace, world, timeouts }: GroupRun): boolea
   if (timePerRecord <= 0) return false
   const faultEdges = faults.flatMap(({ at, until }) => [at, until])
   const lastFaultAt = Math.max(0, ...faultEdges.filter((at) => at <= trace.until))
-  const timeoutTimes = timeouts.map((event) => timeOfRow(trace, event)).filter((at) => at > lastFaultAt)
+  const timeoutTimes = timeouts.map((event) => timeOf(trace, event)).filter((at) => at > lastFaultAt)
   if (timeoutTimes.length <= consumers.length) return false
 
   const sinceLastTimeoutMs = trace.until - timeoutTimes[timeoutTimes.length - 1]

@@ -8,7 +8,7 @@ import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { NO_EVENT, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { ASSIGNED } from '../../../simulation/group/trace/events.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
@@ -47,9 +47,16 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
  */
 function readLagGrowth(run: GroupRun, rebalancesForever: boolean): GroupReading {
   const recordsPerMinute = lagGrowthOf(run)
-  if (recordsPerMinute === 0) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'keeps up', noun: 'record' }
+  if (recordsPerMinute === 0)
+    return { value: 0, event: NO_EVENT, severity: 'none', wording: 'keeps up', noun: 'record' }
   const wording = rebalancesForever && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
-  return { value: recordsPerMinute, row: run.longBatches[0] ?? NO_EVENT, severity: 'failure', wording, noun: 'record' }
+  return {
+    value: recordsPerMinute,
+    event: run.longBatches[0] ?? NO_EVENT,
+    severity: 'failure',
+    wording,
+    noun: 'record',
+  }
 }
 
 function readRebalances({ trace, rebalances }: GroupRun, rebalancesForever: boolean): GroupReading {
@@ -58,24 +65,24 @@ function readRebalances({ trace, rebalances }: GroupRun, rebalancesForever: bool
     endlessWording: rebalancesForever ? 'never stops rebalancing' : undefined,
   }
   const [firstRebalanceEvent, secondRebalanceEvent] = rebalances
-  const [firstAssignmentEvent] = rowsOfKind(trace, ASSIGNED)
+  const [firstAssignmentEvent] = eventsOfKind(trace, ASSIGNED)
   // If the first rebalance starts before anyone has been assigned a partition, the run starts with a new group.
   const firstFormsGroup = firstRebalanceEvent < firstAssignmentEvent
   if (!firstFormsGroup) return reading
 
   // The rebalance that forms a new group counts, but it is no problem. So the reading points to the second one if there
   // is one.
-  if (rebalances.length > 1) return { ...reading, row: secondRebalanceEvent }
+  if (rebalances.length > 1) return { ...reading, event: secondRebalanceEvent }
   return { ...reading, severity: 'ordinary', isHealthy: true }
 }
 
 function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: GroupReading): GroupReading {
   const { trace, gaps, longestGap } = run
-  if (!longestGap) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'always read' }
+  if (!longestGap) return { value: 0, event: NO_EVENT, severity: 'none', wording: 'always read' }
 
-  const outlastsRun = longestGap.endRow === NO_EVENT
+  const outlastsRun = longestGap.endEvent === NO_EVENT
   // A new group reads nothing until its first rebalance is over.
-  const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOfRow(trace, rebalances.row)
+  const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOf(trace, rebalances.event)
   // Another notable gap at a different time changes the sentence.
   const stopsAgain = gaps.some((gap) => isNotable(gap) && measureOverlap(gap, longestGap) <= 0)
   const { count, isUpperBound } = countUnreadPartitions(gaps, longestGap)
@@ -83,7 +90,7 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
   return {
     value: lengthOf(longestGap),
     atLeast: outlastsRun,
-    row: findEventDecidingGap(trace, longestGap),
+    event: findEventDecidingGap(trace, longestGap),
     // If the lag keeps growing, that reading is the failure.
     severity: outlastsRun && lagGrowth.value === 0 ? 'failure' : 'problem',
     outcome: partitions,
@@ -107,7 +114,7 @@ const measureOverlap = (a: Gap, b: Gap): number => Math.min(a.to, b.to) - Math.m
 function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: number; isUpperBound: boolean } {
   const mainGaps = gaps.filter((gap) => measureOverlap(gap, longest) > lengthOf(longest) / 2)
   const lengthsDiffer = mainGaps.some((gap) => amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
-  const isUpperBound = lengthsDiffer && longest.endRow !== NO_EVENT
+  const isUpperBound = lengthsDiffer && longest.endEvent !== NO_EVENT
 
   // "Up to" also covers the partitions that are unread for a smaller part of that time.
   const furtherGaps = isUpperBound ? gaps.filter((gap) => isNotable(gap) && measureOverlap(gap, longest) > 0) : []
@@ -125,8 +132,8 @@ function readRemovals({ timeouts }: GroupRun, rebalancesForever: boolean): Group
 function readStoppedTime({ stoodStill: stoppedMs, longestStop }: GroupRun): GroupReading {
   return {
     value: stoppedMs,
-    atLeast: longestStop?.endRow === NO_EVENT,
-    row: longestStop?.startRow ?? NO_EVENT,
+    atLeast: longestStop?.endEvent === NO_EVENT,
+    event: longestStop?.startEvent ?? NO_EVENT,
     severity: gradeStop(stoppedMs),
     wording: stoppedMs > 0 ? 'others stop' : 'others never stop',
   }
@@ -138,7 +145,7 @@ function gradeStop(stoppedMs: number): Severity {
 }
 
 function readFinalLag({ lag, world }: GroupRun): GroupReading {
-  const amount = { value: lag, row: NO_EVENT, noun: 'record' }
+  const amount = { value: lag, event: NO_EVENT, noun: 'record' }
   if (lag > usualLagOf(world)) return { ...amount, severity: 'problem', wording: 'ends with lag' }
   return { ...amount, severity: 'ordinary', wording: 'keeps up', isHealthy: true }
 }
@@ -160,7 +167,7 @@ export function progressOf(run: GroupRun, faultsEndAt: number): Progress {
 
 function findLastChangeAt({ trace, rebalances, removals, repeats, gaps }: GroupRun, faultsEndAt: number): number {
   const lastEvents = [rebalances.at(-1), removals.at(-1), repeats.at(-1)].filter((event) => event !== undefined)
-  const eventTimes = lastEvents.map((event) => timeOfRow(trace, event))
+  const eventTimes = lastEvents.map((event) => timeOf(trace, event))
   const gapEnds = gaps.map(({ to }) => to)
   return Math.max(0, faultsEndAt, ...eventTimes, ...gapEnds)
 }
@@ -181,7 +188,7 @@ function chooseQuietMs({ world, removals, gaps }: GroupRun): number {
 /** Returns a clause that says what still goes on at the end of the run, or undefined if nothing does. */
 function describeOngoing(run: GroupRun): string | undefined {
   if (lagGrowthOf(run) > 0) return 'the lag keeps growing'
-  if (run.gaps.some(({ endRow }) => endRow === NO_EVENT)) return 'a partition is not read'
+  if (run.gaps.some(({ endEvent }) => endEvent === NO_EVENT)) return 'a partition is not read'
   if (run.lag > usualLagOf(run.world)) return `the group still has a lag of ${formatCount(run.lag, 'record')}`
   return undefined
 }

@@ -9,7 +9,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
-import { causeOf, hasRule, kindOf, ruleOf } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, hasRule, kindOf, ruleOf } from '../../../base/core/trace/trace.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
@@ -43,7 +43,7 @@ type Suspicion = Partial<Pick<Statement, 'suspects' | 'about' | 'namesFault'>>
 
 type Reason = Suspicion & {
   /** Absent if the reason is that something does not happen. */
-  readonly row?: number | undefined
+  readonly event?: EventIndex | undefined
   /** Undefined if no entry of the table fits. */
   readonly explanation: WrittenExplanation | undefined
 }
@@ -69,7 +69,7 @@ function lagReason(run: VariantRun): Reason {
   const timeout = usualTimeoutOf(run)
   if (isOverloaded(world)) {
     const explanation = records.groupIsOverloaded(run)
-    return { row: timeout ?? longBatches[0], explanation, suspects: loadSuspects(run), about: ['faults'] }
+    return { event: timeout ?? longBatches[0], explanation, suspects: loadSuspects(run), about: ['faults'] }
   }
   if (timeout !== undefined && keepsRebalancing(run)) return waitReason(eventFactsOf(run, timeout))
   if (lag > usualLagOf(world)) return remainingLagReason(run)
@@ -98,15 +98,15 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   const { trace } = run
   const rejected = open.findRejectedJoin(run)
   if (rejected !== undefined)
-    return { row: rejected, explanation: open.coordinatorRejectsJoin(run), suspects: [keys.sessionTimeout] }
-  if (hasRule(trace, gap.startRow, rule.NO_COORDINATOR)) return waitReason(eventFactsOf(run, gap.startRow))
-  const row = findEventDecidingGap(trace, gap)
-  if (gap.endRow < 0) return { row, ...openGapReason(run, gap) }
-  if (kindOf(trace, row) !== FAULT) return waitReason(eventFactsOf(run, row, gap.from))
+    return { event: rejected, explanation: open.coordinatorRejectsJoin(run), suspects: [keys.sessionTimeout] }
+  if (hasRule(trace, gap.startEvent, rule.NO_COORDINATOR)) return waitReason(eventFactsOf(run, gap.startEvent))
+  const event = findEventDecidingGap(trace, gap)
+  if (gap.endEvent < 0) return { event, ...openGapReason(run, gap) }
+  if (kindOf(trace, event) !== FAULT) return waitReason(eventFactsOf(run, event, gap.from))
   // The chain of causes ends at a fault within the gap, so it does not tell why the gap started.
-  const cause = findRunningBatch(run, gap.startRow) ?? causeOf(trace, gap.startRow)
-  const [[start], [fault]] = [eventText(trace, cause > 0 ? cause : gap.startRow), eventText(trace, row)]
-  return { row, explanation: { text: `${start} ${fault}` }, about: ['faults'] }
+  const cause = findRunningBatch(run, gap.startEvent) ?? causeOf(trace, gap.startEvent)
+  const [[start], [fault]] = [eventText(trace, cause > 0 ? cause : gap.startEvent), eventText(trace, event)]
+  return { event, explanation: { text: `${start} ${fault}` }, about: ['faults'] }
 }
 
 /** Names the timeout that is still running when the run ends, if the gap waits for one. */
@@ -124,9 +124,9 @@ function openGapReason(run: VariantRun, gap: Gap): Reason {
 
 /** Returns the reason for the wait that ends with the event. By default, the setting of its rule is the suspect. */
 function waitReason(facts: EventFacts): Reason {
-  const { setting } = ruleOf(facts.trace, facts.row)
+  const { setting } = ruleOf(facts.trace, facts.event)
   return {
-    row: facts.row,
+    event: facts.event,
     explanation: explainWaitEnd(facts),
     suspects: setting ? [setting] : [],
     ...suspicionOf(facts),
@@ -134,13 +134,13 @@ function waitReason(facts: EventFacts): Reason {
 }
 
 function suspicionOf(facts: EventFacts): Suspicion {
-  const { trace, world, row } = facts
-  const is = (number: number): boolean => hasRule(trace, row, number)
+  const { trace, world, event } = facts
+  const is = (number: number): boolean => hasRule(trace, event, number)
   const about = ['faults'] as const
   // The text then says how long the batch takes, so the only fault needs no sentence of its own.
-  const namesFault = findRunningBatch(facts, row) !== undefined && world.faults.length === 1
+  const namesFault = findRunningBatch(facts, event) !== undefined && world.faults.length === 1
   if (is(rule.SKIPPED_POLL_EVENT)) return { suspects: [...suspectsOf('poll timeout', world), 'skipsPollEvent'] }
-  if (kindOf(trace, row) === POLL_TIMEOUT) return { suspects: suspectsOf('poll timeout', world), namesFault }
+  if (kindOf(trace, event) === POLL_TIMEOUT) return { suspects: suspectsOf('poll timeout', world), namesFault }
   if (is(rule.SESSION_TIMEOUT)) return sessionSuspicionOf(facts)
   if (is(rule.OWN_SESSION_TIMEOUT)) return { suspects: [keys.sessionTimeout], about }
   if (is(rule.REBALANCE_TIMEOUT)) return { suspects: rebalanceSuspectsOf(facts) }
@@ -148,14 +148,14 @@ function suspicionOf(facts: EventFacts): Suspicion {
   if (is(rule.NO_COORDINATOR)) return { suspects: ['nonBlockingPoll'], about }
   if (waitsForBatch(facts)) return { suspects: suspectsOf('batch', world), about }
   if (is(LATENCY)) return { suspects: ['latency'] }
-  return is(rule.SLOW_COMMIT) || kindOf(trace, row) === HEALED ? { about } : {}
+  return is(rule.SLOW_COMMIT) || kindOf(trace, event) === HEALED ? { about } : {}
 }
 
 function sessionSuspicionOf(facts: EventFacts): Suspicion {
-  const { trace, world, row, consumer } = facts
+  const { trace, world, event, consumer } = facts
   const suspects = sessionSuspectsOf(consumer, world)
-  if (hasRule(trace, causeOf(trace, row), rule.REMAIN_IN_GROUP)) return { suspects, about: ['faults'] }
-  const batchHoldsHeartbeats = !world.behavior.heartbeatThread && findRunningBatch(facts, row) !== undefined
+  if (hasRule(trace, causeOf(trace, event), rule.REMAIN_IN_GROUP)) return { suspects, about: ['faults'] }
+  const batchHoldsHeartbeats = !world.behavior.heartbeatThread && findRunningBatch(facts, event) !== undefined
   return { suspects: batchHoldsHeartbeats ? suspectsOf('poll timeout', world) : suspects }
 }
 
@@ -171,32 +171,32 @@ function stopReason(run: VariantRun): Reason {
     const suspects = world.config.protocol === 'eager' ? [] : [keys.assignor, keys.protocol]
     return { explanation: consumersKeepReading(run), suspects }
   }
-  const row = findEventDecidingGap(trace, longestStop)
-  if (!hasRule(trace, row, rule.PROCESSING)) return gapReason(run, longestStop)
+  const event = findEventDecidingGap(trace, longestStop)
+  if (!hasRule(trace, event, rule.PROCESSING)) return gapReason(run, longestStop)
   return {
-    row,
-    explanation: consumersWaitForEachOther(eventFactsOf(run, row, longestStop.from)),
+    event,
+    explanation: consumersWaitForEachOther(eventFactsOf(run, event, longestStop.from)),
     suspects: [keys.assignor, keys.protocol, keys.instanceId, ...suspectsOf('batch', world)],
     about: ['faults'],
   }
 }
 
 function skipReason(run: VariantRun): Reason {
-  const { value, row } = skippedReadingOf(run.trace)
+  const { value, event } = skippedReadingOf(run.trace)
   const explanation = records.recordsAreSkipped(run)
-  return value > 0 ? { row, explanation, suspects: [OFFSET_STORE_KEY], about: ['faults'] } : { explanation }
+  return value > 0 ? { event, explanation, suspects: [OFFSET_STORE_KEY], about: ['faults'] } : { explanation }
 }
 
 function duplicateReason(run: VariantRun): Reason {
   const { trace, world } = run
-  const row = records.findLargestRepeat(run)
+  const event = records.findLargestRepeat(run)
   const explanation = records.recordsAreRepeated(run)
-  if (row === undefined) return { explanation }
-  if (hasRule(trace, row, rule.SINCE_AUTO_COMMIT))
-    return { row, explanation, suspects: suspectsOf('auto-commit', world) }
-  if (hasRule(trace, row, rule.SINCE_SYNC_COMMIT))
-    return { row, explanation, suspects: suspectsOf('sync commit', world) }
-  return { row, explanation }
+  if (event === undefined) return { explanation }
+  if (hasRule(trace, event, rule.SINCE_AUTO_COMMIT))
+    return { event, explanation, suspects: suspectsOf('auto-commit', world) }
+  if (hasRule(trace, event, rule.SINCE_SYNC_COMMIT))
+    return { event, explanation, suspects: suspectsOf('sync commit', world) }
+  return { event, explanation }
 }
 
 function noTimeoutReason(run: VariantRun): Reason {
@@ -207,7 +207,7 @@ function noTimeoutReason(run: VariantRun): Reason {
     }
   const general = { text: 'A background thread keeps sending heartbeats during a batch.' }
   return {
-    row: longBatches[0],
+    event: longBatches[0],
     explanation: members.heartbeatsContinueInBatch(run) ?? general,
     suspects: ['heartbeatThread'],
   }
@@ -217,21 +217,21 @@ function noTimeoutReason(run: VariantRun): Reason {
 function membershipReason(run: VariantRun): Reason {
   const { rebalances, removals } = run
   if (rebalances.length === 0) {
-    const row = members.findStaticReturn(run)
-    if (row === undefined) return { explanation: { text: 'The members of the group do not change.' } }
-    return { row, explanation: members.staticMemberReturns(run), suspects: [keys.instanceId] }
+    const event = members.findStaticReturn(run)
+    if (event === undefined) return { explanation: { text: 'The members of the group do not change.' } }
+    return { event, explanation: members.staticMemberReturns(run), suspects: [keys.instanceId] }
   }
   const general = { text: 'The group rebalances whenever its members change.' }
   if (removals.length > 0) {
     const explanation = members.membersLeaveAndJoin(run) ?? general
-    return { row: rebalances[0], explanation, suspects: [keys.instanceId], about: ['faults'] }
+    return { event: rebalances[0], explanation, suspects: [keys.instanceId], about: ['faults'] }
   }
   const ofJoin = members.newMemberJoins(run) ?? general
   const delayEnd = findEndOfInitialDelay(run)
-  if (delayEnd === undefined) return { row: rebalances[0], explanation: ofJoin, about: ['faults'] }
+  if (delayEnd === undefined) return { event: rebalances[0], explanation: ofJoin, about: ['faults'] }
   const entries = [members.lateConsumersRebalanceAgain, members.initialDelayCollectsConsumers, members.groupOnlyForms]
   return {
-    row: rebalances.length > 1 ? rebalances[1] : delayEnd,
+    event: rebalances.length > 1 ? rebalances[1] : delayEnd,
     explanation: findExplanation(entries, run) ?? ofJoin,
     suspects: [keys.initialRebalanceDelay],
   }
@@ -275,5 +275,5 @@ export const statements: LabModel['statements'] = (trace, scenario, id) => {
   })
 }
 
-export const keyRow: Required<LabModel>['keyRow'] = (trace, scenario, variant, measure) =>
-  reasonOf(measure as GroupMeasure, variantRun(trace, scenario, variant)).row
+export const keyEvent: Required<LabModel>['keyEvent'] = (trace, scenario, variant, measure) =>
+  reasonOf(measure as GroupMeasure, variantRun(trace, scenario, variant)).event

@@ -7,7 +7,7 @@ import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { code, type RichText } from '../../../base/core/text/richText.ts'
-import { restFieldsOf, rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, restFieldsOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { GroupFault } from '../../../simulation/group/input/world.ts'
@@ -101,8 +101,8 @@ function describeIdleConsumers(run: VariantRun): string | undefined {
 /** Returns whether a fault hits a consumer that reads nothing, and no rebalance has to wait for it. */
 function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFault): boolean {
   // A READING event lists the partitions that its consumer reads from then on.
-  const readingEvent = rowsOfKind(trace, READING).findLast(
-    (event) => subjectOf(trace, event) === FIRST_CONSUMER_SUBJECT + consumer && timeOfRow(trace, event) <= at,
+  const readingEvent = eventsOfKind(trace, READING).findLast(
+    (event) => subjectOf(trace, event) === FIRST_CONSUMER_SUBJECT + consumer && timeOf(trace, event) <= at,
   )
   const readPartitions = readingEvent === undefined ? [] : restFieldsOf(trace, readingEvent)
   if (readPartitions.length > 0) return false

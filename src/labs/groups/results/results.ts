@@ -12,11 +12,11 @@ import { findEventDecidingGap } from './waits.ts'
 
 export function fullResult(run: VariantRun): VariantResult {
   const { trace, longestGap: gap, failedCommits, skips } = run
-  const skipped = formatResultDuration(skips.reduce((sum, row) => sum + fieldOf(trace, row, 'length'), 0))
+  const skipped = formatResultDuration(skips.reduce((sum, event) => sum + fieldOf(trace, event, 'length'), 0))
   return {
     headline: unreadTimeOf(run),
-    of: gap?.endRow === -1 ? 'unread when the run ends' : 'unread',
-    row: gap ? findEventDecidingGap(trace, gap) : -1,
+    of: gap?.endEvent === -1 ? 'unread when the run ends' : 'unread',
+    event: gap ? findEventDecidingGap(trace, gap) : -1,
     facts: [
       [describeProgress(run)],
       failedCommits.length > 0

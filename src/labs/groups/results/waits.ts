@@ -15,15 +15,15 @@ import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
@@ -73,7 +73,7 @@ export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wa
 export function findEventDecidingGap(trace: Trace, gap: Gap): EventIndex {
   // A share sums up the parts with the same label and rule, and has the event of the longest. The largest comes first.
   const largestShare = sharesOf(splitGap(trace, gap)).at(0)
-  return largestShare?.row ?? gap.startRow
+  return largestShare?.event ?? gap.startEvent
 }
 
 /**
@@ -89,39 +89,39 @@ function withRuleInForce(part: WaitPart, world: GroupWorld): WaitPart {
 
 /** Returns the parts of a gap in order. A gap that does not end is one part. */
 function splitGap(trace: Trace, gap: Gap | Stop): WaitPart[] {
-  if (gap.endRow === NO_EVENT) return [{ ...gap, ...UNEXPLAINED, row: gap.startRow }]
+  if (gap.endEvent === NO_EVENT) return [{ ...gap, ...UNEXPLAINED, event: gap.startEvent }]
   const parts = followCauses(trace, gap)
   const missedExpiry = findExpiryAfterRestart(trace, parts, gap) ?? findExpiryOfEarlierFault(trace, parts, gap)
   if (missedExpiry === undefined) return withoutSplitAtSecondFault(trace, parts)
 
   // The gap is cut at that expiry. The time before it is divided as if the expiry ended the gap, and the rest keeps its
   // parts.
-  const partsBefore = splitGap(trace, { ...gap, endRow: missedExpiry })
-  const partsAfter = partsWithin(parts, { from: timeOfRow(trace, missedExpiry), to: Infinity })
+  const partsBefore = splitGap(trace, { ...gap, endEvent: missedExpiry })
+  const partsAfter = partsWithin(parts, { from: timeOf(trace, missedExpiry), to: Infinity })
   return [...partsBefore, ...partsAfter]
 }
 
 /** Returns a part for each step in the chain of causes that ends a gap, if that step takes time. */
 function followCauses(trace: Trace, gap: Gap | Stop): WaitPart[] {
   const parts: WaitPart[] = []
-  let event = gap.endRow
-  while (event !== NO_EVENT && timeOfRow(trace, event) > gap.from) {
+  let event = gap.endEvent
+  while (event !== NO_EVENT && timeOf(trace, event) > gap.from) {
     const causeEvent = causeOf(trace, event)
-    const causedAt = causeEvent === NO_EVENT ? 0 : timeOfRow(trace, causeEvent)
+    const causedAt = causeEvent === NO_EVENT ? 0 : timeOf(trace, causeEvent)
     const from = Math.max(gap.from, causedAt)
-    if (timeOfRow(trace, event) > from) parts.unshift(buildPart(trace, event, from, gap))
+    if (timeOf(trace, event) > from) parts.unshift(buildPart(trace, event, from, gap))
     event = causeEvent
   }
   return parts
 }
 
 function buildPart(trace: Trace, endEvent: EventIndex, from: number, gap: Gap | Stop): WaitPart {
-  const part = { ...findReason(trace, endEvent), from, to: timeOfRow(trace, endEvent), row: endEvent }
+  const part = { ...findReason(trace, endEvent), from, to: timeOf(trace, endEvent), event: endEvent }
   if (!hasRule(trace, endEvent, PROCESSING)) return part
   // The part waits for a batch, which can have started before it. `workFrom` is that start. A timer that expires from
   // then on decides nothing, because the batch has to finish anyway.
   const batchEvent = batchBefore(trace, endEvent)
-  const workFrom = batchEvent === NO_EVENT ? from : Math.max(gap.from, timeOfRow(trace, batchEvent))
+  const workFrom = batchEvent === NO_EVENT ? from : Math.max(gap.from, timeOf(trace, batchEvent))
   return { ...part, workFrom }
 }
 
@@ -142,12 +142,12 @@ function findReason(trace: Trace, endEvent: EventIndex): Pick<WaitPart, 'label' 
  * chain of causes has the consumer's join, but the group has waited for that session.
  */
 function findExpiryAfterRestart(trace: Trace, parts: readonly WaitPart[], gap: Gap | Stop): EventIndex | undefined {
-  const restartEvent = parts.findLast(({ row }) => hasKind(trace, row, HEALED))?.row
+  const restartEvent = parts.findLast(({ event }) => hasKind(trace, event, HEALED))?.event
   if (restartEvent === undefined) return undefined
   const restartedConsumer = subjectOf(trace, restartEvent)
-  const formerOwner = subjectOf(trace, gap.startRow)
+  const formerOwner = subjectOf(trace, gap.startEvent)
 
-  const laterRemovals = rowsOfKind(trace, REMOVED).filter((event) => restartEvent < event && event < gap.endRow)
+  const laterRemovals = eventsOfKind(trace, REMOVED).filter((event) => restartEvent < event && event < gap.endEvent)
   return laterRemovals.find((event) => {
     if (!hasRule(trace, event, SESSION_TIMEOUT)) return false
     const removedConsumer = subjectOf(trace, event)
@@ -160,12 +160,12 @@ function findExpiryAfterRestart(trace: Trace, parts: readonly WaitPart[], gap: G
  * that second fault, so it does not explain the time before.
  */
 function findExpiryOfEarlierFault(trace: Trace, parts: readonly WaitPart[], gap: Gap | Stop): EventIndex | undefined {
-  const secondFaultAt = parts.find(({ row }) => hasKind(trace, row, FAULT))?.to
+  const secondFaultAt = parts.find(({ event }) => hasKind(trace, event, FAULT))?.to
   if (secondFaultAt === undefined) return undefined
   // Only a timeout before the first one in the chain can be missing from it.
-  const searchEndEvent = parts.find(({ row }) => isTimeout(trace, row))?.row ?? gap.endRow
-  const candidates = rowsOfKind(trace, REMOVED, POLL_TIMEOUT).filter(
-    (event) => gap.startRow < event && event < searchEndEvent,
+  const searchEndEvent = parts.find(({ event }) => isTimeout(trace, event))?.event ?? gap.endEvent
+  const candidates = eventsOfKind(trace, REMOVED, POLL_TIMEOUT).filter(
+    (event) => gap.startEvent < event && event < searchEndEvent,
   )
   return candidates.findLast((event) => isTimeout(trace, event) && findTimerStart(trace, event) < secondFaultAt)
 }
@@ -176,8 +176,8 @@ function findExpiryOfEarlierFault(trace: Trace, parts: readonly WaitPart[], gap:
 function withoutSplitAtSecondFault(trace: Trace, parts: WaitPart[]): WaitPart[] {
   if (parts.length < 2) return parts
   const [first, second, ...rest] = parts
-  if (!hasKind(trace, first.row, FAULT) || !isTimeout(trace, second.row)) return parts
-  const hasRunFromStart = findTimerStart(trace, second.row) <= first.from
+  if (!hasKind(trace, first.event, FAULT) || !isTimeout(trace, second.event)) return parts
+  const hasRunFromStart = findTimerStart(trace, second.event) <= first.from
   return hasRunFromStart ? [{ ...second, from: first.from }, ...rest] : parts
 }
 
@@ -190,5 +190,5 @@ function isTimeout(trace: Trace, event: EventIndex): boolean {
 /** Returns the time in ms at which the timer that expires at an event last restarted. */
 function findTimerStart(trace: Trace, expiryEvent: EventIndex): number {
   // `since` is how many ms the timer has run.
-  return timeOfRow(trace, expiryEvent) - fieldOf(trace, expiryEvent, 'since')
+  return timeOf(trace, expiryEvent) - fieldOf(trace, expiryEvent, 'since')
 }

@@ -14,7 +14,7 @@ import { groupFields, groupOf } from './types.ts'
 const ARRIVAL_MS = 10
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
-export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): GroupWorld {
+export function groupWorldOf(scenario: Scenario, variant: number, eventLimit: number = limits.events): GroupWorld {
   const { partitions, timePerRecord, backlog, rebalanceListener } = withDefaults(groupFields, groupOf(scenario))
   const recordEvery = recordIntervalOf(groupOf(scenario))
   const spec = variantOf(scenario, variant)
@@ -23,7 +23,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   return {
     seed: seedOf(scenario, variant),
     until: endOf(scenario),
-    rowLimit,
+    eventLimit,
     latency: world.latency,
     hasListener: rebalanceListener,
     faults: faultsOf(scenario, world),

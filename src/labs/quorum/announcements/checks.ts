@@ -4,7 +4,7 @@ import type { CheckPeriod, CheckVerdict } from '../../../base/core/lanes/lane.ts
 import { memoize } from '../../../base/core/memoize.ts'
 import type { TimerChecks } from '../../../base/core/timerChecks.ts'
 import { periodKnownAt, type TimerPeriod } from '../../../base/core/timers.ts'
-import { kindOf, rowsOfKind, ruleNumberOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, kindOf, ruleNumberOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, ROLE, TICK } from '../../../simulation/quorum/trace/events.ts'
 import { PeriodPass } from '../lanes/periods.ts'
@@ -21,7 +21,7 @@ const SENT_TO_ALL: CheckVerdict = { texts: ['Sent again'], tone: 'leads' }
 export const checksOf = memoize((trace: Trace, world: QuorumWorld): TimerChecks => {
   const all = periodsOf(trace, world).map((period): CheckPeriod => {
     if (period.end !== 'expired') return period
-    return { ...period, verdict: verdictOf(trace, world, period.endRow) }
+    return { ...period, verdict: verdictOf(trace, world, period.endEvent) }
   })
   const leaderships = latestLeadershipsOf(all)
   const periods = leaderships.flat()
@@ -30,15 +30,21 @@ export const checksOf = memoize((trace: Trace, world: QuorumWorld): TimerChecks 
     all,
     periods,
     checked: checkedFetchesOf(trace, world, leaderships),
-    firstAction: repeat && { row: repeat.endRow, text: describeRepeat(trace, world, repeat.endRow) },
+    firstAction: repeat && { event: repeat.endEvent, text: describeRepeat(trace, world, repeat.endEvent) },
   }
 })
 
 /** Returns all periods of the timer. A lane group has them too, but leaves out most of those of a long run. */
 function periodsOf(trace: Trace, world: QuorumWorld): TimerPeriod[] {
   const pass = new PeriodPass(trace, world)
-  for (const row of rowsOfKind(trace, TICK, ROLE, HAPPENED))
-    pass.row(row, timeOfRow(trace, row), subjectOf(trace, row), kindOf(trace, row), ruleNumberOf(trace, row))
+  for (const event of eventsOfKind(trace, TICK, ROLE, HAPPENED))
+    pass.readEvent(
+      event,
+      timeOf(trace, event),
+      subjectOf(trace, event),
+      kindOf(trace, event),
+      ruleNumberOf(trace, event),
+    )
   return pass.finish().filter(({ timer, armedAt }) => timer === 'begin-epoch' && armedAt < trace.until)
 }
 
@@ -53,12 +59,12 @@ function verdictOf(trace: Trace, { voters }: QuorumWorld, tick: number): CheckVe
 /** Returns the periods of each leader until the next one is elected. A leader that is cut off goes on for a while after that. */
 function latestLeadershipsOf(periods: readonly CheckPeriod[]): CheckPeriod[][] {
   const leaderships: CheckPeriod[][] = []
-  const expiryRows = new Set(periods.filter(({ verdict }) => verdict).map(({ endRow }) => endRow))
+  const expiryEvents = new Set(periods.filter(({ verdict }) => verdict).map(({ endEvent }) => endEvent))
   for (const period of periods) {
     const latest = leaderships.at(-1) ?? []
     const previous = latest.at(-1)
-    if (previous?.endRow === period.armedRow) latest.push(period)
-    if (expiryRows.has(period.armedRow)) continue
+    if (previous?.endEvent === period.armedEvent) latest.push(period)
+    if (expiryEvents.has(period.armedEvent)) continue
 
     if (previous && previous.endedAt > period.armedAt) latest[latest.length - 1] = cutAt(previous, period.armedAt)
     leaderships.push([period])

@@ -1,5 +1,5 @@
 // The Fetches that a leader checks before it repeats BeginQuorumEpoch. It checks those of each voter, but the lane has one
-// row. So it follows the voter that is due for the request most often.
+// event. So it follows the voter that is due for the request most often.
 
 import { lowerBound } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -9,14 +9,15 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { CheckedEvent, CheckedEvents } from '../../../base/core/timerChecks.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasKind,
   hasRule,
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -55,7 +56,7 @@ export function checkedFetchesOf(trace: Trace, world: QuorumWorld, leaderships: 
     const events = fetchesOf(trace, periods, voter)
     const dueAt = ticksOf(periods)
       .filter((tick) => dueVotersOf(trace, tick).includes(voter))
-      .map((tick) => timeOfRow(trace, tick))
+      .map((tick) => timeOf(trace, tick))
     return { voter, events, gaps: gapsOf(events, dueAt, rangeOf(periods)) }
   })
   const voters = new Set(followed.map(({ voter }) => voter))
@@ -68,13 +69,14 @@ export function checkedFetchesOf(trace: Trace, world: QuorumWorld, leaderships: 
   }
 }
 
-const ticksOf = (periods: Leadership): number[] => periods.filter(({ verdict }) => verdict).map(({ endRow }) => endRow)
+const ticksOf = (periods: Leadership): number[] =>
+  periods.filter(({ verdict }) => verdict).map(({ endEvent }) => endEvent)
 
 const rangeOf = (periods: Leadership): Range => ({ from: periods[0].armedAt, to: periods[periods.length - 1].endedAt })
 
 /** Returns the id of that voter. Among equals, it is the first. */
 function mostOftenDueVoterOf(trace: Trace, { voters }: QuorumWorld, periods: Leadership): number {
-  const leader = nodeOf(trace, periods[0].armedRow)
+  const leader = nodeOf(trace, periods[0].armedEvent)
   const due = ticksOf(periods).flatMap((tick) => dueVotersOf(trace, tick))
   const dueByVoter = groupBy(due, (voter) => voter)
   const countOf = (voter: number): number => dueByVoter.get(voter)?.length ?? 0
@@ -83,25 +85,25 @@ function mostOftenDueVoterOf(trace: Trace, { voters }: QuorumWorld, periods: Lea
 
 function fetchesOf(trace: Trace, periods: Leadership, voter: number): CheckedEvent[] {
   const { from, to } = rangeOf(periods)
-  const leader = subjectOf(trace, periods[0].armedRow)
+  const leader = subjectOf(trace, periods[0].armedEvent)
   const events: CheckedEvent[] = []
-  for (let row = firstRowFrom(trace, from); row < trace.rows && timeOfRow(trace, row) <= to; row++) {
-    const at = timeOfRow(trace, row)
-    const isNew = subjectOf(trace, row) === leader && at !== events.at(-1)?.at
-    if (isNew && recordsFetchOf(trace, row, voter)) events.push({ at, row: causeOf(trace, row) })
+  for (let event = firstEventFrom(trace, from); event < trace.eventCount && timeOf(trace, event) <= to; event++) {
+    const at = timeOf(trace, event)
+    const isNew = subjectOf(trace, event) === leader && at !== events.at(-1)?.at
+    if (isNew && recordsFetchOf(trace, event, voter)) events.push({ at, event: causeOf(trace, event) })
   }
   return events
 }
 
 /**
- * Returns whether the leader records a Fetch of the voter at this row. It does so if it accepts the Fetch, and once more
+ * Returns whether the leader records a Fetch of the voter at this event. It does so if it accepts the Fetch, and once more
  * if it ends the wait early. It ignores a Fetch with the wrong epoch or with a log that diverges.
  */
-function recordsFetchOf(trace: Trace, row: number, voter: number): boolean {
-  if (hasKind(trace, row, PARKED)) return fieldOf(trace, row, 'from') === voter
-  if (!isSent(trace, row, 'Fetch answer') || fieldOf(trace, row, 'to') !== voter) return false
-  if (hasRule(trace, causeOf(trace, row), FETCH_WAIT_EXPIRED)) return false
-  return wordAt(trace, row, 'error') === 'NONE' && restFieldsOf(trace, row).length === USUAL_RESPONSE_FIELDS
+function recordsFetchOf(trace: Trace, event: EventIndex, voter: number): boolean {
+  if (hasKind(trace, event, PARKED)) return fieldOf(trace, event, 'from') === voter
+  if (!isSent(trace, event, 'Fetch answer') || fieldOf(trace, event, 'to') !== voter) return false
+  if (hasRule(trace, causeOf(trace, event), FETCH_WAIT_EXPIRED)) return false
+  return wordAt(trace, event, 'error') === 'NONE' && restFieldsOf(trace, event).length === USUAL_RESPONSE_FIELDS
 }
 
 /** Returns each gap in which the voter becomes due. If there is none, one gap shows the usual distance. */

@@ -2,7 +2,7 @@
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { rowsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { TICK } from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
@@ -35,23 +35,25 @@ export function tellRepeats(trace: Trace, world: QuorumWorld): OutlineStep[] | u
 
 function tellStart(trace: Trace, { start }: QuorumWorld): OutlineStep[] {
   if (start !== 'elected') return []
-  const [row] = rowsOfKind(trace, TICK)
-  return [{ row, text: `${subjectAt(trace, row).name} is the new leader, and announces that with BeginQuorumEpoch.` }]
+  const [event] = eventsOfKind(trace, TICK)
+  return [
+    { event, text: `${subjectAt(trace, event).name} is the new leader, and announces that with BeginQuorumEpoch.` },
+  ]
 }
 
 function tellIdleCheck(trace: Trace, world: QuorumWorld, ticks: readonly number[]): OutlineStep[] {
-  const row = ticks.find((tick) => dueVotersOf(trace, tick).length === 0)
-  if (row === undefined) return []
+  const event = ticks.find((tick) => dueVotersOf(trace, tick).length === 0)
+  if (event === undefined) return []
   const interval = formatDuration(checkIntervalOf(world))
-  const leader = subjectAt(trace, row).name
+  const leader = subjectAt(trace, event).name
   const text = `The BeginQuorumEpoch timer expires. Each voter has fetched in the last ${interval}, so ${leader} does not send anything.`
-  return [{ row, text }]
+  return [{ event, text }]
 }
 
 /** Returns the step of a repeat, which says so if all of its receivers are already followers. */
-function tellRepeat(trace: Trace, world: QuorumWorld, row: number): OutlineStep {
-  const text = describeRepeat(trace, world, row)
-  const follows = (voter: number): boolean => stateBefore(quorumHistory(trace), voter, row)?.role === 'Follower'
-  if (!recipientsOf(trace, row).every(follows)) return { row, text }
-  return { row, text: `${text} A follower already knows its leader, so this does not change anything.` }
+function tellRepeat(trace: Trace, world: QuorumWorld, event: EventIndex): OutlineStep {
+  const text = describeRepeat(trace, world, event)
+  const follows = (voter: number): boolean => stateBefore(quorumHistory(trace), voter, event)?.role === 'Follower'
+  if (!recipientsOf(trace, event).every(follows)) return { event, text }
+  return { event, text: `${text} A follower already knows its leader, so this does not change anything.` }
 }

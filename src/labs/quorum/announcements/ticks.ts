@@ -1,6 +1,6 @@
-// What a leader does when its BeginQuorumEpoch timer expires. The trace has a TICK row for that.
+// What a leader does when its BeginQuorumEpoch timer expires. The trace has a TICK event for that.
 
-import { fieldOf, hasKind, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasKind, restFieldsOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { TICK } from '../../../simulation/quorum/trace/events.ts'
 import { isSent } from '../trace/rows.ts'
 
@@ -10,11 +10,11 @@ export const dueVotersOf = (trace: Trace, tick: number): readonly number[] => re
 /** Returns the ids of the voters that get the request. One that has an earlier request in flight does not. */
 export function recipientsOf(trace: Trace, tick: number): number[] {
   const recipients: number[] = []
-  // The SENT rows precede the TICK row.
-  for (let row = tick - 1; row >= 0 && timeOfRow(trace, row) === timeOfRow(trace, tick); row--) {
-    if (subjectOf(trace, row) !== subjectOf(trace, tick)) continue
-    if (hasKind(trace, row, TICK)) break
-    if (isSent(trace, row, 'BeginQuorumEpoch')) recipients.unshift(fieldOf(trace, row, 'to'))
+  // The SENT events precede the TICK event.
+  for (let event = tick - 1; event >= 0 && timeOf(trace, event) === timeOf(trace, tick); event--) {
+    if (subjectOf(trace, event) !== subjectOf(trace, tick)) continue
+    if (hasKind(trace, event, TICK)) break
+    if (isSent(trace, event, 'BeginQuorumEpoch')) recipients.unshift(fieldOf(trace, event, 'to'))
   }
   return recipients
 }

@@ -38,7 +38,9 @@ function main(text: string | undefined): number {
   const real = countWorkloadEvents(trace)
   const middle = seconds.sort((a, b) => a - b)[runs >> 1] ?? 1
   const rate = (count: number): number => Number((count / middle / 1e6).toFixed(3))
-  process.stdout.write(`${JSON.stringify({ real, rows: trace.rows, Mreal: rate(real), Mrows: rate(trace.rows) })}\n`)
+  process.stdout.write(
+    `${JSON.stringify({ real, rows: trace.eventCount, Mreal: rate(real), Mrows: rate(trace.eventCount) })}\n`,
+  )
   return 0
 }
 

@@ -5,7 +5,7 @@
 import { EventQueue } from '../../../base/core/engine/eventQueue.ts'
 import type { RandomSource } from '../../../base/core/engine/randomSource.ts'
 import { instant, ms, NEVER } from '../../../base/core/time.ts'
-import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { quorumBehaviors } from '../../../simulation/quorum/input/behavior.ts'
 import type { MessageKind, QuorumWorld, RaftMessageLoss } from '../../../simulation/quorum/input/world.ts'
@@ -59,7 +59,7 @@ export function worldOf(workload: BenchWorkload): QuorumWorld {
     events: [],
     faults: [],
     start: 'steady',
-    rowLimit: NEVER,
+    eventLimit: NEVER,
   }
 }
 
@@ -143,14 +143,14 @@ const arrivals = new Set(Object.values(sentAs).map(word))
 /** Counts only those events of the trace that the workload defines. */
 export function countWorkloadEvents(trace: Trace): number {
   let real = 0
-  for (let row = 0; row < trace.rows; row++) if (isWorkloadEvent(trace, row)) real++
+  for (let event = 0; event < trace.eventCount; event++) if (isWorkloadEvent(trace, event)) real++
   return real
 }
 
-function isWorkloadEvent(trace: Trace, row: number): boolean {
-  const kind = kindOf(trace, row)
-  if (kind === ARRIVED) return arrivals.has(fieldOf(trace, row, 'message'))
+function isWorkloadEvent(trace: Trace, event: EventIndex): boolean {
+  const kind = kindOf(trace, event)
+  if (kind === ARRIVED) return arrivals.has(fieldOf(trace, event, 'message'))
   // The workload has no timeout event for a request of the leader. The next tick detects that it has expired.
-  if (kind === REQUEST_TIMEOUT) return fieldOf(trace, row, 'message') === FETCH_WORD
+  if (kind === REQUEST_TIMEOUT) return fieldOf(trace, event, 'message') === FETCH_WORD
   return kind === UNPARKED || kind === TICK
 }

@@ -4,7 +4,7 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, timeOf } from '../../../base/core/trace/trace.ts'
 import type { Activity, PresentWait } from '../../../drawing/cluster/cluster.ts'
 import { ascending } from '../../../drawing/cluster/history.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
@@ -21,7 +21,7 @@ const MAX_NAMES = 3
 export function leaderActivity(quorum: PresentQuorum): Activity {
   const { trace } = quorum.source
   const timesOf = (...kinds: number[]): number[] =>
-    kinds.flatMap((each) => rowsOfKind(trace, each)).map((row) => timeOfRow(trace, row))
+    kinds.flatMap((each) => eventsOfKind(trace, each)).map((event) => timeOf(trace, event))
   const cuts = quorum.world.cuts.flatMap(({ at, until }) => [at, until]).filter((at) => at <= trace.until)
   const returns = unavailableLeaders(trace, quorum.world).map(({ to }) => to)
   const turns = ascending([

@@ -70,7 +70,7 @@ export function observersCard(quorum: PresentQuorum, nodes: readonly number[], a
 /** Says whether a stopped node has shut down in order, or has just stopped. */
 function describeStop(quorum: PresentQuorum, node: number, at: number): Words | undefined {
   // A HAPPENED event records a pause, a stop or the like. Its word is `left` when an orderly shutdown has completed.
-  const lastEvent = quorum.lastRow(kind.HAPPENED, node, at)
+  const lastEvent = quorum.lastEvent(kind.HAPPENED, node, at)
   const hasShutDown = lastEvent !== NO_EVENT && wordAt(quorum.source.trace, lastEvent, 'what') === 'left'
   return faultWords([{ kind: hasShutDown ? 'shut down' : 'stop' }])
 }
@@ -148,7 +148,7 @@ function idleFetchMs({ world: { config, latency } }: PresentQuorum): number {
 /** Returns the line that counts the votes or pre-votes that a node has collected, with a flag for each voter. */
 function describeVotes(quorum: PresentQuorum, { node, role }: Belief, at: number): TextRow {
   const { trace } = quorum.source
-  const countEvent = quorum.lastRow(kind.VOTES, node, at)
+  const countEvent = quorum.lastEvent(kind.VOTES, node, at)
   const grantedCount = fieldOf(trace, countEvent, 'granted')
   const rejectedCount = fieldOf(trace, countEvent, 'rejected')
   // The event lists the granting voters first, and then the rejecting ones.
@@ -204,7 +204,7 @@ function findLateRequest(
 /** Returns the node's log end offset and high watermark as texts, as far as they are known at this instant. */
 function listLogFacts(quorum: PresentQuorum, node: number, at: number): string[] {
   const readLatest = (eventKind: number, field: string): number => {
-    const event = quorum.lastRow(eventKind, node, at)
+    const event = quorum.lastEvent(eventKind, node, at)
     return event === NO_EVENT ? NONE : fieldOf(quorum.source.trace, event, field)
   }
   const logEnd = readLatest(kind.LOG, 'end')

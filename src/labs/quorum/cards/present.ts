@@ -2,8 +2,8 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { indexLastRows, type LastRow } from '../../../base/core/trace/lastRows.ts'
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { indexLastEvents, type LastEvent } from '../../../base/core/trace/lastRows.ts'
+import { type EventIndex, eventsOfKind, fieldOf, timeOf } from '../../../base/core/trace/trace.ts'
 import type { RunningTimer } from '../../../drawing/cluster/card.ts'
 import type { ClusterSource } from '../../../drawing/cluster/cluster.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -26,7 +26,7 @@ export class PresentQuorum {
   readonly history: QuorumHistory
   /** The number of voters that are a majority. */
   readonly majority: number
-  private readonly lastRows: LastRow
+  private readonly lastEvents: LastEvent
   private readonly leaderships: readonly StateInterval[]
   /** The events of the responses that grant a vote, by voter. */
   private readonly grants: ReadonlyMap<number, readonly number[]>
@@ -36,11 +36,11 @@ export class PresentQuorum {
     this.world = quorumWorldOf(scenario, variant)
     this.history = quorumHistory(trace)
     this.majority = Math.floor(this.world.voters.length / 2) + 1
-    this.lastRows = indexLastRows(trace, [kind.ROLE, kind.LOG, kind.HIGH_WATERMARK, kind.VOTES, kind.HAPPENED])
+    this.lastEvents = indexLastEvents(trace, [kind.ROLE, kind.LOG, kind.HIGH_WATERMARK, kind.VOTES, kind.HAPPENED])
     this.leaderships = leadershipsOf(this.history)
     this.grants = groupBy(
-      rowsOfKind(trace, kind.SENT).filter((row) => isSent(trace, row, 'Vote answer') && isGranted(trace, row)),
-      (row) => nodeOf(trace, row),
+      eventsOfKind(trace, kind.SENT).filter((event) => isSent(trace, event, 'Vote answer') && isGranted(trace, event)),
+      (event) => nodeOf(trace, event),
     )
   }
 
@@ -49,8 +49,8 @@ export class PresentQuorum {
   }
 
   /** A node's latest event of a kind, or -1. */
-  lastRow(what: number, node: number, at: number): number {
-    return this.lastRows(
+  lastEvent(what: number, node: number, at: number): EventIndex {
+    return this.lastEvents(
       what,
       this.source.trace.subjects.findIndex((subject) => subject.node === node),
       at,
@@ -78,9 +78,9 @@ export class PresentQuorum {
   voteOf({ node, epoch }: Belief, at: number): number | undefined {
     const { trace } = this.source
     if (this.world.start === 'elected' && epoch === 1) return this.world.voters[0]
-    const rows = this.grants.get(node) ?? []
-    const row = rows[countUpTo(rows, at, (each) => timeOfRow(trace, each)) - 1]
-    return row !== undefined && fieldOf(trace, row, 'epoch') === epoch ? fieldOf(trace, row, 'to') : undefined
+    const events = this.grants.get(node) ?? []
+    const event = events[countUpTo(events, at, (each) => timeOf(trace, each)) - 1]
+    return event !== undefined && fieldOf(trace, event, 'epoch') === epoch ? fieldOf(trace, event, 'to') : undefined
   }
 
   /** The next timer to expire on any of these nodes. By default, it is the timer of a role. */

@@ -11,7 +11,7 @@ import {
   NO_EVENT,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
@@ -25,7 +25,7 @@ export type BusyLoop = {
    * observer's initial election timer has expired.
    */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
-  /** The node's role, epoch and leader during the loop. The node entered that state at its `row`. */
+  /** The node's role, epoch and leader during the loop. The node entered that state at its `event`. */
   readonly interval: StateInterval
   /** The event that sends the request in flight, or `NO_EVENT` if that was before the run. */
   readonly inFlight: EventIndex
@@ -57,7 +57,7 @@ function findReason(trace: Trace, spinEvent: EventIndex, state: StateInterval): 
 
   const timerEvent = findLastFetchTimer(trace, spinEvent, state)
   if (timerEvent === NO_EVENT) return 'update voter'
-  const hasExpired = fieldOf(trace, timerEvent, 'deadline') <= timeOfRow(trace, spinEvent)
+  const hasExpired = fieldOf(trace, timerEvent, 'deadline') <= timeOf(trace, spinEvent)
   return hasExpired ? 'fetch timer' : 'update voter'
 }
 
@@ -66,7 +66,7 @@ function findReason(trace: Trace, spinEvent: EventIndex, state: StateInterval): 
  */
 function findLastFetchTimer(trace: Trace, spinEvent: EventIndex, state: StateInterval): EventIndex {
   const spinningNode = subjectOf(trace, spinEvent)
-  for (let event = spinEvent - 1; event >= state.row; event--) {
+  for (let event = spinEvent - 1; event >= state.event; event--) {
     if (kindOf(trace, event) === kind.FETCH_TIMER && subjectOf(trace, event) === spinningNode) return event
   }
   return NO_EVENT
@@ -85,9 +85,9 @@ function findLastRequest(trace: Trace, spinEvent: EventIndex): EventIndex {
 /** Returns the time at which the thread waits again, or its node stops or pauses. */
 function findEndOfLoop(trace: Trace, spinEvent: EventIndex): number | undefined {
   const spinningNode = subjectOf(trace, spinEvent)
-  for (let event = spinEvent + 1; event < trace.rows; event++) {
+  for (let event = spinEvent + 1; event < trace.eventCount; event++) {
     if (subjectOf(trace, event) !== spinningNode) continue
-    if (kindOf(trace, event) === kind.WAIT || startsOutage(trace, event)) return timeOfRow(trace, event)
+    if (kindOf(trace, event) === kind.WAIT || startsOutage(trace, event)) return timeOf(trace, event)
   }
   return undefined
 }

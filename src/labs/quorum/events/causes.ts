@@ -6,12 +6,13 @@ import { FAULT, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasKind,
   kindOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -22,27 +23,27 @@ import { explainCheckQuorumExpiry } from './checkQuorum.ts'
 import { contributingReasons } from './circumstances.ts'
 import { eventLink } from './eventLink.ts'
 import { findFaultOfLoss } from './faultEffect.ts'
-import { errorOf, sentRowOf } from './messageSentences.ts'
+import { errorOf, sentEventOf } from './messageSentences.ts'
 import { findLastLossOrOutage, findResetBlocker, stateEndedBy } from './missingReset.ts'
 
 /** A longer chain is cut here and ends with its root cause. */
 const MAX_CHAIN_LENGTH = 40
 
 /** The chain of causes of an event, starting with the event itself. */
-export function quorumCauses(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
-  // Only the first reason for each row is kept, so the detailed reasons go before the generic ones.
-  const chain = [eventLink(trace, row), ...contributingReasons(trace, row, world)]
-  let bottom = row
-  for (let at = nextCause(trace, row, world); at >= 0; at = nextCause(trace, at, world)) {
+export function quorumCauses(trace: Trace, eventIndex: EventIndex, world: QuorumWorld): CauseLink[] {
+  // Only the first reason for each event is kept, so the detailed reasons go before the generic ones.
+  const chain = [eventLink(trace, eventIndex), ...contributingReasons(trace, eventIndex, world)]
+  let bottom = eventIndex
+  for (let at = nextCause(trace, eventIndex, world); at >= 0; at = nextCause(trace, at, world)) {
     if (isIntermediate(trace, at)) continue
     bottom = at
     if (chain.length < MAX_CHAIN_LENGTH) chain.push(eventLink(trace, at))
   }
   if (chain.length >= MAX_CHAIN_LENGTH) chain.push(eventLink(trace, bottom))
-  const once = chain.filter((reason, i) => chain.findIndex((other) => other.row === reason.row) === i)
-  // Sort by descending row, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
+  const once = chain.filter((reason, i) => chain.findIndex((other) => other.event === reason.event) === i)
+  // Sort by descending event, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
   // after the timer was set.
-  const place = ({ row: event }: CauseLink): number => {
+  const place = ({ event: event }: CauseLink): number => {
     if (event === bottom) return -2
     return kindOf(trace, event) === FAULT ? -1 : event
   }
@@ -51,14 +52,14 @@ export function quorumCauses(trace: Trace, row: number, world: QuorumWorld): Cau
 }
 
 /** Whether an event only connects a cause to its effect and adds no explanation. */
-function isIntermediate(trace: Trace, row: number): boolean {
-  const cause = causeOf(trace, row)
-  switch (kindOf(trace, row)) {
+function isIntermediate(trace: Trace, event: EventIndex): boolean {
+  const cause = causeOf(trace, event)
+  switch (kindOf(trace, event)) {
     case kind.WAIT:
       return cause >= 0
     case kind.ARRIVED:
       // The SENT event already describes the message.
-      return sentRowOf(trace, row) >= 0
+      return sentEventOf(trace, event) >= 0
     case kind.HAPPENED:
       return hasKind(trace, cause, FAULT)
     default:
@@ -70,112 +71,112 @@ function isIntermediate(trace: Trace, row: number): boolean {
  * The next cause in the chain, or -1 at the root. An event without a direct cause is attributed to the state of its
  * node.
  */
-export function nextCause(trace: Trace, row: number, world: QuorumWorld): number {
-  const cause = directCause(trace, row, world)
-  if (cause >= 0 || rootKinds.has(kindOf(trace, row))) return cause
-  const state = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  return kindOf(trace, row) === kind.ROLE || state === undefined ? startOf(trace) : state.row
+export function nextCause(trace: Trace, event: EventIndex, world: QuorumWorld): number {
+  const cause = directCause(trace, event, world)
+  if (cause >= 0 || rootKinds.has(kindOf(trace, event))) return cause
+  const state = stateBefore(quorumHistory(trace), nodeOf(trace, event), event)
+  return kindOf(trace, event) === kind.ROLE || state === undefined ? startOf(trace) : state.event
 }
 
 /** Injected faults, the start of the run and run limits have no cause. */
 const rootKinds = new Set([FAULT, RUN, LIMIT, kind.HAPPENED])
 
-function directCause(trace: Trace, row: number, world: QuorumWorld): number {
-  switch (kindOf(trace, row)) {
+function directCause(trace: Trace, event: EventIndex, world: QuorumWorld): number {
+  switch (kindOf(trace, event)) {
     case kind.ROLE:
-      return causeOfTransition(trace, row, world)
+      return causeOfTransition(trace, event, world)
     case kind.MISSED:
-      return causeOfLoss(trace, row)
+      return causeOfLoss(trace, event)
     case kind.SENT:
-      return causeOfSend(trace, row)
+      return causeOfSend(trace, event)
     case FAULT:
       return -1
     case kind.REQUEST_TIMEOUT:
-      return lossBefore(trace, row) ?? armedByOf(trace, row)
+      return lossBefore(trace, event) ?? armedByOf(trace, event)
     default:
-      return causeOf(trace, row)
+      return causeOf(trace, event)
   }
 }
 
 /** If a timer triggered the transition, the cause is whatever prevented its reset. */
-function causeOfTransition(trace: Trace, row: number, world: QuorumWorld): number {
-  const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return previousStateRow(trace, row) ?? causeOf(trace, row)
+function causeOfTransition(trace: Trace, event: EventIndex, world: QuorumWorld): number {
+  const armedBy = armedByOf(trace, event)
+  if (armedBy < 0) return previousStateEvent(trace, event) ?? causeOf(trace, event)
   switch (kindOf(trace, armedBy)) {
     case kind.FETCH_TIMER: {
-      const end = findShorteningEndEpoch(trace, row)
-      return end >= 0 ? end : orStart(trace, findResetBlocker(trace, row))
+      const end = findShorteningEndEpoch(trace, event)
+      return end >= 0 ? end : orStart(trace, findResetBlocker(trace, event))
     }
     case kind.QUORUM_TIMER:
-      return orStart(trace, explainCheckQuorumExpiry(trace, row, world).lost)
+      return orStart(trace, explainCheckQuorumExpiry(trace, event, world).lost)
     default: {
       // Prefer the loss that kept the node from reaching a leader or a majority. Otherwise, use the state that set the
       // timer.
-      const lost = findLastLossOrOutage(trace, row, armedBy)
+      const lost = findLastLossOrOutage(trace, event, armedBy)
       if (lost >= 0) return lost
-      return causeOf(trace, armedBy) >= 0 ? causeOf(trace, armedBy) : causeOf(trace, row)
+      return causeOf(trace, armedBy) >= 0 ? causeOf(trace, armedBy) : causeOf(trace, event)
     }
   }
 }
 
-/** The row of the previous state, for a timer that expired in the same step that set it. */
-function previousStateRow(trace: Trace, row: number): number | undefined {
-  return findExpiredStateTimer(trace, row) === undefined ? undefined : stateEndedBy(trace, row)?.row
+/** The event of the previous state, for a timer that expired in the same step that set it. */
+function previousStateEvent(trace: Trace, event: EventIndex): EventIndex | undefined {
+  return findExpiredStateTimer(trace, event) === undefined ? undefined : stateEndedBy(trace, event)?.event
 }
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === RUN ? 0 : -1)
-const orStart = (trace: Trace, row: number): number => (row >= 0 ? row : startOf(trace))
+const orStart = (trace: Trace, event: EventIndex): number => (event >= 0 ? event : startOf(trace))
 
 /** Attributes a lost message to its fault, if there is one. */
-function causeOfLoss(trace: Trace, row: number): number {
-  const fault = findFaultOfLoss(trace, row)
-  return fault >= 0 ? fault : causeOf(trace, row)
+function causeOfLoss(trace: Trace, event: EventIndex): number {
+  const fault = findFaultOfLoss(trace, event)
+  return fault >= 0 ? fault : causeOf(trace, event)
 }
 
 /**
  * Each successful response triggers the next Fetch. That sequence explains nothing, so skip to the start of the run.
  */
-function causeOfSend(trace: Trace, row: number): number {
-  const cause = causeOf(trace, row)
+function causeOfSend(trace: Trace, event: EventIndex): number {
+  const cause = causeOf(trace, event)
   const isNextFetch =
-    wordAt(trace, row, 'message') === 'Fetch' &&
+    wordAt(trace, event, 'message') === 'Fetch' &&
     isReceivedMessage(trace, cause) &&
     isSuccessfulFetchResponse(trace, cause)
   if (isNextFetch) return startOf(trace)
-  const pause = cause < 0 ? -1 : pauseBefore(trace, row)
+  const pause = cause < 0 ? -1 : pauseBefore(trace, event)
   return pause < 0 ? cause : pause
 }
 
-const isSuccessfulFetchResponse = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 'message') === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) === undefined
+const isSuccessfulFetchResponse = (trace: Trace, event: EventIndex): boolean =>
+  wordAt(trace, event, 'message') === 'Fetch answer' && errorOf(trace, sentEventOf(trace, event)) === undefined
 
-/** The row of the pause that ended just as the message was sent, or -1. */
+/** The event of the pause that ended just as the message was sent, or -1. */
 function pauseBefore(trace: Trace, sent: number): number {
-  const at = timeOfRow(trace, sent)
+  const at = timeOf(trace, sent)
   const outage = quorumHistory(trace).outages.find(
     ({ node, what, to }) => node === nodeOf(trace, sent) && what === 'paused' && to === at,
   )
   return outage === undefined ? -1 : happenedAt(trace, outage.at, nodeOf(trace, sent))
 }
 
-/** The node's HAPPENED row at an instant, or -1. */
+/** The node's HAPPENED event at an instant, or -1. */
 function happenedAt(trace: Trace, at: number, node: number): number {
-  for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
-    if (kindOf(trace, row) === kind.HAPPENED && nodeOf(trace, row) === node) return row
+  for (let event = firstEventFrom(trace, at); event < trace.eventCount && timeOf(trace, event) === at; event++)
+    if (kindOf(trace, event) === kind.HAPPENED && nodeOf(trace, event) === node) return event
   return -1
 }
 
 /**
- * The row at which a timed-out request or its response was lost, or undefined if neither was lost before the timeout.
+ * The event at which a timed-out request or its response was lost, or undefined if neither was lost before the timeout.
  */
 function lossBefore(trace: Trace, timeout: number): number | undefined {
   const [node, peer] = [nodeOf(trace, timeout), fieldOf(trace, timeout, 'to')]
   const request = wordAt(trace, timeout, 'message')
-  for (let row = timeout - 1; row > armedByOf(trace, timeout); row--) {
-    if (kindOf(trace, row) !== kind.MISSED) continue
-    const [from, to, what] = [nodeOf(trace, row), fieldOf(trace, row, 'to'), wordAt(trace, row, 'message')]
-    if (from === node && to === peer && what === request) return row
-    if (from === peer && to === node && what === `${request} answer`) return row
+  for (let event = timeout - 1; event > armedByOf(trace, timeout); event--) {
+    if (kindOf(trace, event) !== kind.MISSED) continue
+    const [from, to, what] = [nodeOf(trace, event), fieldOf(trace, event, 'to'), wordAt(trace, event, 'message')]
+    if (from === node && to === peer && what === request) return event
+    if (from === peer && to === node && what === `${request} answer`) return event
   }
   return undefined
 }

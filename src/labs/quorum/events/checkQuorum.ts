@@ -12,7 +12,7 @@ import {
   kindOf,
   NO_EVENT,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -135,5 +135,5 @@ const isFetchAtLeader = (trace: Trace, event: EventIndex, leader: number): boole
 /** Returns whether a message arrives while the leader is paused. It stays in the inbox until the leader resumes. */
 function arrivesDuringPause(trace: Trace, event: EventIndex, leader: number): boolean {
   if (kindOf(trace, event) !== kind.ARRIVED) return false
-  return outageAt(quorumHistory(trace), leader, timeOfRow(trace, event)) === 'paused'
+  return outageAt(quorumHistory(trace), leader, timeOf(trace, event)) === 'paused'
 }

@@ -6,12 +6,13 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
+  type EventIndex,
   fieldOf,
   kindOf,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { settingCode } from '../../../simulation/quorum/input/settingKeys.ts'
@@ -37,27 +38,27 @@ import { findResetBlocker } from './missingReset.ts'
 
 const linkAt = (
   trace: Trace,
-  row: number,
+  event: EventIndex,
   text: Pick<CauseLink, 'description' | 'details' | 'owner' | 'source'>,
-): CauseLink => ({ row, at: timeOfRow(trace, row), link: 'happened', ...text })
+): CauseLink => ({ event, at: timeOf(trace, event), link: 'happened', ...text })
 
 /**
  * Additional reasons for an event: a blocked request, a BeginQuorumEpoch without effect, missing voters, a busy loop,
  * the origin of an epoch.
  */
-export const contributingReasons = (trace: Trace, row: number, world: QuorumWorld): CauseLink[] => [
-  ...slotReason(trace, row, world),
-  ...beginQuorumEpochReason(trace, row),
-  ...checkQuorumReasons(trace, row, world),
-  ...busyLoopReasons(trace, row, world),
-  ...epochReason(trace, row),
+export const contributingReasons = (trace: Trace, event: EventIndex, world: QuorumWorld): CauseLink[] => [
+  ...slotReason(trace, event, world),
+  ...beginQuorumEpochReason(trace, event),
+  ...checkQuorumReasons(trace, event, world),
+  ...busyLoopReasons(trace, event, world),
+  ...epochReason(trace, event),
 ]
 
 /** Points out a BeginQuorumEpoch that arrived but did not reset the fetch timer. */
-export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
-  const armedBy = isFetchTimeout(trace, row) ? armedByOf(trace, row) : -1
-  for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
-    if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue
+export function beginQuorumEpochReason(trace: Trace, event: EventIndex): CauseLink[] {
+  const armedBy = isFetchTimeout(trace, event) ? armedByOf(trace, event) : -1
+  for (let at = event - 1; armedBy >= 0 && at > armedBy; at--) {
+    if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, event)) continue
     if (wordAt(trace, at, 'message') !== 'BeginQuorumEpoch') continue
     const description = ['BeginQuorumEpoch does not reset the fetch timer.']
     const details = [
@@ -70,11 +71,11 @@ export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
 }
 
 /** Lists which voters did and did not fetch before the check-quorum timer expired. */
-function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
-  const armedBy = findExpiredStateTimer(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
+function checkQuorumReasons(trace: Trace, event: EventIndex, world: QuorumWorld): CauseLink[] {
+  const armedBy = findExpiredStateTimer(trace, event) === 'check-quorum' ? armedByOf(trace, event) : -1
   if (armedBy < 0) return []
-  const { needed, came, missed } = explainCheckQuorumExpiry(trace, row, world)
-  const name = subjectAt(trace, row).name
+  const { needed, came, missed } = explainCheckQuorumExpiry(trace, event, world)
+  const name = subjectAt(trace, event).name
   const fetching = came.length > 0 ? `one only from ${nodeNames(trace, came)}` : 'none'
   const description = [`${name} needs a Fetch from ${formatCount(needed, 'other voter')}, but gets ${fetching}.`]
   const details = [
@@ -84,24 +85,24 @@ function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): Caus
   ]
   const source = 'LeaderState.updateCheckQuorumForFollowingVoter, timeUntilCheckQuorumExpires'
   return [
-    ...missed.flatMap((each) => missingVoterReasons(trace, row, each)),
+    ...missed.flatMap((each) => missingVoterReasons(trace, event, each)),
     { ...linkAt(trace, armedBy, { description, details, owner: 'setting', source }), link: 'armed' },
   ]
 }
 
 /** Explains what happened to a voter's Fetches and which fault caused it. */
-function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: MissingVoter): CauseLink[] {
-  const [leader, voter] = [subjectAt(trace, row).name, raftNodeName(trace, node)]
+function missingVoterReasons(trace: Trace, event: EventIndex, { node, heard, lost }: MissingVoter): CauseLink[] {
+  const [leader, voter] = [subjectAt(trace, event).name, raftNodeName(trace, node)]
   const details = [
     heard < 0
       ? `${leader} has not handled any Fetch from ${voter}.`
-      : `${leader} last handled a Fetch from ${voter} at ${formatMillis(timeOfRow(trace, heard))}.`,
+      : `${leader} last handled a Fetch from ${voter} at ${formatMillis(timeOf(trace, heard))}.`,
   ]
   if (lost < 0) {
-    const state = stateBefore(quorumHistory(trace), node, row)
+    const state = stateBefore(quorumHistory(trace), node, event)
     if (!state) return []
     const description = [`${voter} does not fetch from ${leader}, because it is in the state ${state.role}.`]
-    return [linkAt(trace, state.row, { description, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
+    return [linkAt(trace, state.event, { description, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
   }
   const description = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
   const fault = findFaultOfLoss(trace, lost)
@@ -111,30 +112,30 @@ function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: M
   ]
 }
 
-function describeMissingFetch(trace: Trace, row: number, leader: string): string {
-  switch (kindOf(trace, row)) {
+function describeMissingFetch(trace: Trace, event: EventIndex, leader: string): string {
+  switch (kindOf(trace, event)) {
     case MISSED:
       return ` to ${leader} is lost`
     case SENT:
-      return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, row, 'arrivesAt'))}`
+      return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, event, 'arrivesAt'))}`
     default:
       return ` waits in ${leader}’s queue during the freeze`
   }
 }
 
 /** Explains the origin of an epoch that a node learned from a response. */
-function epochReason(trace: Trace, row: number): CauseLink[] {
-  const came = epochOriginOf(trace, row)
+function epochReason(trace: Trace, event: EventIndex): CauseLink[] {
+  const came = epochOriginOf(trace, event)
   return came < 0 ? [] : [eventLink(trace, came)]
 }
 
 /** Explains what a thread in a busy loop has to send and what it is waiting for. */
-function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): CauseLink[] {
-  const spin = kindOf(trace, row) === SPIN ? busyLoopOf(trace, row) : undefined
+function busyLoopReasons(trace: Trace, event: EventIndex, { config }: QuorumWorld): CauseLink[] {
+  const spin = kindOf(trace, event) === SPIN ? busyLoopOf(trace, event) : undefined
   if (!spin) return []
   const { interval, inFlight } = spin
-  const name = subjectAt(trace, row).name
-  const due = linkAt(trace, interval.row, {
+  const name = subjectAt(trace, event).name
+  const due = linkAt(trace, interval.event, {
     description: [`${name} becomes a follower and starts its UpdateRaftVoter timer.`],
     details: ['It must send its voter information to the leader after ', settingCode(config, 'fetchTimeout'), '.'],
     owner: 'setting',
@@ -151,30 +152,30 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
 }
 
 /** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
-function slotReason(trace: Trace, row: number, { config, behavior }: QuorumWorld): CauseLink[] {
-  if (!isFetchTimeout(trace, row)) return []
-  const held = findHeldRequestSlot(trace, config, row, findResetBlocker(trace, row))
-  if (!held || held.row < 0) return []
-  const { name } = subjectAt(trace, row)
-  const request = numberedMessage(trace, held.row)
+function slotReason(trace: Trace, event: EventIndex, { config, behavior }: QuorumWorld): CauseLink[] {
+  if (!isFetchTimeout(trace, event)) return []
+  const held = findHeldRequestSlot(trace, config, event, findResetBlocker(trace, event))
+  if (!held || held.event < 0) return []
+  const { name } = subjectAt(trace, event)
+  const request = numberedMessage(trace, held.event)
   const details = [
     `${request} times out at ${formatMillis(held.until)} (`,
     settingCode(config, 'requestTimeout'),
     '). No other Fetch can be sent until then.',
   ]
   const source = 'RequestManager.isReady, hasRequestTimedOut'
-  if (held.until >= timeOfRow(trace, row)) {
+  if (held.until >= timeOf(trace, event)) {
     const description = [`${name} cannot retry until ${request} times out.`]
-    return [linkAt(trace, held.row, { description, details, owner: 'setting', source })]
+    return [linkAt(trace, held.event, { description, details, owner: 'setting', source })]
   }
   const failure = behavior.requestSlots === 'by id' ? 'does not wake up to retry' : 'does not retry in time'
   const description = [`${name} ${failure} when ${request} times out.`]
-  return [linkAt(trace, held.row, { description, details, owner: 'client', source })]
+  return [linkAt(trace, held.event, { description, details, owner: 'client', source })]
 }
 
-/** Explains whether an election was necessary. Applies to the row of its trigger and the row of its start. */
-export function describeNecessity(trace: Trace, row: number, world: QuorumWorld): RichText {
-  const election = electionsOf(trace, world).find((each) => each.row === row || each.trigger.row === row)
-  if (!election?.old || row === election.old.endRow) return []
+/** Explains whether an election was necessary. Applies to the event of its trigger and the event of its start. */
+export function describeNecessity(trace: Trace, event: EventIndex, world: QuorumWorld): RichText {
+  const election = electionsOf(trace, world).find((each) => each.event === event || each.trigger.event === event)
+  if (!election?.old || event === election.old.endEvent) return []
   return [describeElectionReason(trace, election)]
 }

@@ -9,6 +9,7 @@ import { type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -17,7 +18,7 @@ import {
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import { settingCode } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -34,18 +35,18 @@ import {
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'
-import { sentRowOf } from './messageSentences.ts'
+import { sentEventOf } from './messageSentences.ts'
 
-export function decidedBy(trace: Trace, row: number, world: QuorumWorld): DecidingFactor {
-  const own = directDecision(trace, row) ?? timerDecision(trace, row, world)
+export function decidedBy(trace: Trace, event: EventIndex, world: QuorumWorld): DecidingFactor {
+  const own = directDecision(trace, event) ?? timerDecision(trace, event, world)
   if (own) return own
-  for (let at = precedingCause(trace, row, world); at >= 0; at = precedingCause(trace, at, world)) {
+  for (let at = precedingCause(trace, event, world); at >= 0; at = precedingCause(trace, at, world)) {
     const what = kindOf(trace, at)
     if (what === FAULT || what === kind.HAPPENED) return faultDecision(trace, at)
     const found = timerDecision(trace, at, world)
     if (found) return { ...found, description: found.description ?? describeExpiry(trace, at) }
   }
-  const by = ruleOf(trace, row)
+  const by = ruleOf(trace, event)
   return { owner: by.owner, rule: by }
 }
 
@@ -53,57 +54,57 @@ export function decidedBy(trace: Trace, row: number, world: QuorumWorld): Decidi
  * The cause of an event. If a response raised the node's epoch, this is the event at which the sender entered that
  * epoch.
  */
-function precedingCause(trace: Trace, row: number, world: QuorumWorld): number {
-  const origin = epochOriginOf(trace, row)
-  return origin >= 0 ? origin : nextCause(trace, row, world)
+function precedingCause(trace: Trace, event: EventIndex, world: QuorumWorld): number {
+  const origin = epochOriginOf(trace, event)
+  return origin >= 0 ? origin : nextCause(trace, event, world)
 }
 
 /**
  * The rule to show for an event. A fetch timer that EndQuorumEpoch shortened gets that rule instead of the normal
  * timeout rule.
  */
-export const displayedRule = (trace: Trace, row: number): Rule =>
-  kindOf(trace, row) === kind.ROLE && findShorteningEndEpoch(trace, row) >= 0
+export const displayedRule = (trace: Trace, event: EventIndex): Rule =>
+  kindOf(trace, event) === kind.ROLE && findShorteningEndEpoch(trace, event) >= 0
     ? ruleByNumber(rule.FETCH_TIMER_SHORTENED)
-    : ruleOf(trace, row)
+    : ruleOf(trace, event)
 
 /** For an event that follows from an injected fault or action with no timer in between. */
-const faultDecision = (trace: Trace, row: number): DecidingFactor => ({
+const faultDecision = (trace: Trace, event: EventIndex): DecidingFactor => ({
   owner: 'world',
-  rule: ruleOf(trace, row),
+  rule: ruleOf(trace, event),
 })
 
 /** For an event that needs no search of its causes: a lost message, or a rule that names a setting. */
-function directDecision(trace: Trace, row: number): DecidingFactor | undefined {
-  const what = kindOf(trace, row)
-  const by = ruleOf(trace, row)
-  if (what === kind.MISSED || (what === kind.SENT && fieldOf(trace, row, 'arrivesAt') === Number.POSITIVE_INFINITY))
-    return lossDecision(trace, row)
+function directDecision(trace: Trace, event: EventIndex): DecidingFactor | undefined {
+  const what = kindOf(trace, event)
+  const by = ruleOf(trace, event)
+  if (what === kind.MISSED || (what === kind.SENT && fieldOf(trace, event, 'arrivesAt') === Number.POSITIVE_INFINITY))
+    return lossDecision(trace, event)
   return by.setting === undefined || what === kind.ROLE || what === kind.FETCH_TIMER
     ? undefined
     : { owner: by.owner, rule: by }
 }
 
 /** For an event that a timer triggered directly. Returns undefined for other events. */
-function timerDecision(trace: Trace, row: number, world: QuorumWorld): DecidingFactor | undefined {
-  const by = ruleOf(trace, row)
-  switch (kindOf(trace, row)) {
+function timerDecision(trace: Trace, event: EventIndex, world: QuorumWorld): DecidingFactor | undefined {
+  const by = ruleOf(trace, event)
+  switch (kindOf(trace, event)) {
     case kind.SENT:
     case kind.TICK:
     case kind.REQUEST_TIMEOUT:
       return by.setting === undefined ? undefined : { owner: by.owner, rule: by }
     case kind.UNPARKED:
-      return hasRule(trace, row, rule.FETCH_WAIT_EXPIRED) ? maximumWait(trace, row) : undefined
+      return hasRule(trace, event, rule.FETCH_WAIT_EXPIRED) ? maximumWait(trace, event) : undefined
     case kind.SPIN:
-      return busyLoopDecision(trace, row)
+      return busyLoopDecision(trace, event)
     case kind.FETCH_TIMER:
-      if (hasRule(trace, row, rule.FETCH_TIMER_SHORTENED))
-        return endQuorumEpochDecision(trace, nodeOf(trace, row), causeOf(trace, row), world)
+      if (hasRule(trace, event, rule.FETCH_TIMER_SHORTENED))
+        return endQuorumEpochDecision(trace, nodeOf(trace, event), causeOf(trace, event), world)
       return { owner: by.owner, rule: by }
     case kind.ROLE: {
-      const end = findShorteningEndEpoch(trace, row)
-      if (end >= 0) return endQuorumEpochDecision(trace, nodeOf(trace, row), end, world)
-      const timer = findExpiredStateTimer(trace, row)
+      const end = findShorteningEndEpoch(trace, event)
+      if (end >= 0) return endQuorumEpochDecision(trace, nodeOf(trace, event), end, world)
+      const timer = findExpiredStateTimer(trace, event)
       return timer === undefined
         ? undefined
         : { owner: 'setting', rule: by.setting === undefined ? expiryRules[timer] : by }
@@ -120,19 +121,19 @@ const expiryRules: { readonly [timer in StateTimer]: Rule } = {
   'check-quorum': ruleByNumber(rule.CHECK_QUORUM_EXPIRED),
 }
 
-function lossDecision(trace: Trace, row: number): DecidingFactor {
-  const fault = kindOf(trace, row) === kind.MISSED ? armedByOf(trace, row) : -1
-  const isFaults = kindOf(trace, row) === kind.SENT || hasKind(trace, fault, FAULT)
+function lossDecision(trace: Trace, event: EventIndex): DecidingFactor {
+  const fault = kindOf(trace, event) === kind.MISSED ? armedByOf(trace, event) : -1
+  const isFaults = kindOf(trace, event) === kind.SENT || hasKind(trace, fault, FAULT)
   const lead = isFaults ? 'A fault drops the message' : 'The receiving process is not running'
-  return { owner: 'world', rule: ruleOf(trace, row), lead }
+  return { owner: 'world', rule: ruleOf(trace, event), lead }
 }
 
-function maximumWait(trace: Trace, row: number): DecidingFactor {
-  const parked = armedByOf(trace, row)
-  const wait = parked < 0 ? '' : ` of ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, parked))}`
+function maximumWait(trace: Trace, event: EventIndex): DecidingFactor {
+  const parked = armedByOf(trace, event)
+  const wait = parked < 0 ? '' : ` of ${formatMillis(timeOf(trace, event) - timeOf(trace, parked))}`
   return {
     owner: 'client',
-    rule: ruleOf(trace, row),
+    rule: ruleOf(trace, event),
     lead: `The leader’s fixed maximum wait${wait} for new records decides this`,
   }
 }
@@ -143,14 +144,14 @@ const busyLoopRules: { readonly [why in BusyLoop['why']]: Rule } = {
   'election timer': ruleByNumber(rule.WAIT_ELECTION),
 }
 
-function busyLoopDecision(trace: Trace, row: number): DecidingFactor {
-  const why = busyLoopOf(trace, row)?.why ?? 'update voter'
+function busyLoopDecision(trace: Trace, event: EventIndex): DecidingFactor {
+  const why = busyLoopOf(trace, event)?.why ?? 'update voter'
   return { owner: 'setting', rule: busyLoopRules[why] }
 }
 
 /** EndQuorumEpoch sets the fetch timer by the node's position in the successor list (endEpochElectionBackoff). */
 function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: QuorumWorld): DecidingFactor {
-  const sent = sentRowOf(trace, end)
+  const sent = sentEventOf(trace, end)
   const successors = sent < 0 ? [] : restFieldsOf(trace, sent)
   const waits = successors.map(
     (successor, place) =>
@@ -183,19 +184,19 @@ function successorBackoff(place: number, count: number, { config }: QuorumWorld)
 }
 
 /** Describes the expired timer that indirectly caused an event. */
-function describeExpiry(trace: Trace, row: number): RichText {
+function describeExpiry(trace: Trace, event: EventIndex): RichText {
   return [
-    `${subjectAt(trace, row).name}’s ${expiryText(trace, row)} at `,
-    linkedNumber(formatMillis(timeOfRow(trace, row)), row),
+    `${subjectAt(trace, event).name}’s ${expiryText(trace, event)} at `,
+    linkedNumber(formatMillis(timeOf(trace, event)), event),
     '.',
   ]
 }
 
-function expiryText(trace: Trace, row: number): string {
-  const timer = kindOf(trace, row) === kind.ROLE ? findExpiredStateTimer(trace, row) : undefined
+function expiryText(trace: Trace, event: EventIndex): string {
+  const timer = kindOf(trace, event) === kind.ROLE ? findExpiredStateTimer(trace, event) : undefined
   if (timer) return `${timer === 'check-quorum' ? 'check-quorum timer' : timer} expired`
-  if (kindOf(trace, row) === kind.SENT) return `${messageName(trace, row)} was due`
-  return otherExpiries.get(kindOf(trace, row)) ?? 'request timed out'
+  if (kindOf(trace, event) === kind.SENT) return `${messageName(trace, event)} was due`
+  return otherExpiries.get(kindOf(trace, event)) ?? 'request timed out'
 }
 
 const otherExpiries = new Map<number, string>([

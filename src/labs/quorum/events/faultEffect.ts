@@ -10,13 +10,13 @@ import {
   armedByOf,
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
@@ -31,7 +31,7 @@ export function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
   // Only a cut needs the correction that the header describes.
   if (!isLostOnCutLink(trace, event)) return recordedFault
 
-  const isStillActive = timeOfRow(trace, event) < fieldOf(trace, recordedFault, 'until')
+  const isStillActive = timeOf(trace, event) < fieldOf(trace, recordedFault, 'until')
   if (isStillActive) return recordedFault
   const activeCut = listCutEvents(trace).findLast((cut) => cut < event && dropsMessage(trace, cut, event))
   return activeCut ?? recordedFault
@@ -51,7 +51,7 @@ export function faultHadEffect(trace: Trace, faultEvent: EventIndex): boolean {
   const faultKind = wordAt(trace, faultEvent, 'what')
   if (faultKind === 'slow link') return true
   if (faultKind === 'cut link' && dropsAnyMessage(trace, faultEvent)) return true
-  for (let event = faultEvent + 1; event < trace.rows; event++) {
+  for (let event = faultEvent + 1; event < trace.eventCount; event++) {
     if (isEffectOfFault(trace, event, faultEvent)) return true
   }
   return false
@@ -69,12 +69,12 @@ function isEffectOfFault(trace: Trace, event: EventIndex, faultEvent: EventIndex
 
 /** Returns the FAULT events at which a link is cut. */
 const listCutEvents = memoize((trace: Trace): readonly EventIndex[] =>
-  rowsOfKind(trace, FAULT).filter((event) => wordAt(trace, event, 'what') === 'cut link'),
+  eventsOfKind(trace, FAULT).filter((event) => wordAt(trace, event, 'what') === 'cut link'),
 )
 
 /** Returns whether a cut drops a message, even if the loss points to another cut that drops it too. */
 function dropsAnyMessage(trace: Trace, cutEvent: EventIndex): boolean {
-  return rowsOfKind(trace, MISSED).some(
+  return eventsOfKind(trace, MISSED).some(
     (lossEvent) =>
       lossEvent > cutEvent && isLostOnCutLink(trace, lossEvent) && dropsMessage(trace, cutEvent, lossEvent),
   )
@@ -82,7 +82,7 @@ function dropsAnyMessage(trace: Trace, cutEvent: EventIndex): boolean {
 
 /** Returns whether an earlier cut still lasts when a message is lost, and covers the link and direction of that message. */
 function dropsMessage(trace: Trace, cutEvent: EventIndex, lossEvent: EventIndex): boolean {
-  const hasEnded = fieldOf(trace, cutEvent, 'until') <= timeOfRow(trace, lossEvent)
+  const hasEnded = fieldOf(trace, cutEvent, 'until') <= timeOf(trace, lossEvent)
   if (hasEnded) return false
 
   // A cut lies between one node and its peer. The peer NONE stands for all other nodes. `way` is the direction that is

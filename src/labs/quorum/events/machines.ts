@@ -4,13 +4,14 @@ import { addStep, type Diagram, type Machine, type MachineStep } from '../../../
 import { groupBy } from '../../../base/core/groupBy.ts'
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   hasFieldNamed,
   hasKind,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.ts'
@@ -44,7 +45,7 @@ function diagramOf({ preVote, votedState }: QuorumBehavior): Diagram {
   }
 }
 
-/** By the rule of a ROLE row. */
+/** By the rule of a ROLE event. */
 const labels: { readonly [rule: string]: string | undefined } = {
   'fetch-timed-out': 'fetch timeout',
   'election-timed-out': ELECTION,
@@ -61,34 +62,34 @@ const labels: { readonly [rule: string]: string | undefined } = {
   'lone-voter': 'only voter',
 }
 
-function labelOf(trace: Trace, row: number): string | undefined {
-  const { id } = ruleOf(trace, row)
-  const cause = Math.max(causeOf(trace, row), 0)
+function labelOf(trace: Trace, event: EventIndex): string | undefined {
+  const { id } = ruleOf(trace, event)
+  const cause = Math.max(causeOf(trace, event), 0)
   const isBegin = hasFieldNamed(trace, cause, 'message') && wordAt(trace, cause, 'message') === BEGIN
   return id === 'leader-told' && isBegin ? BEGIN : labels[id]
 }
 
-function stepsOf(trace: Trace, rows: readonly number[], diagram: Diagram): MachineStep[] {
-  const steps: MachineStep[] = [{ at: 0, row: -1, state: 'stopped', tone: 'failed' }]
-  for (const row of rows) {
-    const at = timeOfRow(trace, row)
-    if (hasKind(trace, row, HAPPENED)) {
-      if (['stop', 'left'].includes(wordAt(trace, row, 'what')))
-        steps.push({ at, row, state: 'stopped', tone: 'failed' })
+function stepsOf(trace: Trace, events: readonly EventIndex[], diagram: Diagram): MachineStep[] {
+  const steps: MachineStep[] = [{ at: 0, event: -1, state: 'stopped', tone: 'failed' }]
+  for (const event of events) {
+    const at = timeOf(trace, event)
+    if (hasKind(trace, event, HAPPENED)) {
+      if (['stop', 'left'].includes(wordAt(trace, event, 'what')))
+        steps.push({ at, event, state: 'stopped', tone: 'failed' })
       continue
     }
-    const [state, { id, owner }] = [wordAt(trace, row, 'to'), ruleOf(trace, row)]
+    const [state, { id, owner }] = [wordAt(trace, event, 'to'), ruleOf(trace, event)]
     // A node enters its state again to store a vote. That would hide the transition before it.
     if (id === 'vote-stored' && state === steps[steps.length - 1].state) continue
     const tone = roleTones.get(state) ?? 'backoff'
-    addStep(steps, diagram, { at, row, state, tone, label: labelOf(trace, row), isFailure: owner === 'setting' })
+    addStep(steps, diagram, { at, event, state, tone, label: labelOf(trace, event), isFailure: owner === 'setting' })
   }
   return steps
 }
 
 export function quorumMachines(trace: Trace, behavior: QuorumBehavior): Machine[] {
   const diagram = diagramOf(behavior)
-  const rows = groupBy(rowsOfKind(trace, ROLE, HAPPENED), (row) => subjectOf(trace, row))
+  const events = groupBy(eventsOfKind(trace, ROLE, HAPPENED), (event) => subjectOf(trace, event))
   return trace.subjects.flatMap(({ name, host }, subject) =>
     host === undefined
       ? []
@@ -97,7 +98,7 @@ export function quorumMachines(trace: Trace, behavior: QuorumBehavior): Machine[
           names: [name, `node ${host + 1}`],
           subjects: [subject],
           diagram,
-          steps: stepsOf(trace, rows.get(subject) ?? [], diagram),
+          steps: stepsOf(trace, events.get(subject) ?? [], diagram),
         },
   )
 }

@@ -7,6 +7,7 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasFieldNamed,
   kindOf,
@@ -14,7 +15,7 @@ import {
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { type Word, words } from '../../../base/core/trace/words.ts'
@@ -30,14 +31,14 @@ import { isGranted, rejectionReason } from './votes.ts'
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
 /** The SENT event of the message that an event is about, or -1 if it was sent before the run. */
-export function sentRowOf(trace: Trace, row: number): number {
-  const cause = causeOf(trace, row)
+export function sentEventOf(trace: Trace, event: EventIndex): EventIndex {
+  const cause = causeOf(trace, event)
   if (cause < 0) return -1
   if (kindOf(trace, cause) === kind.SENT) return cause
-  return kindOf(trace, cause) === kind.ARRIVED ? sentRowOf(trace, cause) : -1
+  return kindOf(trace, cause) === kind.ARRIVED ? sentEventOf(trace, cause) : -1
 }
 
-/** The error of the response at a SENT row, or undefined on success. */
+/** The error of the response at a SENT event, or undefined on success. */
 export function errorOf(trace: Trace, sent: number): Word | undefined {
   const error = sent < 0 ? NONE : fieldOf(trace, sent, 'error')
   const word = error === NONE ? undefined : words[error]
@@ -45,30 +46,30 @@ export function errorOf(trace: Trace, sent: number): Word | undefined {
 }
 
 /** The node at the other end of an event's message. */
-const peerName = (trace: Trace, row: number): string =>
-  raftNodeName(trace, fieldOf(trace, row, hasFieldNamed(trace, row, 'to') ? 'to' : 'from'))
+const peerName = (trace: Trace, event: EventIndex): string =>
+  raftNodeName(trace, fieldOf(trace, event, hasFieldNamed(trace, event, 'to') ? 'to' : 'from'))
 
-export function describeSent(trace: Trace, row: number): QuorumEventText {
-  const message = wordAt(trace, row, 'message')
-  const [from, to] = [subjectAt(trace, row).name, peerName(trace, row)]
-  const arrives = fieldOf(trace, row, 'arrivesAt')
+export function describeSent(trace: Trace, event: EventIndex): QuorumEventText {
+  const message = wordAt(trace, event, 'message')
+  const [from, to] = [subjectAt(trace, event).name, peerName(trace, event)]
+  const arrives = fieldOf(trace, event, 'arrivesAt')
   const arrival =
-    Number.isFinite(arrives) && arrives > timeOfRow(trace, row) ? ` (arrives at ${formatMillis(arrives)})` : ''
+    Number.isFinite(arrives) && arrives > timeOf(trace, event) ? ` (arrives at ${formatMillis(arrives)})` : ''
   if (!isResponse(message))
-    return [`${from} sends ${numberedMessage(trace, row)} to ${to}${arrival}.`, requestDetails(trace, row, message)]
+    return [`${from} sends ${numberedMessage(trace, event)} to ${to}${arrival}.`, requestDetails(trace, event, message)]
   const request = `${to}’s ${requestOf(message)}`
-  const error = errorOf(trace, row)
-  if (error !== undefined) return [`${from} rejects ${request} with ${error}${arrival}.`, leaderDetails(trace, row)]
+  const error = errorOf(trace, event)
+  if (error !== undefined) return [`${from} rejects ${request} with ${error}${arrival}.`, leaderDetails(trace, event)]
   if (!isVoteResponse(message))
-    return [`${from} responds to ${request}${arrival}.`, message === 'Fetch answer' ? fetchDetails(trace, row) : '']
-  return isGranted(trace, row)
+    return [`${from} responds to ${request}${arrival}.`, message === 'Fetch answer' ? fetchDetails(trace, event) : '']
+  return isGranted(trace, event)
     ? [`${from} grants ${request}${arrival}.`]
-    : [`${from} rejects ${request}${arrival}.`, `${from} ${rejectionReason(trace, row)}.`]
+    : [`${from} rejects ${request}${arrival}.`, `${from} ${rejectionReason(trace, event)}.`]
 }
 
-function requestDetails(trace: Trace, row: number, message: Word): string {
-  const epoch = fieldOf(trace, row, 'epoch')
-  const fields = restFieldsOf(trace, row)
+function requestDetails(trace: Trace, event: EventIndex, message: Word): string {
+  const epoch = fieldOf(trace, event, 'epoch')
+  const fields = restFieldsOf(trace, event)
   switch (message) {
     case 'Fetch':
       return `It fetches from offset ${fields[0]} in epoch ${epoch}.`
@@ -84,60 +85,60 @@ function requestDetails(trace: Trace, row: number, message: Word): string {
   }
 }
 
-function leaderDetails(trace: Trace, row: number): string {
-  const [leader = NONE] = restFieldsOf(trace, row)
-  const epoch = fieldOf(trace, row, 'epoch')
+function leaderDetails(trace: Trace, event: EventIndex): string {
+  const [leader = NONE] = restFieldsOf(trace, event)
+  const epoch = fieldOf(trace, event, 'epoch')
   return epoch === NONE
     ? ''
     : `The leader of epoch ${epoch} is ${leader === NONE ? 'unknown' : raftNodeName(trace, leader)}.`
 }
 
 /** A Fetch response has no records if the log is idle or the logs diverge. */
-function fetchDetails(trace: Trace, row: number): string {
-  const [, records = 0, , epoch = NONE, end] = restFieldsOf(trace, row)
+function fetchDetails(trace: Trace, event: EventIndex): string {
+  const [, records = 0, , epoch = NONE, end] = restFieldsOf(trace, event)
   return records > 0 || epoch === NONE
     ? `The response has ${formatCount(Math.max(records, 0), 'record')}.`
     : `The follower’s log differs from the leader’s, in which epoch ${epoch} ends at offset ${end}.`
 }
 
 /** Describes an ARRIVED or HANDLED event. */
-export function describeArrived(trace: Trace, row: number): QuorumEventText {
-  const verb = kindOf(trace, row) === kind.HANDLED ? 'handles the queued' : 'receives'
+export function describeArrived(trace: Trace, event: EventIndex): QuorumEventText {
+  const verb = kindOf(trace, event) === kind.HANDLED ? 'handles the queued' : 'receives'
   return [
-    `${subjectAt(trace, row).name} ${verb} ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
-    effectNote(trace, row),
+    `${subjectAt(trace, event).name} ${verb} ${numberedMessage(trace, event)} from ${peerName(trace, event)}.`,
+    effectNote(trace, event),
   ]
 }
 
 /** A note on the effect of a message, if it is not obvious. */
-function effectNote(trace: Trace, row: number): string {
-  const message = wordAt(trace, row, 'message')
-  const sent = sentRowOf(trace, row)
+function effectNote(trace: Trace, event: EventIndex): string {
+  const message = wordAt(trace, event, 'message')
+  const sent = sentEventOf(trace, event)
   const error = errorOf(trace, sent)
   if (error !== undefined) return `The error is ${error}.`
-  if (message === 'BeginQuorumEpoch' && !changesRole(trace, row))
+  if (message === 'BeginQuorumEpoch' && !changesRole(trace, event))
     return 'The receiver stays in its state, and does not restart its fetch timer.'
   if (message === 'BeginQuorumEpoch answer')
     return 'This response does not restart the leader’s check-quorum timer. Only Fetch requests do that.'
   if (!isVoteResponse(message) || sent < 0) return ''
   return isGranted(trace, sent)
     ? 'The vote is granted.'
-    : `The vote is rejected because ${peerName(trace, row)} ${rejectionReason(trace, sent)}.`
+    : `The vote is rejected because ${peerName(trace, event)} ${rejectionReason(trace, sent)}.`
 }
 
 /** Whether a message caused a state transition in its receiver. */
-function changesRole(trace: Trace, row: number): boolean {
-  const at = timeOfRow(trace, row)
-  for (let r = row + 1; r < trace.rows && timeOfRow(trace, r) === at; r++)
-    if (kindOf(trace, r) === kind.ROLE && causeOf(trace, r) === row) return true
+function changesRole(trace: Trace, event: EventIndex): boolean {
+  const at = timeOf(trace, event)
+  for (let r = event + 1; r < trace.eventCount && timeOf(trace, r) === at; r++)
+    if (kindOf(trace, r) === kind.ROLE && causeOf(trace, r) === event) return true
   return false
 }
 
 /** Describes a message that was lost in transit or at its destination. */
-export function describeLost(trace: Trace, row: number): QuorumEventText {
-  const to = peerName(trace, row)
-  const lost = `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${to} is lost.`
-  switch (ruleOf(trace, row)) {
+export function describeLost(trace: Trace, event: EventIndex): QuorumEventText {
+  const to = peerName(trace, event)
+  const lost = `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${to} is lost.`
+  switch (ruleOf(trace, event)) {
     case rules[LOST_NOT_RUNNING]:
       return [lost, `${to} is not running.`]
     case rules[LOST_REQUESTER_RESTARTED]:
@@ -149,60 +150,60 @@ export function describeLost(trace: Trace, row: number): QuorumEventText {
   }
 }
 
-export const describeIgnored = (trace: Trace, row: number): QuorumEventText => [
-  `${subjectAt(trace, row).name} ignores ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
+export const describeIgnored = (trace: Trace, event: EventIndex): QuorumEventText => [
+  `${subjectAt(trace, event).name} ignores ${numberedMessage(trace, event)} from ${peerName(trace, event)}.`,
   'It no longer expects this response.',
 ]
 
-export const describeDisconnected = (trace: Trace, row: number): QuorumEventText => [
-  `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
+export const describeDisconnected = (trace: Trace, event: EventIndex): QuorumEventText => [
+  `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)} fails with BROKER_NOT_AVAILABLE.`,
   'The sender waits for controller.quorum.retry.backoff.ms before its next request to that node.',
 ]
 
-export function describeRequestTimeout(trace: Trace, row: number): QuorumEventText {
-  const armedBy = armedByOf(trace, row)
-  const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
+export function describeRequestTimeout(trace: Trace, event: EventIndex): QuorumEventText {
+  const armedBy = armedByOf(trace, event)
+  const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOf(trace, event) - timeOf(trace, armedBy))}`
   return [
-    `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} times out${waited}.`,
+    `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)} times out${waited}.`,
     'The next request can be sent.',
     `The limit is ${REQUEST}.`,
   ]
 }
 
-const waitingFetch = (trace: Trace, row: number): string =>
-  `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch ${fieldOf(trace, row, 'nth')}`
+const waitingFetch = (trace: Trace, event: EventIndex): string =>
+  `${raftNodeName(trace, fieldOf(trace, event, 'from'))}’s Fetch ${fieldOf(trace, event, 'nth')}`
 
-export function describeWaitingFetch(trace: Trace, row: number): QuorumEventText {
-  const until = fieldOf(trace, row, 'until')
+export function describeWaitingFetch(trace: Trace, event: EventIndex): QuorumEventText {
+  const until = fieldOf(trace, event, 'until')
   return [
-    `${waitingFetch(trace, row)} waits at ${subjectAt(trace, row).name} for new records (long poll).`,
+    `${waitingFetch(trace, event)} waits at ${subjectAt(trace, event).name} for new records (long poll).`,
     `The wait ends by ${formatMillis(until)}.`,
-    `The maximum wait is ${formatMillis(until - timeOfRow(trace, row))}.`,
+    `The maximum wait is ${formatMillis(until - timeOf(trace, event))}.`,
   ]
 }
 
-export function describeCompletedFetch(trace: Trace, row: number): QuorumEventText {
-  const completes = `${subjectAt(trace, row).name} answers ${waitingFetch(trace, row)}`
-  const began = armedByOf(trace, row)
-  if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 'until') <= timeOfRow(trace, row))
+export function describeCompletedFetch(trace: Trace, event: EventIndex): QuorumEventText {
+  const completes = `${subjectAt(trace, event).name} answers ${waitingFetch(trace, event)}`
+  const began = armedByOf(trace, event)
+  if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 'until') <= timeOf(trace, event))
     return [
-      `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 'until') - timeOfRow(trace, began))}.`,
+      `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 'until') - timeOf(trace, began))}.`,
     ]
-  return [`${completes}.`, textOf(ruleOf(trace, row)).description]
+  return [`${completes}.`, textOf(ruleOf(trace, event)).description]
 }
 
 /** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */
-export function describeTick(trace: Trace, row: number): QuorumEventText {
-  const leader = subjectAt(trace, row).name
-  const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 'deadline'))}.`
-  const targets = dueVotersOf(trace, row)
+export function describeTick(trace: Trace, event: EventIndex): QuorumEventText {
+  const leader = subjectAt(trace, event).name
+  const next = `The timer expires again at ${formatMillis(fieldOf(trace, event, 'deadline'))}.`
+  const targets = dueVotersOf(trace, event)
   if (targets.length === 0)
     return [
       `${leader} does not need to send BeginQuorumEpoch.`,
       'Every voter has fetched within half the fetch timeout.',
       next,
     ]
-  const recipients = new Set(recipientsOf(trace, row))
+  const recipients = new Set(recipientsOf(trace, event))
   const busy = targets.filter((node) => !recipients.has(node))
   return [
     `It is time for ${leader} to announce itself to ${nodeNames(trace, targets)} with BeginQuorumEpoch.`,

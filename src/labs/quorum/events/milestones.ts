@@ -11,11 +11,11 @@ import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   type Trace,
@@ -63,7 +63,7 @@ export function symptomOf(trace: Trace, event: EventIndex): string | undefined {
 export function describeSplitVote(trace: Trace, candidates: readonly StateInterval[]): LabMilestone['companion'] {
   if (candidates.length < 2) return undefined
   const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)).sort())
-  return { row: candidates[1].row, text: `${names} each vote for themselves, so the vote is split.` }
+  return { event: candidates[1].event, text: `${names} each vote for themselves, so the vote is split.` }
 }
 
 /** Returns the milestone of a lost message. A Vote request is left out if the vote is split anyway. */
@@ -82,7 +82,7 @@ function describeWaitingFetch(trace: Trace, event: EventIndex): LabMilestone | u
 
 /** Returns the events that have kept a fetch timer from its reset, so that it expired. */
 const collectResetBlockers = memoize((trace: Trace): ReadonlySet<EventIndex> => {
-  const expiryEvents = rowsOfKind(trace, ROLE).filter((event) => hasRule(trace, event, FETCH_TIMED_OUT))
+  const expiryEvents = eventsOfKind(trace, ROLE).filter((event) => hasRule(trace, event, FETCH_TIMED_OUT))
   return new Set(expiryEvents.map((event) => findResetBlocker(trace, event)))
 })
 
@@ -99,7 +99,7 @@ function describeTransition(trace: Trace, event: EventIndex): LabMilestone | und
   const isCausedByTimeout = ruleOf(trace, event).owner === 'setting'
   if (isCausedByTimeout) {
     // If a candidate times out in an epoch with several candidates and no winner, the story also tells the split vote.
-    const earlierCandidates = findLosingCandidates(trace, event).filter((candidate) => candidate.row < event)
+    const earlierCandidates = findLosingCandidates(trace, event).filter((candidate) => candidate.event < event)
     const companion = describeSplitVote(trace, earlierCandidates)
     return { role: 'expiry', effect: describeTimeoutEffect(from, to), companion }
   }
@@ -121,7 +121,7 @@ function describeTimeoutEffect(from: string, to: string): string {
 function isFirstJoin(trace: Trace, event: EventIndex): boolean {
   const learnsOfLeader = wordAt(trace, event, 'from') === 'Unattached' && wordAt(trace, event, 'to') === 'Follower'
   if (!learnsOfLeader || fieldOf(trace, event, 'epoch') !== 1) return false
-  return rowsOfKind(trace, FAULT).every((faultEvent) => faultEvent > event)
+  return eventsOfKind(trace, FAULT).every((faultEvent) => faultEvent > event)
 }
 
 /** Returns all candidates of an epoch that nobody wins, if the node of the event is one of them until this event. */

@@ -14,13 +14,13 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, startsOutage } from '../trace/rows.ts'
-import { errorOf, sentRowOf } from './messageSentences.ts'
+import { errorOf, sentEventOf } from './messageSentences.ts'
 
 /** The ids of the node whose fetch timer expired, and of the node that it fetched from. */
 type FetchPeers = { readonly follower: number; readonly leader: number }
@@ -58,7 +58,7 @@ export function findLastLossOrOutage(trace: Trace, expiryEvent: EventIndex, star
 /** Returns the state that a node leaves at this event, such as "follower of n1", or undefined if it leaves none. */
 export function stateEndedBy(trace: Trace, event: EventIndex): StateInterval | undefined {
   const state = stateBefore(quorumHistory(trace), nodeOf(trace, event), event)
-  return state?.endRow === event ? state : undefined
+  return state?.endEvent === event ? state : undefined
 }
 
 /**
@@ -67,7 +67,7 @@ export function stateEndedBy(trace: Trace, event: EventIndex): StateInterval | u
  */
 export function isLate(trace: Trace, sentEvent: EventIndex, expiryEvent: EventIndex): boolean {
   const arrivesAt = fieldOf(trace, sentEvent, 'arrivesAt')
-  return Number.isFinite(arrivesAt) && arrivesAt >= timeOfRow(trace, expiryEvent)
+  return Number.isFinite(arrivesAt) && arrivesAt >= timeOf(trace, expiryEvent)
 }
 
 /** Returns the last matching event between the start of a timer and its expiry, or `NO_EVENT` if there is none. */
@@ -78,9 +78,9 @@ function findLastWhileTimerRan(
   isMatch: (event: EventIndex) => boolean,
 ): EventIndex {
   // Compare times, not indexes. The step that sets the timer writes its other events first, such as the next Fetch.
-  const startedAt = timeOfRow(trace, startEvent)
+  const startedAt = timeOf(trace, startEvent)
   for (let event = expiryEvent - 1; event >= 0; event--) {
-    if (timeOfRow(trace, event) < startedAt) break
+    if (timeOf(trace, event) < startedAt) break
     if (isMatch(event)) return event
   }
   return NO_EVENT
@@ -134,12 +134,12 @@ function isResponseToFollower(trace: Trace, event: EventIndex, { follower, leade
 function isFetchErrorAtFollower(trace: Trace, event: EventIndex, { follower }: FetchPeers): boolean {
   if (!isAtNode(trace, event, follower)) return false
   if (wordAt(trace, event, 'message') !== 'Fetch answer') return false
-  // The error is stored with the event that has sent the response, which `sentRowOf` finds.
-  return errorOf(trace, sentRowOf(trace, event)) !== undefined
+  // The error is stored with the event that has sent the response, which `sentEventOf` finds.
+  return errorOf(trace, sentEventOf(trace, event)) !== undefined
 }
 
 function isHeldUntilExpiry(trace: Trace, event: EventIndex, peers: FetchPeers, expiryEvent: EventIndex): boolean {
   if (!isAtNode(trace, event, peers.leader)) return false
   if (fieldOf(trace, event, 'from') !== peers.follower) return false
-  return fieldOf(trace, event, 'until') >= timeOfRow(trace, expiryEvent)
+  return fieldOf(trace, event, 'until') >= timeOf(trace, expiryEvent)
 }

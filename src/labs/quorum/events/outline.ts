@@ -13,13 +13,13 @@ import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -66,7 +66,7 @@ function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | un
   const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
   if (steps.length === 0) return undefined
   const lastEvent = findLastEvent(steps)
-  const lostMajority = tellLostMajority(trace, world).filter(({ row }) => row < lastEvent)
+  const lostMajority = tellLostMajority(trace, world).filter(({ event }) => event < lastEvent)
   return sortSteps([...steps, ...lostMajority])
 }
 
@@ -94,48 +94,56 @@ function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] 
   const lastEvent = findLastEvent(steps)
   const lostMajority = tellLostMajority(trace, world)
   if (staysWithoutLeader) return sortSteps([...steps, ...tellLastResignation(trace, lastEvent), ...lostMajority])
-  return sortSteps([...steps, ...lostMajority.filter(({ row }) => row < lastEvent)])
+  return sortSteps([...steps, ...lostMajority.filter(({ event }) => event < lastEvent)])
 }
 
-const findLastEvent = (steps: readonly OutlineStep[]): EventIndex => Math.max(...steps.map(({ row }) => row))
+const findLastEvent = (steps: readonly OutlineStep[]): EventIndex => Math.max(...steps.map(({ event }) => event))
 
 /** Puts steps in the order of their events. Of several steps for one event, the last one stays. */
 function sortSteps(steps: readonly OutlineStep[]): OutlineStep[] {
-  const stepByEvent = new Map(steps.map((step) => [step.row, step]))
-  return [...stepByEvent.values()].sort((a, b) => a.row - b.row)
+  const stepByEvent = new Map(steps.map((step) => [step.event, step]))
+  return [...stepByEvent.values()].sort((a, b) => a.event - b.event)
 }
 
 /** Returns the resignation that leaves the quorum without a leader, if it comes after the given event. */
 function tellLastResignation(trace: Trace, afterEvent: EventIndex): OutlineStep[] {
   const resignation = quorumHistory(trace).states.findLast(({ role }) => role === 'Resigned')
-  return resignation && resignation.row > afterEvent ? [tellResignation(trace, resignation)] : []
+  return resignation && resignation.event > afterEvent ? [tellResignation(trace, resignation)] : []
 }
 
 /** Returns the end of a shutdown if it costs the majority. A node still votes while it shuts down. */
 function tellLostMajority(trace: Trace, world: QuorumWorld): OutlineStep[] {
-  const shutdownEnds = rowsOfKind(trace, HAPPENED).filter((event) => wordAt(trace, event, 'what') === 'left')
-  const row = shutdownEnds.find((event) => {
-    const at = timeOfRow(trace, event)
+  const shutdownEnds = eventsOfKind(trace, HAPPENED).filter((event) => wordAt(trace, event, 'what') === 'left')
+  const eventIndex = shutdownEnds.find((event) => {
+    const at = timeOf(trace, event)
     return at > 0 && majorityAt(trace, world, at - 1).exists && !majorityAt(trace, world, at).exists
   })
-  if (row === undefined) return []
-  return [{ row, text: `${subjectAt(trace, row).name} has shut down, so no controller can reach a majority.` }]
+  if (eventIndex === undefined) return []
+  return [
+    {
+      event: eventIndex,
+      text: `${subjectAt(trace, eventIndex).name} has shut down, so no controller can reach a majority.`,
+    },
+  ]
 }
 
 /** Returns the Fetch that ends a gap, if one does. A leader that is back is `idle` until a majority fetches from it. */
 function tellResumedFetch(trace: Trace, world: QuorumWorld, gapEndsAt: number): OutlineStep | undefined {
   const idleLeader = unavailableLeaders(trace, world).find(({ why, to }) => why === 'idle' && to === gapEndsAt)
   if (!idleLeader) return undefined
-  const { node, endRow } = idleLeader
-  if (endRow === NO_EVENT || hasKind(trace, endRow, ROLE)) return undefined
-  return { row: endRow, text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit records.` }
+  const { node, endEvent } = idleLeader
+  if (endEvent === NO_EVENT || hasKind(trace, endEvent, ROLE)) return undefined
+  return {
+    event: endEvent,
+    text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit records.`,
+  }
 }
 
 /** Returns the steps of a run without elections: the first fetch timeout, its pre-vote, and the leader's resignation. */
 function tellTimeouts(trace: Trace): OutlineStep[] {
   const steps: OutlineStep[] = []
   const timeout = fetchTimeouts(trace).at(0)
-  if (timeout) steps.push(...tellTimeout(trace, timeout.row))
+  if (timeout) steps.push(...tellTimeout(trace, timeout.event))
   const failure = failedPreVotes(trace).find(({ node }) => node === timeout?.node)
   if (failure) steps.push(tellFailedPreVote(trace, failure))
   const resignation = quorumHistory(trace).states.find(({ role }) => role === 'Resigned')
@@ -147,28 +155,28 @@ function tellTimeouts(trace: Trace): OutlineStep[] {
  * Returns the step at which a pre-vote fails, given the state that follows it. If a timer has ended the pre-vote, or
  * the node does not return to a leader, the usual sentence is used.
  */
-function tellFailedPreVote(trace: Trace, { row, node, role, leader }: StateInterval): OutlineStep {
-  if (role !== 'Follower' || findExpiredStateTimer(trace, row) !== undefined) return { row }
+function tellFailedPreVote(trace: Trace, { event, node, role, leader }: StateInterval): OutlineStep {
+  if (role !== 'Follower' || findExpiredStateTimer(trace, event) !== undefined) return { event }
   const name = raftNodeName(trace, node)
   const text = `Too few controllers agree to ${name}’s request for an election (pre-vote), so ${name} follows ${raftNodeName(trace, leader)} again.`
-  return { row, text }
+  return { event, text }
 }
 
-function tellResignation(trace: Trace, { row, node }: Pick<StateInterval, 'row' | 'node'>): OutlineStep {
+function tellResignation(trace: Trace, { event, node }: Pick<StateInterval, 'event' | 'node'>): OutlineStep {
   const name = raftNodeName(trace, node)
-  if (hasRule(trace, row, CHECK_QUORUM_EXPIRED)) return { row }
-  if (hasRule(trace, row, ROLE_AT_START)) return { row, text: `${name} gives up its leadership after the restart.` }
-  return { row, text: `${name} resigns, and names its preferred successors.` }
+  if (hasRule(trace, event, CHECK_QUORUM_EXPIRED)) return { event }
+  if (hasRule(trace, event, ROLE_AT_START)) return { event, text: `${name} gives up its leadership after the restart.` }
+  return { event, text: `${name} resigns, and names its preferred successors.` }
 }
 
 /** Returns a timeout, after the lost message or the waiting Fetch that explains it. */
 function tellTimeout(trace: Trace, expiryEvent: EventIndex): OutlineStep[] {
-  const timeoutStep = { row: expiryEvent }
+  const timeoutStep = { event: expiryEvent }
   if (!isFetchTimeout(trace, expiryEvent)) return [timeoutStep]
   const blockingEvent = findResetBlocker(trace, expiryEvent)
   if (blockingEvent === NO_EVENT) return [timeoutStep]
   const isWorthTelling = hasKind(trace, blockingEvent, PARKED) || isSingleLoss(trace, blockingEvent)
-  return isWorthTelling ? [{ row: blockingEvent, isMinor: true }, timeoutStep] : [timeoutStep]
+  return isWorthTelling ? [{ event: blockingEvent, isMinor: true }, timeoutStep] : [timeoutStep]
 }
 
 /** The elections up to one that a voter wins. In the last contest of a run, all can fail. */
@@ -188,12 +196,12 @@ const findWinner = (contest: Contest): StateInterval | undefined => contest[cont
 
 /** Tells the first contest and each that a fault causes. The others after those become one step. */
 function tellContests(trace: Trace, world: QuorumWorld, contests: readonly Contest[]): OutlineStep[] {
-  const faultEvents = rowsOfKind(trace, FAULT, HEALED)
+  const faultEvents = eventsOfKind(trace, FAULT, HEALED)
   const steps: OutlineStep[] = []
   let untoldElections: Election[] = []
   let previousEndEvent = NO_EVENT
   for (const contest of contests) {
-    const endEvent = findWinner(contest)?.row ?? contest[contest.length - 1].row
+    const endEvent = findWinner(contest)?.event ?? contest[contest.length - 1].event
     const followsFault = faultEvents.some((event) => previousEndEvent < event && event < endEvent)
     const isCausedByFault = followsFault && !replacesHealthyLeader(contest)
     if (contest === contests[0] || isCausedByFault) {
@@ -229,7 +237,7 @@ function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): Outlin
   const failedElections = contest.length - 1
   const campaign = tellCampaignStart(trace, winner, failedElections)
   if (campaign) steps.push(campaign)
-  return [...steps, { row: winner.row, text: describeWin(raftNodeName(trace, winner.node), failedElections) }]
+  return [...steps, { event: winner.event, text: describeWin(raftNodeName(trace, winner.node), failedElections) }]
 }
 
 /**
@@ -239,11 +247,11 @@ function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): Outlin
  */
 function tellTrigger(trace: Trace, { trigger, old: oldLeader, node }: Election): OutlineStep[] {
   const steps: OutlineStep[] = []
-  const leadsSinceEvent = oldLeader?.row ?? NO_EVENT
-  const firstTimeout = fetchTimeouts(trace).find((timeout) => timeout.node === node && timeout.row > leadsSinceEvent)
-  if (firstTimeout && firstTimeout.at <= trigger.at) steps.push(...tellTimeout(trace, firstTimeout.row))
+  const leadsSinceEvent = oldLeader?.event ?? NO_EVENT
+  const firstTimeout = fetchTimeouts(trace).find((timeout) => timeout.node === node && timeout.event > leadsSinceEvent)
+  if (firstTimeout && firstTimeout.at <= trigger.at) steps.push(...tellTimeout(trace, firstTimeout.event))
   const isResignation = trigger.by === 'resignation' || trigger.by === 'check-quorum'
-  steps.push(isResignation ? tellResignation(trace, trigger) : { row: trigger.row })
+  steps.push(isResignation ? tellResignation(trace, trigger) : { event: trigger.event })
   return steps
 }
 
@@ -251,13 +259,13 @@ function tellTrigger(trace: Trace, { trigger, old: oldLeader, node }: Election):
 function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
   const { old: oldLeader, need } = contest[0]
   if (!oldLeader || need !== 'unnecessary') return undefined
-  const { node, endRow } = oldLeader
-  const stepsDown = hasKind(trace, endRow, ROLE) && wordAt(trace, endRow, 'to') !== 'Resigned'
+  const { node, endEvent } = oldLeader
+  const stepsDown = hasKind(trace, endEvent, ROLE) && wordAt(trace, endEvent, 'to') !== 'Resigned'
   const winner = findWinner(contest)
-  const isReplacedFirst = winner !== undefined && winner.row < endRow
+  const isReplacedFirst = winner !== undefined && winner.event < endEvent
   if (!stepsDown || isReplacedFirst) return undefined
   return {
-    row: endRow,
+    event: endEvent,
     text: `${raftNodeName(trace, node)} learns of the newer election, and steps down.`,
     isMinor: contest.length === 1,
   }
@@ -275,14 +283,14 @@ function tellSplitVote(trace: Trace, world: QuorumWorld, election: Election): Ou
 /** Returns what makes the winner ask for votes: the leader's resignation, or a timeout after a failed election. */
 function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections: number): OutlineStep | undefined {
   const campaignStart = findCampaignStart(winner)
-  const { row, node } = campaignStart
+  const { event, node } = campaignStart
   // A leader that resigns sends EndQuorumEpoch, which shortens the fetch timers of its followers.
-  if (findShorteningEndEpoch(trace, row) !== NO_EVENT)
-    return { row, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
+  if (findShorteningEndEpoch(trace, event) !== NO_EVENT)
+    return { event, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
   // The start of the first election is already told as the trigger.
   if (failedElections === 0) return undefined
   const timeoutEvent = findElectionTimeoutBefore(trace, campaignStart)
-  return { row: timeoutEvent === NO_EVENT ? row : timeoutEvent }
+  return { event: timeoutEvent === NO_EVENT ? event : timeoutEvent }
 }
 
 function describeWin(name: string, failedElections: number): string {
@@ -293,22 +301,22 @@ function describeWin(name: string, failedElections: number): string {
 
 /** Returns the last step of a contest that nobody wins. */
 function tellFailure(trace: Trace, contest: Contest): OutlineStep {
-  const { row, node, trigger } = contest[contest.length - 1]
+  const { event, node, trigger } = contest[contest.length - 1]
   const name = raftNodeName(trace, node)
   if (contest.length > 1)
-    return { row, text: `${name} starts the last of ${contest.length} elections that nobody wins.` }
+    return { event, text: `${name} starts the last of ${contest.length} elections that nobody wins.` }
   // Without pre-vote, the timeout is the start of the election, and its sentence says so.
-  return row === trigger.row ? { row } : { row, text: `${name} starts an election, but does not win it.` }
+  return event === trigger.event ? { event } : { event, text: `${name} starts an election, but does not win it.` }
 }
 
 /** Returns one step for the elections after those that are told. It is the last win, if there is one. */
 function summarize(trace: Trace, elections: readonly Election[]): OutlineStep {
   const countUntilLastWin = elections.findLastIndex(({ won }) => won) + 1
   const winner = elections[countUntilLastWin - 1]?.won
-  if (!winner) return { row: elections[0].row, text: describeFailedElections(elections.length) }
+  if (!winner) return { event: elections[0].event, text: describeFailedElections(elections.length) }
   const win = describeLaterWin(raftNodeName(trace, winner.node), countUntilLastWin)
   const hasLaterElections = countUntilLastWin < elections.length
-  return { row: winner.row, text: hasLaterElections ? `${win} Then the elections go on.` : win }
+  return { event: winner.event, text: hasLaterElections ? `${win} Then the elections go on.` : win }
 }
 
 function describeFailedElections(count: number): string {

@@ -7,6 +7,7 @@ import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventK
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -15,7 +16,7 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -39,44 +40,44 @@ import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import * as message from './messageSentences.ts'
 import { preVoteRejections } from './votes.ts'
 
-type EventDescriber = (trace: Trace, row: number) => QuorumEventText
+type EventDescriber = (trace: Trace, event: EventIndex) => QuorumEventText
 
-const subjectName = (trace: Trace, row: number): string => subjectAt(trace, row).name
+const subjectName = (trace: Trace, event: EventIndex): string => subjectAt(trace, event).name
 
-function wait(trace: Trace, row: number): QuorumEventText {
-  const until = fieldOf(trace, row, 'wakesAt')
-  const waits = `${subjectName(trace, row)}’s Raft thread waits for a message`
+function wait(trace: Trace, event: EventIndex): QuorumEventText {
+  const until = fieldOf(trace, event, 'wakesAt')
+  const waits = `${subjectName(trace, event)}’s Raft thread waits for a message`
   if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
-  return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).description]
+  return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, event)).description]
 }
 
 /** `the leader in epoch 2`, `a follower of n1 in epoch 1`, `Unattached in epoch 2`. */
-function newStateText(trace: Trace, row: number): string {
-  const [role, leader] = [wordAt(trace, row, 'to'), fieldOf(trace, row, 'leader')]
+function newStateText(trace: Trace, event: EventIndex): string {
+  const [role, leader] = [wordAt(trace, event, 'to'), fieldOf(trace, event, 'leader')]
   const names: { readonly [role in Word]?: string } = {
     Leader: 'the leader',
     Candidate: 'a candidate',
     Follower: leader === NONE ? 'a follower' : `a follower of ${raftNodeName(trace, leader)}`,
   }
-  return `${names[role] ?? role} in epoch ${fieldOf(trace, row, 'epoch')}`
+  return `${names[role] ?? role} in epoch ${fieldOf(trace, event, 'epoch')}`
 }
 
 /** Describes a state transition caused by a timer, a message or an injected action. */
-function describeTransition(trace: Trace, row: number): QuorumEventText {
-  const from = wordAt(trace, row, 'from')
-  if (from === 'ABSENT') return [`${subjectName(trace, row)} starts as ${newStateText(trace, row)}.`]
-  return describeExpiredTimer(trace, row) ?? describeMessageTransition(trace, row, from)
+function describeTransition(trace: Trace, event: EventIndex): QuorumEventText {
+  const from = wordAt(trace, event, 'from')
+  if (from === 'ABSENT') return [`${subjectName(trace, event)} starts as ${newStateText(trace, event)}.`]
+  return describeExpiredTimer(trace, event) ?? describeMessageTransition(trace, event, from)
 }
 
 /** Returns undefined if no timer caused the transition. */
-function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | undefined {
-  const armedBy = armedByOf(trace, row)
-  const name = subjectName(trace, row)
-  const length = formatMillis(armedBy < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, armedBy))
-  const becomes = `becomes ${newStateText(trace, row)}`
-  switch (findExpiredStateTimer(trace, row)) {
+function describeExpiredTimer(trace: Trace, event: EventIndex): QuorumEventText | undefined {
+  const armedBy = armedByOf(trace, event)
+  const name = subjectName(trace, event)
+  const length = formatMillis(armedBy < 0 ? 0 : timeOf(trace, event) - timeOf(trace, armedBy))
+  const becomes = `becomes ${newStateText(trace, event)}`
+  switch (findExpiredStateTimer(trace, event)) {
     case 'fetch timer':
-      return findShorteningEndEpoch(trace, row) >= 0
+      return findShorteningEndEpoch(trace, event) >= 0
         ? [`${name} ${becomes} because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.`]
         : [`${name} has not had a successful Fetch for ${length} and ${becomes}.`, '', `The limit is ${FETCH}.`]
     case 'election timer':
@@ -102,12 +103,12 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
   }
 }
 
-function describeMessageTransition(trace: Trace, row: number, from: Word): QuorumEventText {
-  const name = subjectName(trace, row)
-  const cause = transitionCause(trace, row)
-  const to = wordAt(trace, row, 'to')
-  const epoch = fieldOf(trace, row, 'epoch')
-  const becomes = `becomes ${newStateText(trace, row)}`
+function describeMessageTransition(trace: Trace, event: EventIndex, from: Word): QuorumEventText {
+  const name = subjectName(trace, event)
+  const cause = transitionCause(trace, event)
+  const to = wordAt(trace, event, 'to')
+  const epoch = fieldOf(trace, event, 'epoch')
+  const becomes = `becomes ${newStateText(trace, event)}`
   if (to === 'Resigned' && hasKind(trace, cause, kind.HAPPENED))
     return [`${name} resigns on request.`, `It ${becomes}.`]
   if (to === 'Leader') return [`${name} wins a majority of votes and ${becomes}.`]
@@ -122,11 +123,11 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Quoru
       '',
       [
         'A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.',
-        ...preVoteRejections(trace, row),
+        ...preVoteRejections(trace, event),
       ].join(' '),
     ]
   if (to === 'Follower') return [`${name} ${becomes}.`, `${source} names the leader.`]
-  if (received === 'Vote' && storesVote(trace, row, from))
+  if (received === 'Vote' && storesVote(trace, event, from))
     return [`${name} votes for ${sender} in epoch ${epoch}.`, `Its state is ${to}.`]
   if (from === 'Leader')
     return [`${name} steps down because ${source} is from a newer election (epoch ${epoch}).`, `It becomes ${to}.`]
@@ -137,67 +138,67 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Quoru
  * If a vote is stored in the same step as another transition, the cause is the Vote that triggered the first
  * transition.
  */
-function transitionCause(trace: Trace, row: number): number {
-  const cause = causeOf(trace, row)
-  const isSecond = hasRule(trace, row, VOTE_STORED) && hasKind(trace, cause, kind.ROLE)
-  return isSecond && timeOfRow(trace, cause) === timeOfRow(trace, row) ? causeOf(trace, cause) : cause
+function transitionCause(trace: Trace, event: EventIndex): number {
+  const cause = causeOf(trace, event)
+  const isSecond = hasRule(trace, event, VOTE_STORED) && hasKind(trace, cause, kind.ROLE)
+  return isSecond && timeOf(trace, cause) === timeOf(trace, event) ? causeOf(trace, cause) : cause
 }
 
 /** Storing a vote re-enters the same state in the same epoch. Up to 3.8, it enters Voted. */
-function storesVote(trace: Trace, row: number, from: Word): boolean {
-  const to = wordAt(trace, row, 'to')
-  return to === 'Voted' || (to === from && fieldOf(trace, row, 'epoch') === epochBefore(trace, row))
+function storesVote(trace: Trace, event: EventIndex, from: Word): boolean {
+  const to = wordAt(trace, event, 'to')
+  return to === 'Voted' || (to === from && fieldOf(trace, event, 'epoch') === epochBefore(trace, event))
 }
 
 /** The node's epoch before a transition, or undefined if this is its first state. */
-function epochBefore(trace: Trace, row: number): number | undefined {
-  for (let r = row - 1; r >= 0; r--)
-    if (kindOf(trace, r) === kind.ROLE && subjectOf(trace, r) === subjectOf(trace, row))
+function epochBefore(trace: Trace, event: EventIndex): number | undefined {
+  for (let r = event - 1; r >= 0; r--)
+    if (kindOf(trace, r) === kind.ROLE && subjectOf(trace, r) === subjectOf(trace, event))
       return fieldOf(trace, r, 'epoch')
   return undefined
 }
 
-const log: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)}’s log end offset is ${fieldOf(trace, row, 'end')}.`,
-  `The last record has epoch ${fieldOf(trace, row, 'epoch')}.`,
+const log: EventDescriber = (trace, event) => [
+  `${subjectName(trace, event)}’s log end offset is ${fieldOf(trace, event, 'end')}.`,
+  `The last record has epoch ${fieldOf(trace, event, 'epoch')}.`,
 ]
 
-function highWatermark(trace: Trace, row: number): QuorumEventText {
-  const mark = fieldOf(trace, row, 'mark')
+function highWatermark(trace: Trace, event: EventIndex): QuorumEventText {
+  const mark = fieldOf(trace, event, 'mark')
   return [
-    `${subjectName(trace, row)}’s high watermark, the offset up to which records are committed, is ${mark === NONE ? 'unknown in this state' : mark}.`,
+    `${subjectName(trace, event)}’s high watermark, the offset up to which records are committed, is ${mark === NONE ? 'unknown in this state' : mark}.`,
   ]
 }
 
-const votes: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)} has ${formatCount(fieldOf(trace, row, 'granted'), 'vote')} and ${formatCount(fieldOf(trace, row, 'rejected'), 'rejection')}.`,
+const votes: EventDescriber = (trace, event) => [
+  `${subjectName(trace, event)} has ${formatCount(fieldOf(trace, event, 'granted'), 'vote')} and ${formatCount(fieldOf(trace, event, 'rejected'), 'rejection')}.`,
 ]
 
-function fetchTimer(trace: Trace, row: number): QuorumEventText {
-  const timer = `${subjectName(trace, row)}’s fetch timer`
-  const [deadline, left] = [fieldOf(trace, row, 'deadline'), fieldOf(trace, row, 'left')]
+function fetchTimer(trace: Trace, event: EventIndex): QuorumEventText {
+  const timer = `${subjectName(trace, event)}’s fetch timer`
+  const [deadline, left] = [fieldOf(trace, event, 'deadline'), fieldOf(trace, event, 'left')]
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const until = `It runs until ${formatMillis(deadline)}.`
-  if (isShortened(trace, row)) return [`EndQuorumEpoch sets ${timer}.`, until]
+  if (isShortened(trace, event)) return [`EndQuorumEpoch sets ${timer}.`, until]
   if (left === NONE) return [`${timer} starts.`, until, `Its length is ${FETCH}.`]
   return [`${timer} is reset with ${formatMillis(left)} left.`, until]
 }
 
-function electionTimer(trace: Trace, row: number): QuorumEventText {
-  const deadline = fieldOf(trace, row, 'deadline')
-  if (!Number.isFinite(deadline)) return [`${subjectName(trace, row)} has no election timer.`]
-  return [`${subjectName(trace, row)}’s election timer runs until ${formatMillis(deadline)}.`]
+function electionTimer(trace: Trace, event: EventIndex): QuorumEventText {
+  const deadline = fieldOf(trace, event, 'deadline')
+  if (!Number.isFinite(deadline)) return [`${subjectName(trace, event)} has no election timer.`]
+  return [`${subjectName(trace, event)}’s election timer runs until ${formatMillis(deadline)}.`]
 }
 
-const backoff: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)} loses the election and backs off until ${formatMillis(fieldOf(trace, row, 'deadline'))}.`,
+const backoff: EventDescriber = (trace, event) => [
+  `${subjectName(trace, event)} loses the election and backs off until ${formatMillis(fieldOf(trace, event, 'deadline'))}.`,
 ]
 
-function quorumTimer(trace: Trace, row: number): QuorumEventText {
-  const timer = `${subjectName(trace, row)}’s check-quorum timer`
-  const deadline = fieldOf(trace, row, 'deadline')
+function quorumTimer(trace: Trace, event: EventIndex): QuorumEventText {
+  const timer = `${subjectName(trace, event)}’s check-quorum timer`
+  const deadline = fieldOf(trace, event, 'deadline')
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
-  const cause = causeOf(trace, row)
+  const cause = causeOf(trace, event)
   const isReset = isReceivedMessage(trace, cause) && wordAt(trace, cause, 'message') !== 'Vote answer'
   return [
     `${timer} ${isReset ? 'is reset because a majority has fetched' : 'starts'}.`,
@@ -205,9 +206,9 @@ function quorumTimer(trace: Trace, row: number): QuorumEventText {
   ]
 }
 
-function describeBusyLoop(trace: Trace, row: number): QuorumEventText {
-  const found = busyLoopOf(trace, row)
-  const loops = `${subjectName(trace, row)}’s Raft thread runs a busy loop`
+function describeBusyLoop(trace: Trace, event: EventIndex): QuorumEventText {
+  const found = busyLoopOf(trace, event)
+  const loops = `${subjectName(trace, event)}’s Raft thread runs a busy loop`
   const polls = 'The thread checks again and again, without sleeping.'
   if (!found) return [`${loops}.`, polls]
   const { why, inFlight, until } = found
@@ -239,9 +240,9 @@ const nodeEventTexts: { readonly [what in Word]?: QuorumEventText } = {
   start: ['restarts with its stored log and vote'],
 }
 
-function describeNodeEvent(trace: Trace, row: number): QuorumEventText {
-  const [action, more = ''] = nodeEventTexts[wordAt(trace, row, 'what')] ?? [wordAt(trace, row, 'what')]
-  return [`${subjectName(trace, row)} ${action}.`, more]
+function describeNodeEvent(trace: Trace, event: EventIndex): QuorumEventText {
+  const [action, more = ''] = nodeEventTexts[wordAt(trace, event, 'what')] ?? [wordAt(trace, event, 'what')]
+  return [`${subjectName(trace, event)} ${action}.`, more]
 }
 
 const faultTexts: { readonly [what in Word]?: QuorumEventText } = {
@@ -253,22 +254,24 @@ const faultTexts: { readonly [what in Word]?: QuorumEventText } = {
 }
 
 /** Describes the start or end of a fault. */
-function describeNodeFault(trace: Trace, row: number): QuorumEventText {
-  const what = wordAt(trace, row, 'what')
-  const ends = formatFaultEnd(trace, row)
-  const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
-  if (hit) return describeLinkFault(trace, row, hit, ends)
-  if (kindOf(trace, row) === HEALED)
-    return [what === 'pause' ? `${subjectName(trace, row)}’s freeze ends.` : `${subjectName(trace, row)} starts again.`]
+function describeNodeFault(trace: Trace, event: EventIndex): QuorumEventText {
+  const what = wordAt(trace, event, 'what')
+  const ends = formatFaultEnd(trace, event)
+  const hit = faultTargetOf(trace, kindOf(trace, event) === HEALED ? causeOf(trace, event) : event)
+  if (hit) return describeLinkFault(trace, event, hit, ends)
+  if (kindOf(trace, event) === HEALED)
+    return [
+      what === 'pause' ? `${subjectName(trace, event)}’s freeze ends.` : `${subjectName(trace, event)} starts again.`,
+    ]
   const [action, more = ''] = faultTexts[what] ?? ['has a fault']
   const stays = ends && what === 'stop' ? ' and is down' : ''
-  return [`${subjectName(trace, row)} ${action}${stays}${ends}.`, more]
+  return [`${subjectName(trace, event)} ${action}${stays}${ends}.`, more]
 }
 
 /** ` until 5000 ms`. */
-function formatFaultEnd(trace: Trace, row: number): string {
-  const until = kindOf(trace, row) === HEALED ? NONE : fieldOf(trace, row, 'until')
-  return Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatMillis(until)}` : ''
+function formatFaultEnd(trace: Trace, event: EventIndex): string {
+  const until = kindOf(trace, event) === HEALED ? NONE : fieldOf(trace, event, 'until')
+  return Number.isFinite(until) && until > timeOf(trace, event) ? ` until ${formatMillis(until)}` : ''
 }
 
 /** The text for the affected links, and whether it is plural: `The link from n1 to n2`, `All links to n1`. */
@@ -286,13 +289,13 @@ function describeLinks(
 /** Describes the start or end of a fault on links or on a single message. */
 function describeLinkFault(
   trace: Trace,
-  row: number,
+  event: EventIndex,
   { peer, way: which, message, nth }: AffectedLinks,
   ends: string,
 ): QuorumEventText {
-  const name = subjectName(trace, row)
+  const name = subjectName(trace, event)
   const other = peer === NONE ? undefined : raftNodeName(trace, peer)
-  const isOver = kindOf(trace, row) === HEALED
+  const isOver = kindOf(trace, event) === HEALED
   if (message !== undefined) {
     const route = `from ${name} to ${other ?? 'each other node'}`
     if (isOver) return [`The fault no longer drops any ${messageLabel(message)} ${route}.`]
@@ -304,7 +307,7 @@ function describeLinkFault(
   }
   const [links, several] = describeLinks(name, other, which)
   const are = several ? 'are' : 'is'
-  const isCut = wordAt(trace, row, 'what') === 'cut link'
+  const isCut = wordAt(trace, event, 'what') === 'cut link'
   if (isOver && !isCut) return [`${links} ${are} fast again.`]
   if (isOver && which === 'both') return [`${name} can reach ${other ?? 'the other controllers'} again.`]
   if (isOver) return [`${links} ${several ? 'work' : 'works'} again.`]
@@ -315,7 +318,7 @@ function describeLinkFault(
 
 const describers = new Map<number, EventDescriber>([
   [RUN, () => ['The run starts.']],
-  [LIMIT, (trace, row) => [describeLimitReached(trace, row)]],
+  [LIMIT, (trace, event) => [describeLimitReached(trace, event)]],
   [FAULT, describeNodeFault],
   [HEALED, describeNodeFault],
   [kind.WAIT, wait],
@@ -341,12 +344,12 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-export const eventText = (trace: Trace, row: number): QuorumEventText =>
-  describers.get(kindOf(trace, row))?.(trace, row) ?? ['']
+export const eventText = (trace: Trace, event: EventIndex): QuorumEventText =>
+  describers.get(kindOf(trace, event))?.(trace, event) ?? ['']
 
 /** Describes an event without its time and its details. */
-export const sentence = (trace: Trace, row: number): string =>
-  eventText(trace, row).slice(0, 2).filter(Boolean).join(' ')
+export const sentence = (trace: Trace, event: EventIndex): string =>
+  eventText(trace, event).slice(0, 2).filter(Boolean).join(' ')
 
 /** Describes an event with its details, for a transcript. */
-export const fullText = (trace: Trace, row: number): string => eventText(trace, row).filter(Boolean).join(' ')
+export const fullText = (trace: Trace, event: EventIndex): string => eventText(trace, event).filter(Boolean).join(' ')

@@ -29,7 +29,7 @@ export function preVoteRejections(trace: Trace, endEvent: EventIndex): string[] 
   const preVote = stateBefore(quorumHistory(trace), nodeOf(trace, endEvent), endEvent)
   if (!preVote) return []
   const sentences: string[] = []
-  for (let event = preVote.row + 1; event < endEvent; event++) {
+  for (let event = preVote.event + 1; event < endEvent; event++) {
     if (kindOf(trace, event) !== kind.ARRIVED || !isAtSameNode(trace, event, endEvent)) continue
     // The cause of a message's arrival is the event that has sent it.
     const sentEvent = causeOf(trace, event)
@@ -65,7 +65,7 @@ function explainRejectedPreVote(trace: Trace, sentEvent: EventIndex, state: Stat
   const leaderName = nameKnownLeader(trace, state)
   // Each successful Fetch resets the fetch timer.
   const lastFetch = quorumHistory(trace).resets.findLast(
-    (reset) => reset.node === state.node && state.row < reset.row && reset.row < sentEvent,
+    (reset) => reset.node === state.node && state.event < reset.event && reset.event < sentEvent,
   )
   if (lastFetch) return `fetched from ${leaderName} at ${formatMillis(lastFetch.at)}`
   // A node that starts the run as a follower counts as having fetched.

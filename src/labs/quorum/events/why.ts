@@ -16,24 +16,24 @@ import { eventText } from './sentences.ts'
 const isAboutBeginQuorumEpoch = ({ world }: Scenario): boolean =>
   world.faults.some(({ message }) => message === 'BeginQuorumEpoch')
 
-export const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
-  const [{ details: _, ...event }, ...rest] = quorumCauses(trace, row, quorumWorldOf(scenario, variant))
-  const omitted = isAboutBeginQuorumEpoch(scenario) ? undefined : beginQuorumEpochReason(trace, row)[0]?.row
-  return [event, ...rest.filter((link) => link.row !== omitted)]
+export const causes: LabEvents['causes'] = (trace, eventIndex, scenario, variant) => {
+  const [{ details: _, ...event }, ...rest] = quorumCauses(trace, eventIndex, quorumWorldOf(scenario, variant))
+  const omitted = isAboutBeginQuorumEpoch(scenario) ? undefined : beginQuorumEpochReason(trace, eventIndex)[0]?.event
+  return [event, ...rest.filter((link) => link.event !== omitted)]
 }
 
 /** The note holds the details of the event itself, except what its sentence already says. */
-export const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
+export const decided: LabEvents['decided'] = (trace, event, scenario, variant) => {
   const world = quorumWorldOf(scenario, variant)
-  const factor = withSetting(decidedBy(trace, row, world), (key) => settingValue(scenario, variant, key))
-  const [, , details] = eventText(trace, row)
-  const omitted = isAboutBeginQuorumEpoch(scenario) ? [] : beginQuorumEpochReason(trace, row)
+  const factor = withSetting(decidedBy(trace, event, world), (key) => settingValue(scenario, variant, key))
+  const [, , details] = eventText(trace, event)
+  const omitted = isAboutBeginQuorumEpoch(scenario) ? [] : beginQuorumEpochReason(trace, event)
   const description = joinSentences([
     factor.description ?? [],
     details ? [details] : [],
-    describeTimerStart(trace, row),
-    ...omitted.map((link) => [linkedText(toPlainText(textOfLink(link)), link.row)]),
-    describeNecessity(trace, row, world),
+    describeTimerStart(trace, event),
+    ...omitted.map((link) => [linkedText(toPlainText(textOfLink(link)), link.event)]),
+    describeNecessity(trace, event, world),
   ])
   return description.length > 0 ? { ...factor, description } : factor
 }

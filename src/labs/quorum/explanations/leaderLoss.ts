@@ -71,11 +71,11 @@ function findLongestLoss(trace: Trace, world: QuorumWorld): LossStart | undefine
 function findFaultOf(
   trace: Trace,
   world: QuorumWorld,
-  { node, to, endRow }: StateInterval,
+  { node, to, endEvent }: StateInterval,
   at: number,
 ): LossStart['how'] | undefined {
-  const changesRole = to === at && hasKind(trace, endRow, ROLE)
-  if (changesRole) return hasRule(trace, endRow, RESIGN_REQUESTED) ? 'resigned' : undefined
+  const changesRole = to === at && hasKind(trace, endEvent, ROLE)
+  if (changesRole) return hasRule(trace, endEvent, RESIGN_REQUESTED) ? 'resigned' : undefined
   return unavailabilityReason(quorumHistory(trace), world, node, at)
 }
 

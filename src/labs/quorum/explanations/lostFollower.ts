@@ -35,7 +35,7 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
   if (reachesLeaderAt(election.at)) return undefined
 
   const isolation = describeIsolatedElections(nameOf(node))
-  const leadsToEnd = leadership.endRow === NO_EVENT
+  const leadsToEnd = leadership.endEvent === NO_EVENT
   if (leadsToEnd) return { text: `${isolation} When the run ends, the leader has not yet heard of these elections.` }
   if (!stepsDown(facts, leadership)) return undefined
   const hasReturned = reachesLeaderAt(leadership.to)
@@ -49,7 +49,7 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
 export const followerTimesOut: Entry = (facts) => {
   const { timeouts, elections } = facts
   const election = elections.at(0)
-  const timeout = election ? timeouts.find(({ row }) => row === election.trigger.row) : timeouts.at(0)
+  const timeout = election ? timeouts.find(({ event }) => event === election.trigger.event) : timeouts.at(0)
   if (!timeout) return undefined
   const cause = describeTimeout(facts, timeout)
   const effect = describeEffect(facts, timeout)
@@ -87,7 +87,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
     }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
-  const blockingEvent = findResetBlocker(trace, timeout.row)
+  const blockingEvent = findResetBlocker(trace, timeout.event)
   if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
     const text = `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`
     return { text, timers }
@@ -96,7 +96,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   // A lost Fetch still counts as in flight, which keeps the follower from sending the next one. `stuckFetch` exists if
   // the follower has sent no further Fetch, and its `until` is when the request timeout expires.
   const losesOneMessage = blockingEvent !== NO_EVENT && isSingleLoss(trace, blockingEvent)
-  const stuckFetch = losesOneMessage ? findHeldRequestSlot(trace, config, timeout.row, blockingEvent) : undefined
+  const stuckFetch = losesOneMessage ? findHeldRequestSlot(trace, config, timeout.event, blockingEvent) : undefined
   if (!stuckFetch) return { text: describeMissingResponse(name, config), timers }
   if (stuckFetch.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
   // The request timeout has expired in time. But up to Kafka 3.7, which tracks requests `by id`, it does not wake the
@@ -126,5 +126,5 @@ function describeEffect(facts: Facts, timeout: StateInterval): string | undefine
 }
 
 /** Returns whether a leadership ends because the leader learns of a higher epoch. */
-const stepsDown = ({ trace }: Facts, { endRow }: StateInterval): boolean =>
-  hasKind(trace, endRow, ROLE) && wordAt(trace, endRow, 'to') !== 'Resigned'
+const stepsDown = ({ trace }: Facts, { endEvent }: StateInterval): boolean =>
+  hasKind(trace, endEvent, ROLE) && wordAt(trace, endEvent, 'to') !== 'Resigned'

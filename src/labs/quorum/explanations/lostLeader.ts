@@ -21,7 +21,9 @@ export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections
   // `slowFetch` exists if a follower of a healthy leader times out, and its `limit` is the timeout that is too short.
   if (!loss?.won || slowFetch?.limit !== 'fetchTimeout') return undefined
   const { won: successor, leader } = loss
-  const isSuccessorReplaced = elections.some((election) => election.row > successor.row && election.old === successor)
+  const isSuccessorReplaced = elections.some(
+    (election) => election.event > successor.event && election.old === successor,
+  )
   if (!isSuccessorReplaced) return undefined
   return {
     text: `The controllers replace ${nameOf(leader)}, but they soon replace the new leader too. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
@@ -39,7 +41,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
 
   const successorName = nameOf(successor.node)
   // The successor reacts if the leader's EndQuorumEpoch has shortened the fetch timer that made it ask for votes.
-  const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).row) !== NO_EVENT
+  const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).event) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
     const text = `The leader ${name} resigns, but its successor does not win at once. The controllers elect ${successorName} in a later attempt.`
     return { text }
@@ -62,7 +64,7 @@ export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   // A node that was the leader before a restart starts in the role Resigned, and that event has the rule ROLE_AT_START.
   const { states } = history.of(leader)
   const resignsAtRestart = states.some(
-    ({ role, row, at }) => role === 'Resigned' && hasRule(trace, row, ROLE_AT_START) && at <= gap.to,
+    ({ role, event, at }) => role === 'Resigned' && hasRule(trace, event, ROLE_AT_START) && at <= gap.to,
   )
   if (!resignsAtRestart) return undefined
   return {

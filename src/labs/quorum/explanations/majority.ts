@@ -51,7 +51,7 @@ export const majorityIsGone: Entry = (facts) => {
     return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${shortage}` }
 
   const resignation = history.states.find(
-    ({ at, row }) => at >= lastGap.from && findExpiredStateTimer(trace, row) === 'check-quorum',
+    ({ at, event }) => at >= lastGap.from && findExpiredStateTimer(trace, event) === 'check-quorum',
   )
   if (!resignation) return { text: `${shortage} So the quorum cannot commit records, whatever the timeouts are.` }
   return {

@@ -1,7 +1,7 @@
 // The entries for the measures that are not about the leader's fate: observers, busy loops and repeats.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind } from '../../../base/core/trace/trace.ts'
 import { REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
 import { checkIntervalOf } from '../announcements/story.ts'
 import { busyLoopOf } from '../events/busyLoop.ts'
@@ -15,16 +15,16 @@ export const observerSearches: Entry = ({ trace, world, measure }) => {
   const found = measure === 'observer' ? observerRecovery(trace, world.observers) : undefined
   if (!found) return undefined
   const start = 'A new leader does not announce itself to observers (nodes that do not vote).'
-  const hasWaited = rowsOfKind(trace, REQUEST_TIMEOUT).some(
-    (row) => row < found.row && nodeOf(trace, row) === found.node,
+  const hasWaited = eventsOfKind(trace, REQUEST_TIMEOUT).some(
+    (event) => event < found.event && nodeOf(trace, event) === found.node,
   )
   if (hasWaited) return { text: `${start} ${OBSERVER_SEARCH}`, timers: ['request'] }
   return { text: `${start} An observer learns of the new leader from the response to one of its Fetch requests.` }
 }
 
 export const threadLoops: Entry = ({ trace, history, measure }) => {
-  if (measure !== 'busyLoop' || history.busyLoopRow < 0) return undefined
-  const why = busyLoopOf(trace, history.busyLoopRow)?.why
+  if (measure !== 'busyLoop' || history.busyLoopEvent < 0) return undefined
+  const why = busyLoopOf(trace, history.busyLoopEvent)?.why
   if (why === 'update voter') return { text: UPDATE_VOTER_LOOP }
   return {
     text: 'A timer of an observer has expired, but the observer cannot act on it. Instead of sleeping, its Raft thread checks again and again.',

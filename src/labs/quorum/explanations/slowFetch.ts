@@ -1,6 +1,6 @@
 // Finds a follower that times out although nothing is broken, because an idle Fetch takes too long for a timeout.
 
-import { armedByOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { armedByOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { fetchTimeouts } from '../results/elections.ts'
 import { roundTripAt } from '../results/formula.ts'
@@ -38,9 +38,9 @@ function findShortLimit({ config, behavior }: QuorumWorld, roundTripMs: number):
 }
 
 /** Returns when the fetch timer was last reset before it expired. */
-function timerStartOf(trace: Trace, { row, at }: StateInterval): number {
-  const armedBy = armedByOf(trace, row)
-  return armedBy < 0 ? at : timeOfRow(trace, armedBy)
+function timerStartOf(trace: Trace, { event, at }: StateInterval): number {
+  const armedBy = armedByOf(trace, event)
+  return armedBy < 0 ? at : timeOf(trace, armedBy)
 }
 
 /** Returns whether a node was stopped or paused at any time while the timer behind `timeout` ran. */

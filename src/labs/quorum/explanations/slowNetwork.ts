@@ -24,7 +24,9 @@ export const votesAreTooSlow: Entry = (facts) => {
   const { trace, history, config, elections, gaps, slowFetch, hasPreVote } = facts
   const endsWithoutLeader = gaps.at(-1)?.to === trace.until
   if (!endsWithoutLeader || elections.some(({ won }) => won)) return undefined
-  const hasElectionTimeout = history.states.some(({ row }) => findExpiredStateTimer(trace, row) === 'election timer')
+  const hasElectionTimeout = history.states.some(
+    ({ event }) => findExpiredStateTimer(trace, event) === 'election timer',
+  )
   const roundTripMs = findShortestRoundTripMs(facts)
   if (!hasElectionTimeout || roundTripMs < config.electionTimeout) return undefined
 

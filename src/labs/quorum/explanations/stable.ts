@@ -1,7 +1,7 @@
 // The entries about a run in which the leader stays and no follower times out.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { causeOf, fieldOf, rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, eventsOfKind, fieldOf, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED, REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
@@ -20,8 +20,8 @@ export const retryIsInTime: Entry = (facts) => {
   const closest = closestResponseOf(facts)
   if (!isStable(facts) || !closest || measure === 'leaderless') return undefined
   const startedAt = closest.at + closest.left - config.fetchTimeout
-  const isRetried = rowsOfKind(trace, REQUEST_TIMEOUT).some(
-    (row) => row < closest.row && timeOfRow(trace, row) > startedAt && nodeOf(trace, row) === closest.node,
+  const isRetried = eventsOfKind(trace, REQUEST_TIMEOUT).some(
+    (event) => event < closest.event && timeOf(trace, event) > startedAt && nodeOf(trace, event) === closest.node,
   )
   if (!isRetried) return undefined
   return {
@@ -33,8 +33,8 @@ export const retryIsInTime: Entry = (facts) => {
 export const announcementIsLost: Entry = (facts) => {
   const { trace, history, nameOf } = facts
   if (!isStable(facts)) return undefined
-  const lost = rowsOfKind(trace, MISSED).find(
-    (row) => wordAt(trace, row, 'message') === 'BeginQuorumEpoch' && isSingleLoss(trace, row),
+  const lost = eventsOfKind(trace, MISSED).find(
+    (event) => wordAt(trace, event, 'message') === 'BeginQuorumEpoch' && isSingleLoss(trace, event),
   )
   if (lost === undefined) return undefined
   const voter = fieldOf(trace, lost, 'to')
@@ -43,8 +43,8 @@ export const announcementIsLost: Entry = (facts) => {
     return {
       text: `The lost request (BeginQuorumEpoch) only announces the leader. The follower ${name} already knows the leader, and keeps fetching.`,
     }
-  const joined = history.of(voter).states.find(({ role, row }) => role === 'Follower' && row > lost)
-  const cause = joined ? causeOf(trace, joined.row) : -1
+  const joined = history.of(voter).states.find(({ role, event }) => role === 'Follower' && event > lost)
+  const cause = joined ? causeOf(trace, joined.event) : -1
   if (!isReceivedMessage(trace, cause)) return undefined
   if (wordAt(trace, cause, 'message') === 'Fetch answer')
     return {

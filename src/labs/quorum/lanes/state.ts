@@ -19,13 +19,13 @@ import type { Lane, NodeLane, Tone, Track } from '../../../base/core/lanes/lane.
 import type { Range } from '../../../base/core/range.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -164,9 +164,9 @@ function buildTrack(trace: Trace, labels: Labels, changeTimes: readonly number[]
 
 /** Returns the event that explains a span: a change of state at its start, or else a fault, or else the earlier change. */
 function findEventOfSpan(trace: Trace, startAt: number, state: StateInterval | undefined): EventIndex {
-  if (state?.at === startAt) return state.row
+  if (state?.at === startAt) return state.event
   const faultEvent = findFaultEventAt(trace, startAt)
-  return faultEvent === NO_EVENT && state ? state.row : faultEvent
+  return faultEvent === NO_EVENT && state ? state.event : faultEvent
 }
 
 /** Returns the look of a whole quorum, which names the working leader with the highest epoch. */
@@ -258,10 +258,10 @@ type FetchLoss = FetchResponse & { readonly leader: number }
 function readFetchResults(trace: Trace): FetchResults {
   const responses: FetchResponse[] = []
   const losses: FetchLoss[] = []
-  for (const event of rowsOfKind(trace, FETCH_TIMER, MISSED)) {
+  for (const event of eventsOfKind(trace, FETCH_TIMER, MISSED)) {
     // The event of a lost message belongs to its sender.
     const node = nodeOf(trace, event)
-    const at = timeOfRow(trace, event)
+    const at = timeOf(trace, event)
     const lostMessage = hasKind(trace, event, MISSED) ? wordAt(trace, event, 'message') : undefined
     if (lostMessage === 'Fetch') losses.push({ follower: node, at, leader: fieldOf(trace, event, 'to') })
     else if (lostMessage === 'Fetch answer') losses.push({ follower: fieldOf(trace, event, 'to'), at, leader: node })

@@ -69,14 +69,14 @@ function Line({ election, variant, trace }: LineProps) {
   return (
     <li>
       Epoch {epoch}: {triggerTexts[trigger.by](raftNodeName(trace, trigger.node))} at{' '}
-      <EventLink variant={variant} row={trigger.row}>
+      <EventLink variant={variant} event={trigger.event}>
         {formatMillis(trigger.at)}
       </EventLink>
       .{' '}
       {won ? (
         <>
           {raftNodeName(trace, won.node)} becomes the leader at{' '}
-          <EventLink variant={variant} row={won.row}>
+          <EventLink variant={variant} event={won.event}>
             {formatMillis(won.at)}
           </EventLink>
         </>

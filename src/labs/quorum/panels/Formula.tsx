@@ -50,7 +50,7 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
               <>
                 {' '}
                 Smallest margin of a successful Fetch:{' '}
-                <EventLink variant={variant} row={tightest.row}>
+                <EventLink variant={variant} event={tightest.event}>
                   {formatMillis(tightest.left)}
                 </EventLink>
               </>

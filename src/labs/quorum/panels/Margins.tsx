@@ -112,20 +112,20 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
             style={place(least.at, least.left)}
             aria-label={`Smallest margin of ${name}: ${formatMillis(least.left)}`}
             title={`${formatMillis(least.left)} left at ${formatMillis(least.at)}`}
-            onClick={() => selectEvent(variant, least.row)}
+            onClick={() => selectEvent(variant, least.event)}
           >
             ○
           </button>
         )}
-        {ranOut.slice(0, MAX_MARKS).map(({ at, row }) => (
+        {ranOut.slice(0, MAX_MARKS).map(({ at, event }) => (
           <button
-            key={row}
+            key={event}
             type="button"
             className="ran-out"
             style={place(at, 0)}
             aria-label={`The fetch timer of ${name} expires at ${formatMillis(at)}`}
             title={`The fetch timer expires at ${formatMillis(at)}`}
-            onClick={() => selectEvent(variant, row)}
+            onClick={() => selectEvent(variant, event)}
           >
             ✕
           </button>
@@ -151,7 +151,7 @@ function SmallestMargin({ least, variant, name }: SmallestMarginProps) {
       type="button"
       className="link"
       aria-label={`${formatMillis(least.left)} margin at ${formatMillis(least.at)}, ${name}`}
-      onClick={() => selectEvent(variant, least.row)}
+      onClick={() => selectEvent(variant, least.event)}
     >
       {formatMillis(least.left)} margin at {formatMillis(least.at)}
     </button>
@@ -201,14 +201,14 @@ function MarginTable({ variant, trace, all }: TableProps) {
               <td colSpan={2}>No successful Fetch</td>
             </tr>
           )}
-          {resets.slice(0, MAX_ROWS).map(({ row, at, left }) => (
-            <tr key={row}>
+          {resets.slice(0, MAX_ROWS).map(({ event, at, left }) => (
+            <tr key={event}>
               <th scope="row">{raftNodeName(trace, node)}</th>
               <td className="mono">{formatNumber(at)}</td>
               <td className="mono">
-                <EventLink variant={variant} row={row}>
+                <EventLink variant={variant} event={event}>
                   {formatNumber(left)}
-                  {row === least?.row && ' (smallest)'}
+                  {event === least?.event && ' (smallest)'}
                 </EventLink>
               </td>
             </tr>

@@ -4,7 +4,15 @@ import { lowerBound } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { armedByOf, fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  type EventIndex,
+  fieldOf,
+  hasRule,
+  kindOf,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { BACKOFF_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
@@ -30,7 +38,7 @@ export type Trigger = {
   readonly by: StateTimer | 'resignation' | 'start'
   /** The node whose timer expired or that resigned. */
   readonly node: number
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
 }
 
@@ -56,7 +64,7 @@ export type Election = {
   readonly epoch: number
   /** The first candidate. */
   readonly node: number
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   readonly trigger: Trigger
   /** The winner's Leader state, or undefined if no node won during the run. */
@@ -74,19 +82,19 @@ export const electionsOf = memoize(readElections)
 function readElections(trace: Trace, world: QuorumWorld): Election[] {
   const run = quorumHistory(trace)
   const leaderships = leadershipsOf(run)
-  const leadershipRows = leaderships.map(({ row }) => row)
+  const leadershipEvents = leaderships.map(({ event }) => event)
   const won = new Map(leaderships.map((leadership) => [leadership.epoch, leadership]))
   const elections = new Map<number, Election>()
   const heard = propagatedEpochs(run)
   for (const interval of run.states) {
-    const { epoch, node, row, at, role } = interval
+    const { epoch, node, event, at, role } = interval
     if (role !== 'Candidate' || elections.has(epoch)) continue
     const fired = candidacyTrigger(trace, run, interval)
-    const old = leaderships[lowerBound(leadershipRows, fired.row) - 1]
+    const old = leaderships[lowerBound(leadershipEvents, fired.event) - 1]
     const trigger = old ? resignationOf(trace, old, fired) : fired
     const need = electionReasonOf(trace, run, world, old, fired)
     const isHeard = heard.has(epoch)
-    elections.set(epoch, { epoch, node, row, at, trigger, won: won.get(epoch), old, need, isHeard })
+    elections.set(epoch, { epoch, node, event, at, trigger, won: won.get(epoch), old, need, isHeard })
   }
   return [...elections.values()]
 }
@@ -104,37 +112,37 @@ function candidacyTrigger(trace: Trace, run: QuorumHistory, interval: StateInter
     if (trigger) return trigger
     if (each.before?.role !== 'Prospective') break
   }
-  return { by: 'start', node: interval.node, row: interval.row, at: interval.at }
+  return { by: 'start', node: interval.node, event: interval.event, at: interval.at }
 }
 
-function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInterval): Trigger | undefined {
-  const by = findExpiredStateTimer(trace, row)
+function triggerOf(trace: Trace, run: QuorumHistory, { node, event, at }: StateInterval): Trigger | undefined {
+  const by = findExpiredStateTimer(trace, event)
   if (by === undefined) return undefined
-  const end = by === 'fetch timer' ? findShorteningEndEpoch(trace, row) : -1
+  const end = by === 'fetch timer' ? findShorteningEndEpoch(trace, event) : -1
   if (end >= 0) {
     const sender = fieldOf(trace, end, 'from')
-    let resigned = stateBefore(run, sender, row)
+    let resigned = stateBefore(run, sender, event)
     while (resigned && resigned.role !== 'Resigned') resigned = resigned.before
-    if (resigned) return { by: 'resignation', node: sender, row: resigned.row, at: resigned.at }
+    if (resigned) return { by: 'resignation', node: sender, event: resigned.event, at: resigned.at }
   }
-  return { by, node, row, at }
+  return { by, node, event, at }
 }
 
 /** If the leader resigned before the timer expired, on request or by check-quorum, the resignation is the trigger. */
 function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigger {
-  const { endRow, node, to } = old
-  const resigned = endRow >= 0 && endRow <= fired.row && isResignation(trace, endRow)
+  const { endEvent, node, to } = old
+  const resigned = endEvent >= 0 && endEvent <= fired.event && isResignation(trace, endEvent)
   if (!resigned) return fired
-  const isCheck = findExpiredStateTimer(trace, endRow) === 'check-quorum'
-  return { by: isCheck ? 'check-quorum' : 'resignation', node, row: endRow, at: to }
+  const isCheck = findExpiredStateTimer(trace, endEvent) === 'check-quorum'
+  return { by: isCheck ? 'check-quorum' : 'resignation', node, event: endEvent, at: to }
 }
 
-/** What makes a leader resign at this row, unless it is check-quorum. A leader that restarts always resigns. */
-export const describeResignation = (trace: Trace, row: number): string =>
-  hasRule(trace, row, ROLE_AT_START) ? 'after its restart' : 'on request'
+/** What makes a leader resign at this event, unless it is check-quorum. A leader that restarts always resigns. */
+export const describeResignation = (trace: Trace, event: EventIndex): string =>
+  hasRule(trace, event, ROLE_AT_START) ? 'after its restart' : 'on request'
 
-const isResignation = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 'to') === 'Resigned'
+const isResignation = (trace: Trace, event: EventIndex): boolean =>
+  kindOf(trace, event) === kind.ROLE && wordAt(trace, event, 'to') === 'Resigned'
 
 /**
  * An election is unnecessary if, when the timer expired, a leader was running, not paused, and connected in both
@@ -146,19 +154,19 @@ function electionReasonOf(
   run: QuorumHistory,
   world: QuorumWorld,
   old: StateInterval | undefined,
-  { row, at }: Trigger,
+  { event, at }: Trigger,
 ): ElectionReason {
   if (!old) return 'no leader'
   const outage = outageAt(run, old.node, at)
   if (outage) return outage
-  if (old.endRow >= 0 && old.endRow <= row) return stepDownReason(trace, old.endRow)
+  if (old.endEvent >= 0 && old.endEvent <= event) return stepDownReason(trace, old.endEvent)
   return isConnectedToMajority(run, world, old.node, at) ? 'unnecessary' : 'cut off'
 }
 
 /** Why a node that is still running stopped being leader. */
-function stepDownReason(trace: Trace, row: number): ElectionReason {
-  if (!isResignation(trace, row)) return 'stepped down'
-  return findExpiredStateTimer(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
+function stepDownReason(trace: Trace, event: EventIndex): ElectionReason {
+  if (!isResignation(trace, event)) return 'stepped down'
+  return findExpiredStateTimer(trace, event) === 'check-quorum' ? 'check-quorum' : 'resigned'
 }
 
 const statesByEpoch = memoize((trace: Trace) => groupBy(quorumHistory(trace).states, ({ epoch }) => epoch))
@@ -176,11 +184,11 @@ export function findCampaignStart(won: StateInterval): StateInterval {
   return start
 }
 
-/** Returns the row of the election timeout that led to a state, directly or after a backoff. Returns -1 if there is none. */
-export function findElectionTimeoutBefore(trace: Trace, { row }: StateInterval): number {
-  const timer = findExpiredStateTimer(trace, row)
-  if (timer === 'election timer') return row
-  const backoff = timer === 'backoff' ? armedByOf(trace, row) : -1
+/** Returns the event of the election timeout that led to a state, directly or after a backoff. Returns -1 if there is none. */
+export function findElectionTimeoutBefore(trace: Trace, { event }: StateInterval): number {
+  const timer = findExpiredStateTimer(trace, event)
+  if (timer === 'election timer') return event
+  const backoff = timer === 'backoff' ? armedByOf(trace, event) : -1
   return backoff >= 0 && hasRule(trace, backoff, BACKOFF_TIMED_OUT) ? backoff : -1
 }
 
@@ -193,14 +201,14 @@ export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
 
 /** The states entered because a fetch timer expired, except timers shortened by a resignation. Cached per trace. */
 export const fetchTimeouts = memoize((trace: Trace): readonly StateInterval[] =>
-  quorumHistory(trace).states.filter(({ row }) => isFetchTimeout(trace, row)),
+  quorumHistory(trace).states.filter(({ event }) => isFetchTimeout(trace, event)),
 )
 
 /** The first resignation by check-quorum, if no node won an election in the whole run. */
 export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateInterval | undefined =>
   electionsOf(trace, world).some(({ won }) => won)
     ? undefined
-    : quorumHistory(trace).states.find(({ row }) => findExpiredStateTimer(trace, row) === 'check-quorum')
+    : quorumHistory(trace).states.find(({ event }) => findExpiredStateTimer(trace, event) === 'check-quorum')
 
 /** Says whether an election was necessary, and why. */
 export function describeElectionReason(trace: Trace, { need, old, isHeard, trigger }: Election): string {
@@ -214,7 +222,7 @@ export function describeElectionReason(trace: Trace, { need, old, isHeard, trigg
     return `The election is unnecessary. At ${expired}, the leader ${leader} was running${isBack ? ' again' : ''} and connected to a majority.${isHeard ? '' : ' No other node learns of the election.'}`
   }
   const reasons = {
-    resigned: `resigned ${describeResignation(trace, trigger.row)} at ${ended}`,
+    resigned: `resigned ${describeResignation(trace, trigger.event)} at ${ended}`,
     'check-quorum': `resigned at ${ended} (check-quorum)`,
     'stepped down': `stepped down at ${ended}`,
     paused: 'was frozen when the timer expired',

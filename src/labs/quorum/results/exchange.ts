@@ -10,11 +10,11 @@ import {
   causeOf,
   type EventIndex,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
@@ -31,7 +31,7 @@ export function quorumExchangeOf(trace: Trace, period: TimerPeriod): TimerExchan
   if (requestEvent === undefined) return undefined
 
   const request = messageName(trace, requestEvent)
-  const sentAt = timeOfRow(trace, requestEvent)
+  const sentAt = timeOf(trace, requestEvent)
   const arrivedAt = findArrivalTime(trace, requestEvent)
   const responseEvent = arrivedAt === undefined ? undefined : findResponse(trace, requestEvent)
   if (responseEvent === undefined) return { request, sentAt, arrivedAt, respondedAt: undefined, receivedAt: undefined }
@@ -40,14 +40,14 @@ export function quorumExchangeOf(trace: Trace, period: TimerPeriod): TimerExchan
   // If the timer ran on after the response was back, this exchange does not explain how long it ran.
   const timerKeepsRunning = receivedAt !== undefined && receivedAt < Math.min(period.endedAt, period.deadline)
   if (timerKeepsRunning) return undefined
-  return { request, sentAt, arrivedAt, respondedAt: timeOfRow(trace, responseEvent), receivedAt }
+  return { request, sentAt, arrivedAt, respondedAt: timeOf(trace, responseEvent), receivedAt }
 }
 
 /** Returns the SENT event of the period's last request. It is found by time, because routine periods store no events. */
 function findLastRequest(trace: Trace, period: TimerPeriod): EventIndex | undefined {
-  // `firstRowFrom` returns the first event at or after an instant.
-  const firstEvent = firstRowFrom(trace, period.armedAt)
-  const lastEvent = firstRowFrom(trace, period.endedAt) - 1
+  // `firstEventFrom` returns the first event at or after an instant.
+  const firstEvent = firstEventFrom(trace, period.armedAt)
+  const lastEvent = firstEventFrom(trace, period.endedAt) - 1
   for (let event = lastEvent; event >= firstEvent; event--) {
     const isSentByNode = hasKind(trace, event, SENT) && subjectAt(trace, event).name === period.node
     if (!isSentByNode) continue
@@ -63,8 +63,8 @@ function findArrivalTime(trace: Trace, sentEvent: EventIndex): number | undefine
   const arrivesAt = fieldOf(trace, sentEvent, 'arrivesAt')
   if (!Number.isFinite(arrivesAt)) return undefined
   // A message can also be lost at the instant of its arrival, which writes a MISSED event.
-  for (let event = firstRowFrom(trace, arrivesAt); event < trace.rows; event++) {
-    if (timeOfRow(trace, event) !== arrivesAt) break
+  for (let event = firstEventFrom(trace, arrivesAt); event < trace.eventCount; event++) {
+    if (timeOf(trace, event) !== arrivesAt) break
     if (hasKind(trace, event, MISSED) && causeOf(trace, event) === sentEvent) return undefined
   }
   return arrivesAt
@@ -83,7 +83,7 @@ function findResponse(trace: Trace, requestEvent: EventIndex): EventIndex | unde
 
   // True while the latest request of this type that the peer has taken up from the sender is the one that we follow.
   let isHandlingRequest = false
-  for (let event = requestEvent + 1; event < trace.rows; event++) {
+  for (let event = requestEvent + 1; event < trace.eventCount; event++) {
     if (nodeOf(trace, event) !== peer) continue
     if (startsHandling(trace, event, requestType) && fieldOf(trace, event, 'from') === sender)
       isHandlingRequest = fieldOf(trace, event, 'nth') === sequenceNumber

@@ -4,7 +4,15 @@ import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { NEVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
@@ -12,15 +20,15 @@ import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
 /** The interval [at, to) that a node spent in one state. It began with a ROLE event. */
 export type StateInterval = {
   readonly node: number
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   readonly role: Word
   readonly epoch: number
   /** The leader known to the node, or NONE. */
   readonly leader: number
-  /** When and at which row the state ended. If it never did, these are the end of the run and -1. */
+  /** When and at which event the state ended. If it never did, these are the end of the run and -1. */
   readonly to: number
-  readonly endRow: number
+  readonly endEvent: EventIndex
   /** The node's previous state. */
   readonly before: StateInterval | undefined
 }
@@ -28,7 +36,7 @@ export type StateInterval = {
 /** A reset by a successful response. `left` is the old deadline minus the time of the response. */
 export type FetchTimerReset = {
   readonly node: number
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   readonly left: number
 }
@@ -37,15 +45,15 @@ export type FetchTimerReset = {
 type Outage = { readonly node: number; readonly what: 'paused' | 'stopped'; readonly at: number; readonly to: number }
 
 export type QuorumHistory = {
-  /** In row order. */
+  /** In event order. */
   readonly states: readonly StateInterval[]
-  /** In row order. */
+  /** In event order. */
   readonly resets: readonly FetchTimerReset[]
   readonly outages: readonly Outage[]
   /** The epochs for which a Vote request reached another node. */
   readonly voted: ReadonlySet<number>
-  /** The first SPIN row, or -1. */
-  readonly busyLoopRow: number
+  /** The first SPIN event, or -1. */
+  readonly busyLoopEvent: EventIndex
   /** The states and outages of one node. */
   of(node: number): NodeHistory
 }
@@ -55,7 +63,7 @@ type NodeHistory = Pick<QuorumHistory, 'states' | 'outages'>
 /** Cached per trace. */
 export const quorumHistory = memoize((trace: Trace): QuorumHistory => {
   const pass = new HistoryBuilder(trace)
-  for (let row = 0; row < trace.rows; row++) pass.row(row)
+  for (let event = 0; event < trace.eventCount; event++) pass.readEvent(event)
   return pass
 })
 
@@ -66,7 +74,7 @@ class HistoryBuilder implements QuorumHistory {
   readonly resets: FetchTimerReset[] = []
   readonly outages: Mutable<Outage>[] = []
   readonly voted = new Set<number>()
-  busyLoopRow = -1
+  busyLoopEvent = -1
   private readonly nodes: { readonly states: Mutable<StateInterval>[]; readonly outages: Mutable<Outage>[] }[] = []
 
   constructor(private readonly trace: Trace) {}
@@ -76,47 +84,47 @@ class HistoryBuilder implements QuorumHistory {
     return this.nodes[node]
   }
 
-  row(row: number): void {
+  readEvent(event: EventIndex): void {
     const { trace } = this
-    switch (kindOf(trace, row)) {
+    switch (kindOf(trace, event)) {
       case kind.ROLE:
-        this.role(row, nodeOf(trace, row))
+        this.role(event, nodeOf(trace, event))
         break
       case kind.FETCH_TIMER:
-        this.fetchTimer(row, nodeOf(trace, row))
+        this.fetchTimer(event, nodeOf(trace, event))
         break
       case kind.HAPPENED:
-        this.happened(row, nodeOf(trace, row))
+        this.happened(event, nodeOf(trace, event))
         break
       case kind.ARRIVED:
-        this.arrived(row, causeOf(trace, row))
+        this.arrived(event, causeOf(trace, event))
         break
       case kind.SPIN:
-        if (this.busyLoopRow < 0) this.busyLoopRow = row
+        if (this.busyLoopEvent < 0) this.busyLoopEvent = event
         break
     }
   }
 
-  /** A message sent before the run has no SENT row, so its epoch is unknown. */
-  private arrived(row: number, sent: number): void {
-    if (sent >= 0 && wordAt(this.trace, row, 'message') === 'Vote') this.voted.add(fieldOf(this.trace, sent, 'epoch'))
+  /** A message sent before the run has no SENT event, so its epoch is unknown. */
+  private arrived(event: EventIndex, sent: number): void {
+    if (sent >= 0 && wordAt(this.trace, event, 'message') === 'Vote') this.voted.add(fieldOf(this.trace, sent, 'epoch'))
   }
 
-  private role(row: number, node: number): void {
+  private role(event: EventIndex, node: number): void {
     const { trace } = this
-    this.leave(row, node)
-    const [epoch, leader] = [fieldOf(trace, row, 'epoch'), fieldOf(trace, row, 'leader')]
+    this.leave(event, node)
+    const [epoch, leader] = [fieldOf(trace, event, 'epoch'), fieldOf(trace, event, 'leader')]
     const { states } = this.of(node)
     const before = states.at(-1)
     const interval = {
       node,
-      row,
-      at: timeOfRow(trace, row),
-      role: wordAt(trace, row, 'to'),
+      event,
+      at: timeOf(trace, event),
+      role: wordAt(trace, event, 'to'),
       epoch,
       leader,
       to: trace.until,
-      endRow: -1,
+      endEvent: -1,
       before,
     }
     this.states.push(interval)
@@ -124,52 +132,52 @@ class HistoryBuilder implements QuorumHistory {
   }
 
   /** Ends the node's current state. */
-  private leave(row: number, node: number): void {
+  private leave(event: EventIndex, node: number): void {
     const interval = this.of(node).states.at(-1)
-    if (!interval || interval.endRow >= 0) return
-    interval.to = timeOfRow(this.trace, row)
-    interval.endRow = row
+    if (!interval || interval.endEvent >= 0) return
+    interval.to = timeOf(this.trace, event)
+    interval.endEvent = event
   }
 
   /** Records only resets by a response, not timers set by a new state or by EndQuorumEpoch. */
-  private fetchTimer(row: number, node: number): void {
+  private fetchTimer(event: EventIndex, node: number): void {
     const { trace } = this
-    const left = fieldOf(trace, row, 'left')
-    const began = this.of(node).states.at(-1)?.row ?? -1
-    const isAnswered = isReceivedMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
+    const left = fieldOf(trace, event, 'left')
+    const began = this.of(node).states.at(-1)?.event ?? -1
+    const isAnswered = isReceivedMessage(trace, causeOf(trace, event)) && !isShortened(trace, event)
     // In the step that enters a state, the time left belongs to the previous state's timer.
-    const isFresh = began >= 0 && causeOf(trace, began) === causeOf(trace, row)
+    const isFresh = began >= 0 && causeOf(trace, began) === causeOf(trace, event)
     if (left === NONE || !isAnswered || isFresh) return
-    this.resets.push({ node, row, at: timeOfRow(trace, row), left })
+    this.resets.push({ node, event, at: timeOf(trace, event), left })
   }
 
-  private happened(row: number, node: number): void {
-    switch (wordAt(this.trace, row, 'what')) {
+  private happened(event: EventIndex, node: number): void {
+    switch (wordAt(this.trace, event, 'what')) {
       case 'pause':
-        this.startOutage(row, node, 'paused')
+        this.startOutage(event, node, 'paused')
         break
       case 'stop':
       case 'left':
-        this.leave(row, node)
-        this.startOutage(row, node, 'stopped')
+        this.leave(event, node)
+        this.startOutage(event, node, 'stopped')
         break
       case 'resume':
       case 'start':
-        this.endOutage(row, node)
+        this.endOutage(event, node)
         break
     }
   }
 
-  private startOutage(row: number, node: number, what: Outage['what']): void {
-    this.endOutage(row, node)
-    const outage = { node, what, at: timeOfRow(this.trace, row), to: NEVER }
+  private startOutage(event: EventIndex, node: number, what: Outage['what']): void {
+    this.endOutage(event, node)
+    const outage = { node, what, at: timeOf(this.trace, event), to: NEVER }
     this.outages.push(outage)
     this.of(node).outages.push(outage)
   }
 
-  private endOutage(row: number, node: number): void {
+  private endOutage(event: EventIndex, node: number): void {
     const outage = this.of(node).outages.at(-1)
-    if (outage?.to === NEVER) outage.to = timeOfRow(this.trace, row)
+    if (outage?.to === NEVER) outage.to = timeOf(this.trace, event)
   }
 }
 
@@ -184,13 +192,13 @@ export function outageAt(run: QuorumHistory, node: number, at: number): Outage['
   return states[0] && states[0].at <= at ? undefined : 'stopped'
 }
 
-/** The state that a node was in just before a row. */
-export function stateBefore(run: QuorumHistory, node: number, row: number): StateInterval | undefined {
+/** The state that a node was in just before an event. */
+export function stateBefore(run: QuorumHistory, node: number, event: EventIndex): StateInterval | undefined {
   const { states } = run.of(node)
-  return states[countUpTo(states, row - 1, (interval) => interval.row) - 1]
+  return states[countUpTo(states, event - 1, (interval) => interval.event) - 1]
 }
 
-/** All Leader states, in row order. */
+/** All Leader states, in event order. */
 export const leadershipsOf = ({ states }: QuorumHistory): StateInterval[] =>
   states.filter(({ role }) => role === 'Leader')
 
@@ -203,27 +211,27 @@ export function observerRecovery(trace: Trace, observers: readonly number[]): St
   )
 }
 
-/** `row` is the event that began the interval, or -1 for the start of the run. */
-export type RunInterval = { readonly from: number; readonly to: number; readonly row: number }
+/** `event` is the one that began the interval, or -1 for the start of the run. */
+export type RunInterval = { readonly from: number; readonly to: number; readonly event: EventIndex }
 
 type GapsAndOverlaps = { readonly none: readonly RunInterval[]; readonly several: readonly RunInterval[] }
 
 /** Finds when none of the given intervals was active, and when several were. */
 export function gapsAndOverlaps(
   trace: Trace,
-  states: readonly Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>[],
+  states: readonly Pick<StateInterval, 'at' | 'event' | 'to' | 'endEvent'>[],
 ): GapsAndOverlaps {
   const turns = [
-    ...states.map(({ at, row }) => ({ at, row, step: 1 })),
-    ...states.map(({ to, endRow }) => ({ at: to, row: endRow, step: -1 })),
-    { at: trace.until, row: -1, step: 0 },
+    ...states.map(({ at, event }) => ({ at, event, step: 1 })),
+    ...states.map(({ to, endEvent }) => ({ at: to, event: endEvent, step: -1 })),
+    { at: trace.until, event: -1, step: 0 },
   ].sort((a, b) => a.at - b.at || b.step - a.step)
   const none: RunInterval[] = []
   const several: RunInterval[] = []
-  let [count, from, row] = [0, 0, -1]
+  let [count, from, event] = [0, 0, -1]
   for (const turn of turns) {
-    if (turn.at > from && count !== 1) (count === 0 ? none : several).push({ from, to: turn.at, row })
-    if (turn.at > from || turn.step !== 0) [from, row] = [turn.at, turn.row]
+    if (turn.at > from && count !== 1) (count === 0 ? none : several).push({ from, to: turn.at, event })
+    if (turn.at > from || turn.step !== 0) [from, event] = [turn.at, turn.event]
     count += turn.step
   }
   return { none: mergeAdjacent(none), several: mergeAdjacent(several) }

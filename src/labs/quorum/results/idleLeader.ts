@@ -6,11 +6,12 @@
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -20,7 +21,7 @@ import { maxLatency } from './formula.ts'
 import type { StateInterval } from './history.ts'
 
 /** When a leader stops waiting, and the event at which it does. The event is -1 if no majority has fetched by then. */
-type IdleEnd = { readonly at: number; readonly row: number }
+type IdleEnd = { readonly at: number; readonly event: EventIndex }
 
 /**
  * Returns the end of the wait of a leader that can be reached again during `reachable`. Returns undefined if its
@@ -33,22 +34,26 @@ export function findIdleEnd(
   reachable: Range,
 ): IdleEnd | undefined {
   if (world.voters.length === 1) return undefined
-  const row = findMajorityFetch(trace, world, leadership.node, reachable)
-  if (row !== undefined) return followsResponse(trace, row) ? undefined : { at: timeOfRow(trace, row), row }
-  const stepsDown = reachable.to === leadership.to && hasKind(trace, leadership.endRow, ROLE)
+  const event = findMajorityFetch(trace, world, leadership.node, reachable)
+  if (event !== undefined) return followsResponse(trace, event) ? undefined : { at: timeOf(trace, event), event }
+  const stepsDown = reachable.to === leadership.to && hasKind(trace, leadership.endEvent, ROLE)
   const isOverdue = lengthOf(reachable) > longestFetchCycleMs(world, leadership.node)
-  return stepsDown || isOverdue ? { at: reachable.to, row: -1 } : undefined
+  return stepsDown || isOverdue ? { at: reachable.to, event: -1 } : undefined
 }
 
-/** Returns the row at which the leader has received a Fetch from enough voters to form a majority with them. */
+/** Returns the event at which the leader has received a Fetch from enough voters to form a majority with them. */
 function findMajorityFetch(trace: Trace, { voters }: QuorumWorld, leader: number, range: Range): number | undefined {
   const heard = new Set([leader])
-  for (let row = firstRowFrom(trace, range.from); row < trace.rows && timeOfRow(trace, row) < range.to; row++) {
-    const isFetch = isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === 'Fetch'
-    if (!isFetch || nodeOf(trace, row) !== leader) continue
-    const sender = fieldOf(trace, row, 'from')
+  for (
+    let event = firstEventFrom(trace, range.from);
+    event < trace.eventCount && timeOf(trace, event) < range.to;
+    event++
+  ) {
+    const isFetch = isReceivedMessage(trace, event) && wordAt(trace, event, 'message') === 'Fetch'
+    if (!isFetch || nodeOf(trace, event) !== leader) continue
+    const sender = fieldOf(trace, event, 'from')
     if (voters.includes(sender)) heard.add(sender)
-    if (2 * heard.size > voters.length) return row
+    if (2 * heard.size > voters.length) return event
   }
   return undefined
 }

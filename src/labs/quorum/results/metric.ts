@@ -1,7 +1,7 @@
 // The main metric of a quorum run.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { busyLoopOf } from '../events/busyLoop.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
@@ -29,6 +29,6 @@ function readMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
 
 /** The duration of the first busy loop in ms, or 0. */
 export function busyLoopDuration(trace: Trace): number {
-  const start = quorumHistory(trace).busyLoopRow
-  return start < 0 ? 0 : (busyLoopOf(trace, start)?.until ?? trace.until) - timeOfRow(trace, start)
+  const start = quorumHistory(trace).busyLoopEvent
+  return start < 0 ? 0 : (busyLoopOf(trace, start)?.until ?? trace.until) - timeOf(trace, start)
 }

@@ -12,7 +12,7 @@ import {
   NO_EVENT,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -38,14 +38,14 @@ const RANK_MARGIN = 0
 const PADDING_FRACTION = 0.15
 const MIN_PADDING_LATENCIES = 3
 
-/** Returns the first view of a run. Its `row` is the most important one of the run. */
-export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly row: EventIndex } {
+/** Returns the first view of a run. Its `event` is the most important one of the run. */
+export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly event: EventIndex } {
   const { rank, event, from, to } = chooseHighlight(trace, world)
   const paddingMs = Math.max(Math.round((to - from) * PADDING_FRACTION), MIN_PADDING_LATENCIES * world.latency)
   return {
     rank,
-    row: event,
-    at: timeOfRow(trace, event),
+    event: event,
+    at: timeOf(trace, event),
     from: Math.max(from - paddingMs, 0),
     to: Math.min(to + paddingMs, trace.until),
   }
@@ -63,7 +63,7 @@ function chooseHighlight(trace: Trace, world: QuorumWorld): Highlight {
   // The main metric is the margin only if nothing has timed out, and the run ends with a leader.
   const metric = quorumMetric(trace, world)
   if (metric.of === 'margin')
-    return highlightBusyLoop(trace) ?? highlightDelayedFetch(trace, world) ?? highlightMargin(trace, metric.reset.row)
+    return highlightBusyLoop(trace) ?? highlightDelayedFetch(trace, world) ?? highlightMargin(trace, metric.reset.event)
 
   return (
     highlightLostLeader(trace, world) ??
@@ -79,20 +79,20 @@ function buildLeaderLostHighlight(event: EventIndex, from: number, to: number): 
 /** Shows an election from the start of the timer that triggered it until the quorum has a leader again. */
 function highlightUnnecessaryElection(trace: Trace, world: QuorumWorld, election: Election): Highlight {
   const { trigger, won: winner, old: oldLeader } = election
-  const timerStartedAt = findTimerStart(trace, trigger.row)
+  const timerStartedAt = findTimerStart(trace, trigger.event)
   if (winner) {
     const retry = findRetryOfNextElection(election, electionsOf(trace, world))
-    if (!retry) return buildLeaderLostHighlight(trigger.row, timerStartedAt, winner.at)
+    if (!retry) return buildLeaderLostHighlight(trigger.event, timerStartedAt, winner.at)
     // The next election has failed too, and the view points at that failure. If the retry follows a backoff, the
     // failure is the event that has started the backoff. Otherwise it is the start of the retry itself.
-    const failureEvent = hasRule(trace, retry.row, BACKED_OFF) ? armedByOf(trace, retry.row) : retry.row
+    const failureEvent = hasRule(trace, retry.event, BACKED_OFF) ? armedByOf(trace, retry.event) : retry.event
     return buildLeaderLostHighlight(failureEvent, timerStartedAt, findEndOfGap(trace, world, retry.at))
   }
 
   // If the leader stepped down for an epoch that no node won, the gap matters more than what led to it.
   const gap = listLeaderlessGaps(trace, world).find(({ from }) => from === oldLeader?.to)
-  if (gap) return buildLeaderLostHighlight(trigger.row, trigger.at, gap.to)
-  return buildLeaderLostHighlight(trigger.row, timerStartedAt, findEndOfGap(trace, world, election.at))
+  if (gap) return buildLeaderLostHighlight(trigger.event, trigger.at, gap.to)
+  return buildLeaderLostHighlight(trigger.event, timerStartedAt, findEndOfGap(trace, world, election.at))
 }
 
 /** If the next election reaches another node but fails, returns the election that follows it. */
@@ -104,18 +104,19 @@ function findRetryOfNextElection(election: Election, elections: readonly Electio
 /** Shows an observer that finds a new leader, or else a leader that is never replaced, or else the first gap. */
 function highlightLostLeader(trace: Trace, world: QuorumWorld): Highlight | undefined {
   // A gap with which the run begins does not count.
-  const gap = listLeaderlessGaps(trace, world).find(({ row }) => row !== NO_EVENT && timeOfRow(trace, row) > 0)
+  const gap = listLeaderlessGaps(trace, world).find(({ event }) => event !== NO_EVENT && timeOf(trace, event) > 0)
   // This is the moment at which an observer first follows a new leader.
   const recovery = observerRecovery(trace, world.observers)
-  if (gap && recovery && gap.from <= recovery.at) return buildLeaderLostHighlight(recovery.row, gap.from, recovery.at)
+  if (gap && recovery && gap.from <= recovery.at) return buildLeaderLostHighlight(recovery.event, gap.from, recovery.at)
 
   const resignation = unreplacedResignation(trace, world)
-  if (resignation) return buildLeaderLostHighlight(resignation.row, findTimerStart(trace, resignation.row), trace.until)
+  if (resignation)
+    return buildLeaderLostHighlight(resignation.event, findTimerStart(trace, resignation.event), trace.until)
   if (!gap) return undefined
 
   // After a resignation on request, the successor's chain of causes holds the messages of the handover.
   const handover = electionsOf(trace, world).find(({ need, won }) => need === 'resigned' && won?.at === gap.to)
-  return buildLeaderLostHighlight(handover?.won?.row ?? gap.row, gap.from, gap.to)
+  return buildLeaderLostHighlight(handover?.won?.event ?? gap.event, gap.from, gap.to)
 }
 
 /** Shows the first fetch timeout, and the state that it leads to. */
@@ -125,19 +126,19 @@ function highlightFetchTimeout(trace: Trace, world: QuorumWorld): Highlight | un
   const hasGap = listLeaderlessGaps(trace, world).length > 0
   return {
     rank: hasGap ? RANK_LEADER_LOST : RANK_FETCH_TIMEOUT,
-    event: timeout.row,
-    from: findTimerStart(trace, timeout.row),
+    event: timeout.event,
+    from: findTimerStart(trace, timeout.event),
     to: findEndOfGap(trace, world, timeout.to),
   }
 }
 
 /** Shows the first time that a Raft thread polls without waiting, from the request that is in flight during it. */
 function highlightBusyLoop(trace: Trace): Highlight | undefined {
-  const event = quorumHistory(trace).busyLoopRow
+  const event = quorumHistory(trace).busyLoopEvent
   if (event === NO_EVENT) return undefined
   const loop = busyLoopOf(trace, event)
   const requestEvent = loop?.inFlight ?? NO_EVENT
-  const from = timeOfRow(trace, requestEvent === NO_EVENT ? event : requestEvent)
+  const from = timeOf(trace, requestEvent === NO_EVENT ? event : requestEvent)
   return { rank: RANK_BUSY_LOOP, event, from, to: loop?.until ?? trace.until }
 }
 
@@ -145,21 +146,21 @@ function highlightBusyLoop(trace: Trace): Highlight | undefined {
 function highlightDelayedFetch(trace: Trace, world: QuorumWorld): Highlight | undefined {
   const { update: updateEvent, next: fetchEvent, tick: beginEpochEvent } = delayedFetchOf(trace, world)
   if (beginEpochEvent === NO_EVENT) return undefined
-  const from = timeOfRow(trace, updateEvent)
-  return { rank: RANK_DELAYED_FETCH, event: fetchEvent, from, to: timeOfRow(trace, fetchEvent) }
+  const from = timeOf(trace, updateEvent)
+  return { rank: RANK_DELAYED_FETCH, event: fetchEvent, from, to: timeOf(trace, fetchEvent) }
 }
 
 /** Shows the reset of a fetch timer that had the least time left, from the previous reset on. */
 function highlightMargin(trace: Trace, resetEvent: EventIndex): Highlight {
   const from = findPreviousResetTime(trace, resetEvent)
-  return { rank: RANK_MARGIN, event: resetEvent, from, to: timeOfRow(trace, resetEvent) }
+  return { rank: RANK_MARGIN, event: resetEvent, from, to: timeOf(trace, resetEvent) }
 }
 
 /** Returns when the same node set its fetch timer before, or 0 if it never did. */
 function findPreviousResetTime(trace: Trace, resetEvent: EventIndex): number {
   const subject = subjectOf(trace, resetEvent)
   for (let event = resetEvent - 1; event >= 0; event--) {
-    if (kindOf(trace, event) === kind.FETCH_TIMER && subjectOf(trace, event) === subject) return timeOfRow(trace, event)
+    if (kindOf(trace, event) === kind.FETCH_TIMER && subjectOf(trace, event) === subject) return timeOf(trace, event)
   }
   return 0
 }
@@ -173,5 +174,5 @@ function findEndOfGap(trace: Trace, world: QuorumWorld, at: number): number {
 /** Returns when the timer was set that triggered an event, or the time of the event itself if no timer did. */
 function findTimerStart(trace: Trace, event: EventIndex): number {
   const startEvent = armedByOf(trace, event)
-  return timeOfRow(trace, startEvent === NO_EVENT ? event : startEvent)
+  return timeOf(trace, startEvent === NO_EVENT ? event : startEvent)
 }

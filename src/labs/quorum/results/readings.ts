@@ -35,7 +35,7 @@ type QuorumReading = Reading<QuorumWordingId>
 function readElections(trace: Trace, world: QuorumWorld): QuorumReading {
   const elections = electionsOf(trace, world)
   const isProblem = hasAvoidableElection(trace, world) && !hasLongOutage(trace, world)
-  const events = elections.map(({ row }) => row)
+  const events = elections.map(({ event }) => event)
   // The last two arguments are the id of the sentence, and the noun for what is counted.
   return countReading(events, isProblem ? 'problem' : 'ordinary', 'elections', chooseElectionNoun(elections))
 }
@@ -78,12 +78,12 @@ function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading 
   const gaps = listLeaderlessGaps(trace, world)
   const value = leaderlessTime(trace, world)
   const lastGap = gaps.at(-1)
-  if (!lastGap) return { severity: 'none', wording: 'always a leader', value, row: NO_EVENT }
+  if (!lastGap) return { severity: 'none', wording: 'always a leader', value, event: NO_EVENT }
 
-  const { row } = gaps[0]
+  const { event } = gaps[0]
   const lastsToEnd = lastGap.to === trace.until
   const keepsLeader = !lastsToEnd && electionsOf(trace, world).length === 0
-  if (keepsLeader) return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, row }
+  if (keepsLeader) return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, event }
 
   // A quorum that changes its leader again and again can be between 2 leaders when the run ends. So a short last gap
   // after other gaps does not show that the leader is lost for good.
@@ -97,12 +97,12 @@ function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading 
     // This sentence replaces the other one if the gap turns out to outlast all timers.
     endlessWording: isLost ? 'never a leader' : undefined,
     value,
-    row,
+    event,
   }
 }
 
 function readFetchTimeouts(trace: Trace, world: QuorumWorld): QuorumReading {
-  const events = fetchTimeouts(trace).map(({ row }) => row)
+  const events = fetchTimeouts(trace).map(({ event }) => event)
   const hasNewLeader = electionsOf(trace, world).some(({ won }) => won)
   const severity = hasNewLeader || hasLongOutage(trace, world) ? 'ordinary' : 'problem'
   return countReading(events, severity, 'fetch timeouts', 'expired fetch timer')
@@ -111,9 +111,9 @@ function readFetchTimeouts(trace: Trace, world: QuorumWorld): QuorumReading {
 /** Reads how long a Raft thread polls without waiting. */
 function readBusyLoop(trace: Trace): QuorumReading {
   const value = busyLoopDuration(trace)
-  const row = quorumHistory(trace).busyLoopRow
-  if (value > 0) return { value, row, severity: 'ordinary', wording: 'busy loop' }
-  return { value, row, severity: 'none', wording: 'no busy loop' }
+  const event = quorumHistory(trace).busyLoopEvent
+  if (value > 0) return { value, event, severity: 'ordinary', wording: 'busy loop' }
+  return { value, event, severity: 'none', wording: 'no busy loop' }
 }
 
 /**
@@ -124,12 +124,12 @@ function readMargin(trace: Trace, world: QuorumWorld): QuorumReading | undefined
   const metric = quorumMetric(trace, world)
   if (metric.of === 'margin') {
     const wording = leaderlessTime(trace, world) > 0 ? 'margin' : 'stable margin'
-    return { value: metric.ms, row: metric.reset.row, severity: 'ordinary', wording }
+    return { value: metric.ms, event: metric.reset.event, severity: 'ordinary', wording }
   }
   // If the main metric is not the margin, it is the time without a leader.
   const hasGap = metric.ms > 0
   const isUsedUp = hasGap || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
-  return isUsedUp ? { value: 0, row: NO_EVENT, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
+  return isUsedUp ? { value: 0, event: NO_EVENT, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
 }
 
 /** Counts how often a healthy leader repeats BeginQuorumEpoch. A tick is an expiry of its timer for that request. */
@@ -144,7 +144,13 @@ function readRepeats(trace: Trace): QuorumReading | undefined {
 function readObserverRecovery(trace: Trace, world: QuorumWorld): QuorumReading | undefined {
   const recovery = observerRecovery(trace, world.observers)
   if (!recovery) return undefined
-  return { value: recovery.at, row: recovery.row, severity: 'ordinary', tone: 'setting', wording: 'observer follows' }
+  return {
+    value: recovery.at,
+    event: recovery.event,
+    severity: 'ordinary',
+    tone: 'setting',
+    wording: 'observer follows',
+  }
 }
 
 /** A quorum that has not settled after this many quiet times is not followed further. */

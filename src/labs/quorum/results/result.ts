@@ -11,15 +11,15 @@ import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
 import { quorumMetric } from './metric.ts'
 import { listLeaderlessGaps } from './workingLeader.ts'
 
-/** Returns the figure in ms as `headline`, its label as `of`, and its `row`. */
+/** Returns the figure in ms as `headline`, its label as `of`, and its `event`. */
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   // `metric.of` says which of the two figures applies. A margin comes with the `reset` at which it was smallest.
   const metric = quorumMetric(trace, world)
-  const event = metric.of === 'margin' ? metric.reset.row : findStartOfTrouble(trace, world)
+  const event = metric.of === 'margin' ? metric.reset.event : findStartOfTrouble(trace, world)
   // If a limit of the simulation has stopped the run before anything happened, there is no value. 0 ms would be
   // misleading.
   const isStoppedEarly = event === NO_EVENT && findLimitEvent(trace) !== NO_EVENT
-  return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, row: event, facts: [] }
+  return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, event: event, facts: [] }
 }
 
 /**
@@ -28,8 +28,8 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
  */
 function findStartOfTrouble(trace: Trace, world: QuorumWorld): EventIndex {
   const firstGap = listLeaderlessGaps(trace, world).at(0)
-  if (firstGap && firstGap.row !== NO_EVENT) return firstGap.row
-  return firstTrigger(trace, world)?.row ?? NO_EVENT
+  if (firstGap && firstGap.event !== NO_EVENT) return firstGap.event
+  return firstTrigger(trace, world)?.event ?? NO_EVENT
 }
 
 /** Returns the first fetch timeout, or the timer or action that started the first election, whichever is earlier. */
@@ -37,6 +37,6 @@ export function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefi
   const electionTrigger = electionsOf(trace, world).at(0)?.trigger
   const timeout = fetchTimeouts(trace).at(0)
   if (!timeout) return electionTrigger
-  if (electionTrigger && electionTrigger.row < timeout.row) return electionTrigger
-  return { by: 'fetch timer', node: timeout.node, row: timeout.row, at: timeout.at }
+  if (electionTrigger && electionTrigger.event < timeout.event) return electionTrigger
+  return { by: 'fetch timer', node: timeout.node, event: timeout.event, at: timeout.at }
 }

@@ -7,7 +7,7 @@ import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { joinRanges, lengthOf } from '../../../base/core/range.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { RichText, TextPiece } from '../../../base/core/text/richText.ts'
-import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type SettingName, settingCode, settingKeys } from '../../../simulation/quorum/input/settingKeys.ts'
@@ -122,8 +122,8 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const resigned = unreplacedResignation(trace, world)
   const trigger = resigned ? { ...resigned, by: 'check-quorum' as const } : firstTrigger(trace, world)
   const name = trigger ? raftNodeName(trace, trigger.node) : ''
-  const longestTrip = fetchTimeouts(trace).reduce((longest, { node, row }) => {
-    const leader = stateBefore(quorumHistory(trace), node, row)?.leader ?? -1
+  const longestTrip = fetchTimeouts(trace).reduce((longest, { node, event }) => {
+    const leader = stateBefore(quorumHistory(trace), node, event)?.leader ?? -1
     return leader < 0 ? longest : Math.max(longest, roundTrip(node, leader))
   }, -1)
   const timeouts = (['fetchTimeout', 'requestTimeout'] as const).filter(
@@ -141,7 +141,7 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
     found.push({ suspects: [...short.map((each) => settingKeys[each]), 'latency'], text: [`${delay} ${effect}`] })
   }
   if (trigger?.by === 'fetch timer') {
-    const held = findHeldRequestSlot(trace, config, trigger.row, findResetBlocker(trace, trigger.row))
+    const held = findHeldRequestSlot(trace, config, trigger.event, findResetBlocker(trace, trigger.event))
     found.push({
       suspects: [settingKeys.fetchTimeout],
       text: [describeMissingResponse(name, config)],
@@ -161,7 +161,7 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
     found.push({
       suspects: [],
       about: ['faults'],
-      text: [`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`],
+      text: [`${name} resigns ${describeResignation(trace, trigger.event)}, which starts an election`],
     })
   const elections = electionsOf(trace, world)
   const shortest = Math.min(...voters.flatMap((a) => voters.flatMap((b) => (a < b ? roundTrip(a, b) : []))))
@@ -200,7 +200,7 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   if (requestSlots === 'by node' && fetchTimeouts(trace).length === 0)
     found.push({ suspects: ['requestSlots'], text: ['a follower retries its Fetch after the request timeout'] })
   const { update, next } = delayedFetchOf(trace, world)
-  const delay = updateVoter.startsWith('sent') && next >= 0 ? timeOfRow(trace, next) - timeOfRow(trace, update) : 0
+  const delay = updateVoter.startsWith('sent') && next >= 0 ? timeOf(trace, next) - timeOf(trace, update) : 0
   if (delay > 0 && busyLoopDuration(trace) === 0)
     found.push({ suspects: ['updateVoter'], text: [`UpdateRaftVoter delays a Fetch by ${formatMillis(delay)}`] })
   return found

@@ -19,13 +19,13 @@ import { INJECTED_FAULT, LATENCY, NO_RULE, type Rule, ruleByNumber } from '../..
 import {
   armedByOf,
   type EventIndex,
+  eventsOfKind,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
@@ -81,7 +81,7 @@ type GapContext = {
 /** Returns the parts of all gaps, as the wait of the measure `leaderless`. */
 export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const endEvents = listPossibleEnds(trace, world)
-  const countEndsUpTo = (at: number): number => countUpTo(endEvents, at, (event) => timeOfRow(trace, event))
+  const countEndsUpTo = (at: number): number => countUpTo(endEvents, at, (event) => timeOf(trace, event))
   const winnerByTime = new Map<number, StateInterval>()
   for (const { won } of electionsOf(trace, world)) {
     if (won) winnerByTime.set(won.at, won)
@@ -89,7 +89,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   // A gap ends with a winner, or when a majority fetches again from an `idle` leader, which is the old one after a
   // fault.
   const idleLeaders = unavailableLeaders(trace, world).filter(
-    ({ why, endRow }) => why === 'idle' && endRow !== NO_EVENT,
+    ({ why, endEvent }) => why === 'idle' && endEvent !== NO_EVENT,
   )
   const idleLeaderByEnd = new Map(idleLeaders.map((leader) => [leader.to, leader]))
 
@@ -114,16 +114,16 @@ export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { runn
 
 /** Returns the events at which a part can end, in order: the expiries of timers, and the changes of the majority. */
 function listPossibleEnds(trace: Trace, world: QuorumWorld): EventIndex[] {
-  const electionTriggers = electionsOf(trace, world).map(({ trigger }) => trigger.row)
+  const electionTriggers = electionsOf(trace, world).map(({ trigger }) => trigger.event)
   // A backoff can follow an election timeout, which is a part of its own.
   const timeoutsBeforeBackoffs = electionTriggers
     .map((event) => armedByOf(trace, event))
     .filter((event) => hasRule(trace, event, BACKOFF_TIMED_OUT))
-  const timeouts = rowsOfKind(trace, ROLE).filter(
+  const timeouts = eventsOfKind(trace, ROLE).filter(
     (event) => hasRule(trace, event, FETCH_TIMED_OUT) || hasRule(trace, event, ELECTION_TIMED_OUT),
   )
-  const majorityChanges = rowsOfKind(trace, FAULT, HEALED, HAPPENED).filter((event) => {
-    const at = timeOfRow(trace, event)
+  const majorityChanges = eventsOfKind(trace, FAULT, HEALED, HAPPENED).filter((event) => {
+    const at = timeOf(trace, event)
     return majorityAt(trace, world, at - 1).exists !== majorityAt(trace, world, at).exists
   })
   return [...electionTriggers, ...timeoutsBeforeBackoffs, ...timeouts, ...majorityChanges].sort((a, b) => a - b)
@@ -181,7 +181,7 @@ function addFetchTimeout(context: GapContext, expiryEvent: EventIndex, isFirst: 
     // timer.
     addPartUntilEvent(context, resetEvent, isFirst ? LAST_RESPONSE : ANY_LEADER)
     // A timer that has started before this part contributes only the rest of its timeout.
-    const partMs = timeOfRow(trace, expiryEvent) - findNextStart(context)
+    const partMs = timeOf(trace, expiryEvent) - findNextStart(context)
     isRest = partMs !== world.config.fetchTimeout
   }
   addPartUntilEvent(context, expiryEvent, { ...describeEnd(trace, expiryEvent), isRest })
@@ -193,7 +193,7 @@ function addElectionTimeout(context: GapContext, expiryEvent: EventIndex, isFirs
   if (startEvent !== NO_EVENT) {
     // If the timer starts after an earlier expiry, the time up to its start went into an exchange of votes. That also
     // holds if a Vote request starts a timer that has no time left.
-    const expiresAtOnce = timeOfRow(trace, startEvent) === timeOfRow(trace, expiryEvent)
+    const expiresAtOnce = timeOf(trace, startEvent) === timeOf(trace, expiryEvent)
     if (!isFirst || expiresAtOnce) addPartUntilEvent(context, startEvent, VOTES)
   }
   addPartUntilEvent(context, expiryEvent, describeEnd(trace, expiryEvent))
@@ -210,7 +210,7 @@ function addBackoff(context: GapContext, endEvent: EventIndex, isOfLoser: boolea
 
 /** Returns how long the timer has run that expires at this event. */
 const measureTimerMs = (trace: Trace, expiryEvent: EventIndex): number =>
-  timeOfRow(trace, expiryEvent) - timeOfRow(trace, armedByOf(trace, expiryEvent))
+  timeOf(trace, expiryEvent) - timeOf(trace, armedByOf(trace, expiryEvent))
 
 /** Fills the rest of a gap, after the last expiry. An idle leader is back, but no majority has fetched from it yet. */
 function addLastParts(
@@ -220,19 +220,19 @@ function addLastParts(
 ): void {
   const { gap } = context
   // No event begins a gap at the start of the run, so the first event stands in.
-  const startEvent = gap.row === NO_EVENT ? 0 : gap.row
+  const startEvent = gap.event === NO_EVENT ? 0 : gap.event
   if (winner) {
-    addPart(context, gap.to, winner.row, VOTES)
+    addPart(context, gap.to, winner.event, VOTES)
   } else if (idleLeader) {
     addPart(context, idleLeader.from, startEvent, ANY_LEADER)
-    addPart(context, gap.to, idleLeader.endRow, NEXT_FETCH)
+    addPart(context, gap.to, idleLeader.endEvent, NEXT_FETCH)
   } else {
     addPart(context, gap.to, startEvent, ANY_LEADER)
   }
 }
 
 function addPartUntilEvent(context: GapContext, endEvent: EventIndex, awaited: Awaited): void {
-  addPart(context, timeOfRow(context.trace, endEvent), endEvent, awaited)
+  addPart(context, timeOf(context.trace, endEvent), endEvent, awaited)
 }
 
 /** Adds a part from the end of the previous one until `to`, unless it would be empty. `event` ends or explains it. */
@@ -248,7 +248,7 @@ function addPart(context: GapContext, to: number, event: EventIndex, awaited: Aw
   const previous = parts.at(-1)
   const continuesPrevious = previous?.to === from && previous.rule === reason.rule && !reason.rule.setting
   if (continuesPrevious) parts[parts.length - 1] = { ...previous, to }
-  else parts.push({ ...reason, from, to, row: event })
+  else parts.push({ ...reason, from, to, event: event })
 }
 
 /** Returns the instant at which the next part starts. */

@@ -7,7 +7,7 @@ import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, firstEventFrom, kindOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED } from '../../../simulation/quorum/trace/events.ts'
 import { faultHadEffect } from '../events/faultEffect.ts'
@@ -63,16 +63,16 @@ function groupByLink(cuts: readonly LinkCut[]): CutsByLink {
   return ways
 }
 
-/** An interval in which a leader was unavailable. `row` is the event that began it, or -1 for the start of the run. */
+/** An interval in which a leader was unavailable. `event` is the one that began it, or -1 for the start of the run. */
 export type UnavailableLeader = {
   readonly node: number
   readonly from: number
   readonly to: number
-  readonly row: number
+  readonly event: EventIndex
   /** An `idle` leader can be reached again, but no majority has fetched from it yet. */
   readonly why: 'paused' | 'stopped' | 'cut off' | 'followers paused' | 'idle'
   /** The event that ended the interval, or -1. */
-  readonly endRow: number
+  readonly endEvent: EventIndex
 }
 
 type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavailable: readonly UnavailableLeader[] }
@@ -93,22 +93,22 @@ export const unavailableLeaders = (trace: Trace, world: QuorumWorld): readonly U
 export const leaderlessTime = (trace: Trace, world: QuorumWorld): number =>
   totalLengthOf(listLeaderlessGaps(trace, world))
 
-/** An interval with the rows that began and ended it. */
-type RowInterval = Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>
+/** An interval with the events that began and ended it. */
+type EventInterval = Pick<StateInterval, 'at' | 'event' | 'to' | 'endEvent'>
 /** `why` is the reason that the node was unavailable, or undefined if it was available. */
-type AvailabilityInterval = RowInterval & { readonly why: UnavailableLeader['why'] | undefined }
+type AvailabilityInterval = EventInterval & { readonly why: UnavailableLeader['why'] | undefined }
 
 function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailability {
   const run = quorumHistory(trace)
   const availabilityOf = nodeAvailabilityOf(trace, run, withEffectiveCuts(trace, world))
-  const worked: RowInterval[] = []
+  const worked: EventInterval[] = []
   const unavailable: UnavailableLeader[] = []
   for (const leadership of leadershipsOf(run)) {
     const { node } = leadership
     const parts = withIdleTime(trace, world, leadership, clipToLeadership(leadership, availabilityOf(node)))
-    for (const { why, at, to, row, endRow } of parts) {
-      if (why === undefined) worked.push({ at, to, row, endRow })
-      else unavailable.push({ node, from: at, to, row, endRow, why })
+    for (const { why, at, to, event, endEvent } of parts) {
+      if (why === undefined) worked.push({ at, to, event, endEvent })
+      else unavailable.push({ node, from: at, to, event, endEvent, why })
     }
   }
   return { unavailable, ...gapsAndOverlaps(trace, worked) }
@@ -127,8 +127,8 @@ function withIdleTime(
     if (!end || end.at === part.at) return [part]
     if (end.at === part.to) return [{ ...part, why: 'idle' }]
     return [
-      { ...part, to: end.at, endRow: end.row, why: 'idle' },
-      { ...part, at: end.at, row: end.row },
+      { ...part, to: end.at, endEvent: end.event, why: 'idle' },
+      { ...part, at: end.at, event: end.event },
     ]
   })
 }
@@ -145,7 +145,7 @@ export const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld
 /** Appends an interval, or extends the last one if it has the same reason. */
 function appendMerged(parts: AvailabilityInterval[], next: AvailabilityInterval): void {
   const last = parts.at(-1)
-  if (last && last.why === next.why) parts[parts.length - 1] = { ...last, to: next.to, endRow: next.endRow }
+  if (last && last.why === next.why) parts[parts.length - 1] = { ...last, to: next.to, endEvent: next.endEvent }
   else parts.push(next)
 }
 
@@ -164,10 +164,13 @@ function nodeAvailabilityOf(
     ...world.cuts.flatMap(({ at, until }) => [at, until]),
     ...starts.values(),
   ].filter((at) => at > 0 && at < trace.until)
-  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: findFaultEventAt(trace, at) }))
-  const periods = turns.map(({ at, row }, i): RowInterval => {
+  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({
+    at,
+    event: findFaultEventAt(trace, at),
+  }))
+  const periods = turns.map(({ at, event }, i): EventInterval => {
     const next = turns[i + 1]
-    return { at, row, to: next?.at ?? trace.until, endRow: next?.row ?? -1 }
+    return { at, event, to: next?.at ?? trace.until, endEvent: next?.event ?? -1 }
   })
   const byNode = new Map<number, readonly AvailabilityInterval[]>()
   return (node) => {
@@ -192,9 +195,9 @@ export function unavailabilityReason(
 }
 
 /** The first fault or node event at an instant, or -1. */
-export function findFaultEventAt(trace: Trace, at: number): number {
-  for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
-    if ([FAULT, HEALED, HAPPENED].includes(kindOf(trace, row))) return row
+export function findFaultEventAt(trace: Trace, at: number): EventIndex {
+  for (let event = firstEventFrom(trace, at); event < trace.eventCount && timeOf(trace, event) === at; event++)
+    if ([FAULT, HEALED, HAPPENED].includes(kindOf(trace, event))) return event
   return -1
 }
 
@@ -209,7 +212,7 @@ function clipToLeadership(leadership: StateInterval, periods: readonly Availabil
       period.to < leadership.to ? period : leadership,
     ]
     if (first.at < last.to)
-      appendMerged(parts, { at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: period.why })
+      appendMerged(parts, { at: first.at, event: first.event, to: last.to, endEvent: last.endEvent, why: period.why })
   }
   return parts
 }

@@ -16,7 +16,7 @@ import type {
   MessageKind,
   NodeEvent,
   QuorumConfig,
-  QuorumFaultRow,
+  QuorumFaultEvent,
   QuorumInput,
   QuorumWorld,
   RaftMessageLoss,
@@ -40,15 +40,15 @@ const isQuorumFault = (kind: string): kind is QuorumFaultKind => Object.hasOwn(q
 type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
 
 /** The scenario must have passed `parse`. */
-export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumInput {
+export function quorumInputOf(scenario: Scenario, variant: number, eventLimit?: number): QuorumInput {
   const quorum = quorumOf(scenario)
   assert(quorum !== undefined, 'the scenario has no quorum')
   // The variants share one limit, which bounds the memory.
-  const ownRows = Math.min(rowLimit ?? limits.rows, Math.floor(limits.rowsHeadless / scenario.variants.length))
-  return { quorum: compileQuorum(scenario, variant, quorum, ownRows), seed: seedOf(scenario, variant) }
+  const ownEvents = Math.min(eventLimit ?? limits.events, Math.floor(limits.eventsHeadless / scenario.variants.length))
+  return { quorum: compileQuorum(scenario, variant, quorum, ownEvents), seed: seedOf(scenario, variant) }
 }
 
-function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, rowLimit: number): QuorumWorld {
+function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, eventLimit: number): QuorumWorld {
   const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   const happenings = activeFaultsIn(world)
@@ -66,10 +66,10 @@ function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, rowL
     cuts: happenings.flatMap((fault) => cutsOf(fault, world)),
     losses: happenings.flatMap((fault) => lossesOf(fault, world)),
     events: eventsOf(happenings),
-    faults: happenings.map(faultRow).sort((a, b) => a.at - b.at || a.index - b.index),
+    faults: happenings.map(faultEvent).sort((a, b) => a.at - b.at || a.index - b.index),
     start: quorum.start,
     ...(quorum.followerOffset && { followerOffset: ms(quorum.followerOffset) }),
-    rowLimit,
+    eventLimit,
   }
 }
 
@@ -230,7 +230,7 @@ const isInstantAction = (kind: Fault['kind']): kind is keyof typeof instantActio
 const instantEventsOf = ({ at, node, kind, index }: ActiveFault): NodeEvent[] =>
   isInstantAction(kind) ? [{ at: instant(at), node: nodeId(node), fault: index, what: instantActions[kind] }] : []
 
-function faultRow(fault: ActiveFault): QuorumFaultRow {
+function faultEvent(fault: ActiveFault): QuorumFaultEvent {
   const { at, end, node, kind, index } = fault
   const hits = targetOf(fault)
   return {

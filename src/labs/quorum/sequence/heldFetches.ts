@@ -4,13 +4,13 @@ import type { SequenceHold } from '../../../analysis/results/sequence.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
-  rowsOfKind,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { HAPPENED, PARKED, UNPARKED } from '../../../simulation/quorum/trace/events.ts'
@@ -27,7 +27,7 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
   function start(event: EventIndex, at: number): void {
     const deadline = fieldOf(trace, event, 'until')
     const label = `waits up to ${formatNumber(deadline - at)} ms`
-    const hold = { over: subjectOf(trace, event), from: at, to: Math.min(deadline, trace.until), label, row: event }
+    const hold = { over: subjectOf(trace, event), from: at, to: Math.min(deadline, trace.until), label, event: event }
     holds.push(hold)
     openHolds.set(keyOf(event), hold)
   }
@@ -38,7 +38,7 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
     openHolds.delete(keyOf(event))
     hold.to = at
     const label = describeEarlyEnd(trace, event)
-    if (label) Object.assign(hold, { label, row: event })
+    if (label) Object.assign(hold, { label, event: event })
   }
 
   function endWithProcess(event: EventIndex, at: number): void {
@@ -49,8 +49,8 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
     }
   }
 
-  for (const event of rowsOfKind(trace, PARKED, UNPARKED, HAPPENED)) {
-    const at = timeOfRow(trace, event)
+  for (const event of eventsOfKind(trace, PARKED, UNPARKED, HAPPENED)) {
+    const at = timeOf(trace, event)
     if (hasKind(trace, event, PARKED)) start(event, at)
     else if (hasKind(trace, event, UNPARKED)) complete(event, at)
     else if (['stop', 'left'].includes(wordAt(trace, event, 'what'))) endWithProcess(event, at)

@@ -15,7 +15,7 @@ import {
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, isVoteResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -39,7 +39,7 @@ export function listMessages(trace: Trace, world: QuorumWorld): SequenceMessage[
   const keyAtSender = (event: EventIndex): string => keyOf(event, nodeOf(trace, event), fieldOf(trace, event, 'to'))
   const keyAtReceiver = (event: EventIndex): string => keyOf(event, fieldOf(trace, event, 'from'), nodeOf(trace, event))
 
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     switch (kindOf(trace, event)) {
       case kind.SENT: {
         const message = readSentMessage(trace, world, event)
@@ -70,7 +70,7 @@ export function listMessages(trace: Trace, world: QuorumWorld): SequenceMessage[
       case kind.ROLE: {
         // This announcement does have an effect.
         const message = announcements.get(causeOf(trace, event))
-        if (message) message.detail = describeContent(trace, message.row)
+        if (message) message.detail = describeContent(trace, message.event)
       }
     }
   }
@@ -82,7 +82,7 @@ export function listMessages(trace: Trace, world: QuorumWorld): SequenceMessage[
  * same instant, this order decides which ones a crowded diagram or a link of the cluster shows.
  */
 function arrangeInSeries(trace: Trace, messages: readonly Message[]): Message[] {
-  function categorize({ api, row: event }: Message): string {
+  function categorize({ api, event: event }: Message): string {
     if (!Number.isFinite(fieldOf(trace, event, 'arrivesAt'))) return 'lost on the way'
     return api === 'Fetch' || api === 'UpdateRaftVoter' ? api : 'other'
   }
@@ -96,7 +96,7 @@ function readSentMessage(trace: Trace, world: QuorumWorld, event: EventIndex): M
   const receiver = fieldOf(trace, event, 'to')
   const to = trace.subjects.findIndex(({ node }) => node === receiver)
   if (to < 0) return undefined
-  const at = timeOfRow(trace, event)
+  const at = timeOf(trace, event)
   const type = wordAt(trace, event, 'message')
   const error = wordAt(trace, event, 'error')
   const arrivesAt = fieldOf(trace, event, 'arrivesAt')
@@ -106,7 +106,7 @@ function readSentMessage(trace: Trace, world: QuorumWorld, event: EventIndex): M
   return {
     at,
     endsAt: isLost ? at + findLatencyMs(world, nodeOf(trace, event), receiver, at) : arrivesAt,
-    row: event,
+    event: event,
     from: subjectOf(trace, event),
     to,
     api,

@@ -19,7 +19,7 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -46,7 +46,7 @@ export const startsOutage = (trace: Trace, event: EventIndex): boolean =>
 /** Returns the event at which a limit of the simulation stopped the run, or `NO_EVENT` if the run completed. */
 export function findLimitEvent(trace: Trace): EventIndex {
   if (trace.ended === 'until') return NO_EVENT
-  const lastEvent = trace.rows - 1
+  const lastEvent = trace.eventCount - 1
   return kindOf(trace, lastEvent) === LIMIT ? lastEvent : NO_EVENT
 }
 
@@ -109,7 +109,7 @@ export function findShorteningEndEpoch(trace: Trace, expiryEvent: EventIndex): E
   // The chain has not led to the request. But if the timer has expired before its recorded deadline, something has
   // shortened it. So look for an EndQuorumEpoch that the node has received while the timer ran.
   if (!isArmedByFetchTimer) return NO_EVENT
-  const hasReachedDeadline = fieldOf(trace, armedBy, 'deadline') <= timeOfRow(trace, expiryEvent)
+  const hasReachedDeadline = fieldOf(trace, armedBy, 'deadline') <= timeOf(trace, expiryEvent)
   if (hasReachedDeadline) return NO_EVENT
   for (let event = expiryEvent - 1; event > armedBy; event--) {
     if (receivesEndQuorumEpoch(trace, event) && subjectOf(trace, event) === subjectOf(trace, expiryEvent)) return event

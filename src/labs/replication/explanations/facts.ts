@@ -2,7 +2,7 @@
 
 import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { causeOf, fieldOf, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, fieldOf, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ReplicationBehavior } from '../../../simulation/replication/input/behavior.ts'
 import { effectiveBehavior, type PartitionConfig } from '../../../simulation/replication/input/world.ts'
@@ -17,8 +17,8 @@ export const UNCLEAN = 'unclean.leader.election.enable'
 /** An acknowledged record that a new leader lacks. */
 type Loss = {
   readonly id: number
-  readonly ackedRow: number
-  readonly electionRow: number
+  readonly ackedEvent: EventIndex
+  readonly electionEvent: EventIndex
   /** The letter of the new leader. */
   readonly leader: string
   readonly isUnclean: boolean
@@ -35,8 +35,8 @@ export type PartitionFacts = PartitionOutcomes & {
   readonly choosesElection: boolean
   /** The first lost record. */
   readonly loss: Loss | undefined
-  /** The row from which writes are blocked: for good, or else until a broker is back. */
-  readonly blockedRow: number | undefined
+  /** The event from which writes are blocked: for good, or else until a broker is back. */
+  readonly blockedEvent: EventIndex | undefined
 }
 
 export type PartitionEntry = ExplanationEntry<PartitionFacts>
@@ -46,7 +46,7 @@ export function partitionFactsOf(trace: Trace, scenario: Scenario, measure: stri
   const [variant] = scenario.variants
   const spec = partitionSpecOf(variant, replicationOf(scenario) ?? { order: 'ABC' })
   const outcomes = partitionOutcomes(trace)
-  const firstBlockedRow = outcomes.blockedIntervals.at(0)?.from
+  const firstBlockedEvent = outcomes.blockedIntervals.at(0)?.from
   return {
     ...outcomes,
     trace,
@@ -54,21 +54,21 @@ export function partitionFactsOf(trace: Trace, scenario: Scenario, measure: stri
     behavior: effectiveBehavior(spec),
     choosesElection: variant.config.topic?.[UNCLEAN] !== undefined,
     loss: findFirstLoss(trace),
-    blockedRow: measure === 'paused' ? firstBlockedRow : (outcomes.blocked ?? firstBlockedRow),
+    blockedEvent: measure === 'paused' ? firstBlockedEvent : (outcomes.blocked ?? firstBlockedEvent),
   }
 }
 
 function findFirstLoss(trace: Trace): Loss | undefined {
   const record = lostRecords(trace).at(0)
   if (!record) return undefined
-  const electionRow = causeOf(trace, record.lost)
-  const removalRow = findRecordRemoval(trace, record.lost, [record.id])
+  const electionEvent = causeOf(trace, record.lost)
+  const removalEvent = findRecordRemoval(trace, record.lost, [record.id])
   return {
     id: record.id,
-    ackedRow: record.acked,
-    electionRow,
+    ackedEvent: record.acked,
+    electionEvent,
     leader: letterOf(fieldOf(trace, record.lost, 'leader')),
-    isUnclean: isUncleanElection(trace, electionRow),
-    removedBy: removalRow < 0 ? undefined : ruleOf(trace, removalRow).id,
+    isUnclean: isUncleanElection(trace, electionEvent),
+    removedBy: removalEvent < 0 ? undefined : ruleOf(trace, removalEvent).id,
   }
 }

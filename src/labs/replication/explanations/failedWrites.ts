@@ -4,7 +4,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { fieldOf, restFieldsOf, ruleOf } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
-import { brokersDownAt, lastRowOfKind, restartedWithoutFetching } from '../results/history.ts'
+import { brokersDownAt, lastEventOfKind, restartedWithoutFetching } from '../results/history.ts'
 import type { RecordOutcome } from '../results/recordOutcomes.ts'
 import { isrBefore } from '../trace/isr.ts'
 import { MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
@@ -13,10 +13,10 @@ const describeImpossibleMinIsr = (minIsr: number): string =>
   `min.insync.replicas=${minIsr} asks for more than the ${REPLICAS} replicas that the partition has, so the leader can never accept a write with acks=all.`
 
 export const leaderRejectsWrite: PartitionEntry = ({ trace, config, refused }) => {
-  const row = refused.at(0)
-  if (row === undefined) return undefined
-  if (fieldOf(trace, row, 'minIsr') > REPLICAS) return { text: describeImpossibleMinIsr(config[MIN_ISR]) }
-  const isr = formatCount(restFieldsOf(trace, row).length, 'replica')
+  const event = refused.at(0)
+  if (event === undefined) return undefined
+  if (fieldOf(trace, event, 'minIsr') > REPLICAS) return { text: describeImpossibleMinIsr(config[MIN_ISR]) }
+  const isr = formatCount(restFieldsOf(trace, event).length, 'replica')
   return {
     text: `The set of in-sync replicas (ISR) has only ${isr}, fewer than min.insync.replicas=${config[MIN_ISR]}. So the leader rejects the write, and the producer knows that the record is not stored.`,
   }
@@ -35,14 +35,14 @@ export const writeFindsNoLeader: PartitionEntry = ({ leaderless }) => {
   return { text: 'Only the leader accepts writes, and no leader is running when the producer wants to send a record.' }
 }
 
-export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedRow: row }) => {
-  if (row === undefined || fieldOf(trace, row, 'led') !== 1) return undefined
-  const remaining = formatCount(restFieldsOf(trace, row).length, 'replica')
+export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
+  if (event === undefined || fieldOf(trace, event, 'led') !== 1) return undefined
+  const remaining = formatCount(restFieldsOf(trace, event).length, 'replica')
   if (config.acks >= 0)
     return {
       text: `With acks=${config.acks}, a write needs ${config.acks} in-sync replicas. The partition has only ${remaining} running, so writes cannot succeed.`,
     }
-  const needed = fieldOf(trace, row, 'minIsr')
+  const needed = fieldOf(trace, event, 'minIsr')
   if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed) }
   if (needed < config[MIN_ISR])
     return {
@@ -53,22 +53,22 @@ export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedRow
   }
 }
 
-export const allBrokersAreDown: PartitionEntry = ({ trace, blockedRow: row }) => {
-  if (row === undefined || brokersDownAt(trace, row) < REPLICAS) return undefined
+export const allBrokersAreDown: PartitionEntry = ({ trace, blockedEvent: event }) => {
+  if (event === undefined || brokersDownAt(trace, event) < REPLICAS) return undefined
   return { text: 'All three brokers are down, so the partition has no leader that could accept a write.' }
 }
 
-export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blockedRow: row }) => {
-  if (row === undefined || fieldOf(trace, row, 'led') === 1 || config[UNCLEAN]) return undefined
-  const broker = restartedWithoutFetching(trace, row)
+export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
+  if (event === undefined || fieldOf(trace, event, 'led') === 1 || config[UNCLEAN]) return undefined
+  const broker = restartedWithoutFetching(trace, event)
   if (broker === undefined) return undefined
   return {
     text: `${broker} has restarted, but it must fetch from a leader before it is in sync again. No in-sync replica is running and unclean election is off, so writes are blocked.`,
   }
 }
 
-export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedRow: row }) => {
-  if (row === undefined || fieldOf(trace, row, 'led') === 1) return undefined
+export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
+  if (event === undefined || fieldOf(trace, event, 'led') === 1) return undefined
   if (config[UNCLEAN])
     return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
   return {
@@ -84,7 +84,7 @@ export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
   const { trace, config, behavior } = facts
   const record = findUnanswered(facts)
   if (!record || config.acks >= 0 || !behavior.watermarkNeedsMinIsr) return undefined
-  const isrSize = isrBefore(trace, record.unknown ?? trace.rows).length
+  const isrSize = isrBefore(trace, record.unknown ?? trace.eventCount).length
   if (isrSize >= Math.min(config[MIN_ISR], REPLICAS)) return undefined
   return {
     text: `The number of in-sync replicas (ISR) falls below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
@@ -113,8 +113,8 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
   }
 }
 
-export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedRow: row }) => {
-  if (row === undefined || lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) < 0) return undefined
+export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedEvent: event }) => {
+  if (event === undefined || lastEventOfKind(trace, kind.TOO_FAR_BEHIND, event) < 0) return undefined
   return {
     text: 'A follower leaves the ISR because it lags by too many records. After that, none of the running replicas can be elected, so writes are blocked.',
   }

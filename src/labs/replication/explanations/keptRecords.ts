@@ -1,9 +1,9 @@
 // Explains why writes are accepted, and why no acknowledged record is lost.
 
-import { restFieldsOf, rowsOfKind, subjectAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, restFieldsOf, subjectAt } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
-import { isUncleanElection, lastRowOfKind, lastRowOfRule } from '../results/history.ts'
+import { isUncleanElection, lastEventOfKind, lastEventOfRule } from '../results/history.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { isrBefore } from '../trace/isr.ts'
 import { MIN_ISR, type PartitionEntry, type PartitionFacts } from './facts.ts'
@@ -14,8 +14,8 @@ export const noRecordIsSent: PartitionEntry = ({ records, refused, leaderless })
 }
 
 export const leaderAcceptsWriteAlone: PartitionEntry = ({ trace, config }) => {
-  const isAlone = (row: number): boolean => isrBefore(trace, row).length === 1
-  if (config.acks >= 0 || !rowsOfKind(trace, kind.RECORD_APPENDED).some(isAlone)) return undefined
+  const isAlone = (event: EventIndex): boolean => isrBefore(trace, event).length === 1
+  if (config.acks >= 0 || !eventsOfKind(trace, kind.RECORD_APPENDED).some(isAlone)) return undefined
   return {
     text: 'The leader is the only in-sync replica, and this variant does not ask for more. So the leader accepts the write, although no other broker has the record.',
   }
@@ -40,41 +40,41 @@ export const WATERMARK_NEEDS_MIN_ISR =
   'Since KAFKA-15583, the leader does not commit records while the ISR is smaller than min.insync.replicas.'
 
 export const writeWaitsInsteadOfFailing: PartitionEntry = ({ trace, config }) => {
-  if (config.acks >= 0 || lastRowOfRule(trace, 'watermark-frozen') < 0) return undefined
+  if (config.acks >= 0 || lastEventOfRule(trace, 'watermark-frozen') < 0) return undefined
   return { text: `${WATERMARK_NEEDS_MIN_ISR} So a write that is already in the log waits, instead of failing.` }
 }
 
 export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
-  const row = lastRowOfRule(trace, 'elected-eligible')
-  if (row < 0) return undefined
-  const leader = subjectAt(trace, row).name
+  const event = lastEventOfRule(trace, 'elected-eligible')
+  if (event < 0) return undefined
+  const leader = subjectAt(trace, event).name
   return {
     text: `${leader} has every committed record when it leaves the ISR, and the ISR is then too small to commit more. So ${leader} is safe to elect (an eligible leader replica, ELR), and becomes the leader.`,
   }
 }
 
 export const followerMustReachEpoch: PartitionEntry = ({ trace }) => {
-  const row = lastRowOfRule(trace, 'stays-out-of-epoch')
-  if (row < 0) return undefined
+  const event = lastEventOfRule(trace, 'stays-out-of-epoch')
+  if (event < 0) return undefined
   return {
-    text: `Since KAFKA-7128, a follower joins the ISR only when it has all records that the leader had at its election. So ${subjectAt(trace, row).name} stays out while it may lack acknowledged records.`,
+    text: `Since KAFKA-7128, a follower joins the ISR only when it has all records that the leader had at its election. So ${subjectAt(trace, event).name} stays out while it may lack acknowledged records.`,
   }
 }
 
 const followerMustReachWatermark: PartitionEntry = ({ trace }) => {
-  const row = lastRowOfRule(trace, 'stays-out')
-  if (row < 0) return undefined
+  const event = lastEventOfRule(trace, 'stays-out')
+  if (event < 0) return undefined
   return {
-    text: `A follower joins the ISR only when it has all committed records, however small its lag is. So ${subjectAt(trace, row).name} stays out while it lacks committed records.`,
+    text: `A follower joins the ISR only when it has all committed records, however small its lag is. So ${subjectAt(trace, event).name} stays out while it lacks committed records.`,
   }
 }
 
 /** A follower that stays out of the ISR matters only if the controller later looks for a leader. */
 export const electionSkipsLaggingFollower: PartitionEntry = (facts) => {
   const { trace } = facts
-  const staysOutRow = lastRowOfKind(trace, kind.STAYS_OUT)
-  const electionRow = Math.max(lastRowOfKind(trace, kind.ELECTED), lastRowOfKind(trace, kind.OFFLINE))
-  if (staysOutRow < 0 || electionRow < staysOutRow) return undefined
+  const staysOutEvent = lastEventOfKind(trace, kind.STAYS_OUT)
+  const electionEvent = Math.max(lastEventOfKind(trace, kind.ELECTED), lastEventOfKind(trace, kind.OFFLINE))
+  if (staysOutEvent < 0 || electionEvent < staysOutEvent) return undefined
   return followerMustReachEpoch(facts) ?? followerMustReachWatermark(facts)
 }
 
@@ -92,23 +92,23 @@ export const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {
 /** Truncation matters only if a replica follows one new leader, and is elected afterward. */
 export const recordSurvivesSeveralElections: PartitionEntry = (facts) => {
   const { trace, config } = facts
-  const firstAckedRow = ackedRecords(trace).at(0)?.acked ?? trace.rows
-  const elections = rowsOfKind(trace, kind.ELECTED).filter((row) => row > firstAckedRow)
-  const hasSeveralLeaders = new Set(elections.map((row) => subjectAt(trace, row).name)).size > 1
+  const firstAckedEvent = ackedRecords(trace).at(0)?.acked ?? trace.eventCount
+  const elections = eventsOfKind(trace, kind.ELECTED).filter((event) => event > firstAckedEvent)
+  const hasSeveralLeaders = new Set(elections.map((event) => subjectAt(trace, event).name)).size > 1
   if (config.acks >= 0 || !hasSeveralLeaders || !hasLeaderWithAllRecords(facts)) return undefined
   return followersTruncateByEpoch(facts)
 }
 
 export const leaderNeverChanges: PartitionEntry = ({ trace }) => {
-  if (lastRowOfKind(trace, kind.ELECTED) >= 0) return undefined
+  if (lastEventOfKind(trace, kind.ELECTED) >= 0) return undefined
   return {
     text: 'A record is lost only when a replica that does not have it becomes the leader. No new leader is elected in these steps.',
   }
 }
 
 export const recordsComeAfterElection: PartitionEntry = ({ trace }) => {
-  const firstAckedRow = ackedRecords(trace).at(0)?.acked
-  if (firstAckedRow === undefined || firstAckedRow < lastRowOfKind(trace, kind.ELECTED)) return undefined
+  const firstAckedEvent = ackedRecords(trace).at(0)?.acked
+  if (firstAckedEvent === undefined || firstAckedEvent < lastEventOfKind(trace, kind.ELECTED)) return undefined
   return {
     text: 'The leader changes before any write has succeeded, so the election cannot lose an acknowledged record.',
   }
@@ -116,23 +116,23 @@ export const recordsComeAfterElection: PartitionEntry = ({ trace }) => {
 
 /** Returns whether the last elected leader has each record that was acknowledged before its election. */
 function hasLeaderWithAllRecords({ trace }: PartitionFacts): boolean {
-  const row = lastRowOfKind(trace, kind.ELECTED)
-  if (row < 0) return false
-  const log = restFieldsOf(trace, row)
-  return ackedRecords(trace).every(({ id, acked = 0 }) => acked > row || log.includes(id))
+  const event = lastEventOfKind(trace, kind.ELECTED)
+  if (event < 0) return false
+  const log = restFieldsOf(trace, event)
+  return ackedRecords(trace).every(({ id, acked = 0 }) => acked > event || log.includes(id))
 }
 
 /** Returns whether the settings would have allowed the last election to lose a record. */
 export function isLastElectionRisky({ trace, config }: PartitionFacts): boolean {
-  const row = lastRowOfKind(trace, kind.ELECTED)
+  const event = lastEventOfKind(trace, kind.ELECTED)
   const waitsForAll = config.acks < 0 || config.acks >= REPLICAS
-  return row >= 0 && (!waitsForAll || isUncleanElection(trace, row))
+  return event >= 0 && (!waitsForAll || isUncleanElection(trace, event))
 }
 
 export const newLeaderHasRecords: PartitionEntry = (facts) => {
   const { trace } = facts
   if (!hasLeaderWithAllRecords(facts)) return undefined
-  const leader = subjectAt(trace, lastRowOfKind(trace, kind.ELECTED)).name
+  const leader = subjectAt(trace, lastEventOfKind(trace, kind.ELECTED)).name
   if (isLastElectionRisky(facts))
     return {
       text: `The settings would allow a loss, and only the order of the steps prevents it. The new leader ${leader} happens to have every acknowledged record.`,
@@ -144,9 +144,9 @@ export const newLeaderHasRecords: PartitionEntry = (facts) => {
 
 export const newLeaderIsDown: PartitionEntry = (facts) => {
   const { trace } = facts
-  const row = lastRowOfKind(trace, kind.ELECTED)
-  if (row < 0 || hasLeaderWithAllRecords(facts)) return undefined
+  const event = lastEventOfKind(trace, kind.ELECTED)
+  if (event < 0 || hasLeaderWithAllRecords(facts)) return undefined
   return {
-    text: `The new leader ${subjectAt(trace, row).name} lacks an acknowledged record, but is itself down. The record counts as lost only when a running leader lacks it.`,
+    text: `The new leader ${subjectAt(trace, event).name} lacks an acknowledged record, but is itself down. The record counts as lost only when a running leader lacks it.`,
   }
 }

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { causeOf, fieldOf, rowsOfKind, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, eventsOfKind, fieldOf, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { effectiveRule, isUncleanElection, wasFetchedBefore } from '../results/history.ts'
@@ -10,17 +10,17 @@ import { isrBefore } from '../trace/isr.ts'
 import type { PartitionEntry, PartitionFacts } from './facts.ts'
 
 export const noLeaderReceivesRecord: PartitionEntry = ({ trace }) => {
-  const row = rowsOfKind(trace, kind.SENT_TO_NOBODY).at(0)
-  if (row === undefined) return undefined
+  const event = eventsOfKind(trace, kind.SENT_TO_NOBODY).at(0)
+  if (event === undefined) return undefined
   return {
-    text: `With acks=0, the producer does not wait for a response. So it does not notice that no leader is running when it sends m${fieldOf(trace, row, 'record')}.`,
+    text: `With acks=0, the producer does not wait for a response. So it does not notice that no leader is running when it sends m${fieldOf(trace, event, 'record')}.`,
   }
 }
 
 export const lastInSyncReplicaLosesRecord: PartitionEntry = ({ trace, loss }) => {
   if (loss?.removedBy !== 'log-lost' || loss.isUnclean) return undefined
-  const { id, leader, electionRow } = loss
-  const isr = isrBefore(trace, electionRow)
+  const { id, leader, electionEvent } = loss
+  const isr = isrBefore(trace, electionEvent)
   if (isr.length !== 1 || letterOf(isr[0]) !== leader) return undefined
   return {
     text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. ${leader} is the last in-sync replica, so the controller still elects it when it is back.`,
@@ -29,7 +29,7 @@ export const lastInSyncReplicaLosesRecord: PartitionEntry = ({ trace, loss }) =>
 
 export const lastKnownLeaderLosesRecord: PartitionEntry = ({ trace, loss }) => {
   if (loss?.removedBy !== 'log-lost') return undefined
-  if (effectiveRule(trace, loss.electionRow).id !== 'elected-last-known') return undefined
+  if (effectiveRule(trace, loss.electionEvent).id !== 'elected-last-known') return undefined
   const { id, leader } = loss
   return {
     text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. Neither an in-sync replica nor another safe (eligible) replica is left, so the controller elects its last known leader, ${leader}.`,
@@ -87,7 +87,7 @@ export const leaderWaitsForSomeReplicas: PartitionEntry = ({ config, loss }) => 
 /** Returns whether `acks=all` has acknowledged the lost record while only the leader had it. */
 function isConfirmedAlone({ trace, config, loss }: PartitionFacts): boolean {
   if (!loss || config.acks >= 0) return false
-  return isrBefore(trace, loss.ackedRow).length === 1 && !wasFetchedBefore(trace, loss.id, loss.ackedRow)
+  return isrBefore(trace, loss.ackedEvent).length === 1 && !wasFetchedBefore(trace, loss.id, loss.ackedEvent)
 }
 
 export const leaderConfirmsAlone: PartitionEntry = (facts) => {
@@ -111,10 +111,13 @@ export const uncleanElectionLosesRecord: PartitionEntry = ({ loss }) => {
 
 export const followerJoinsTooEarly: PartitionEntry = ({ trace, config, loss }) => {
   if (!loss || loss.isUnclean || config.acks >= 0) return undefined
-  const { id, leader, ackedRow, electionRow } = loss
-  const joinsWithoutRecord = (row: number): boolean =>
-    ackedRow < row && row < electionRow && ruleOf(trace, row).id === 'joins' && subjectAt(trace, row).name === leader
-  if (loss.removedBy !== undefined || !rowsOfKind(trace, kind.IN_SYNC).some(joinsWithoutRecord)) return undefined
+  const { id, leader, ackedEvent, electionEvent } = loss
+  const joinsWithoutRecord = (event: EventIndex): boolean =>
+    ackedEvent < event &&
+    event < electionEvent &&
+    ruleOf(trace, event).id === 'joins' &&
+    subjectAt(trace, event).name === leader
+  if (loss.removedBy !== undefined || !eventsOfKind(trace, kind.IN_SYNC).some(joinsWithoutRecord)) return undefined
   return {
     text: `Before KAFKA-7128, a follower only needs the records that the leader knows to be committed, and a new leader may not know them all. So ${leader} joins the ISR without m${id}, and is then elected.`,
   }
@@ -122,7 +125,7 @@ export const followerJoinsTooEarly: PartitionEntry = ({ trace, config, loss }) =
 
 export const smallIsrConfirmsRecord: PartitionEntry = ({ trace, loss }) => {
   if (!loss) return undefined
-  const isrSize = isrBefore(trace, loss.ackedRow).length
+  const isrSize = isrBefore(trace, loss.ackedEvent).length
   if (isrSize >= REPLICAS) return undefined
   const { id, leader } = loss
   return {

@@ -3,14 +3,14 @@
 import type { Statement } from '../../../analysis/results/analysis.ts'
 import { findExplanation } from '../../../analysis/results/explanations/table.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
-import { causeOf, fieldOf } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, fieldOf } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { MIN_ISR, type PartitionEntry, type PartitionFacts, partitionFactsOf, UNCLEAN } from '../explanations/facts.ts'
 import * as failed from '../explanations/failedWrites.ts'
 import * as kept from '../explanations/keptRecords.ts'
 import * as lost from '../explanations/losses.ts'
 import type { PartitionMeasure } from '../measures.ts'
-import { isUncleanElection, lastRowOfKind } from '../results/history.ts'
+import { isUncleanElection, lastEventOfKind } from '../results/history.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { listCountedEvents } from './readings.ts'
 
@@ -19,8 +19,8 @@ const LAG_MAX = 'replica.lag.max.messages'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const facts = partitionFactsOf(trace, scenario, measure)
-  const [row] = listCountedEvents(trace)[measure as PartitionMeasure]
-  const own = row === undefined ? [] : [...aboutProblem(measure as PartitionMeasure, facts, row)]
+  const [event] = listCountedEvents(trace)[measure as PartitionMeasure]
+  const own = event === undefined ? [] : [...aboutProblem(measure as PartitionMeasure, facts, event)]
   // The first statement also says what happens if no setting is its cause.
   return [
     ...own,
@@ -38,18 +38,18 @@ function fromEntries(facts: PartitionFacts, suspects: readonly string[], ...entr
   return explanation ? [{ suspects, text: [explanation.text] }] : []
 }
 
-function* aboutProblem(measure: PartitionMeasure, facts: PartitionFacts, row: number): Generator<Statement> {
+function* aboutProblem(measure: PartitionMeasure, facts: PartitionFacts, event: EventIndex): Generator<Statement> {
   const { trace } = facts
   switch (measure) {
     case 'lost':
       return yield* aboutLoss(facts)
     case 'blocked':
     case 'paused':
-      return yield* aboutBlockedWrites(facts, row)
+      return yield* aboutBlockedWrites(facts, event)
     case 'visible':
       yield* fromEntries(
         facts,
-        isUncleanElection(trace, causeOf(trace, row)) ? [UNCLEAN] : [],
+        isUncleanElection(trace, causeOf(trace, event)) ? [UNCLEAN] : [],
         lost.readableRecordIsLost,
       )
       // Such a record is usually lost for the same reason as an acknowledged one.
@@ -96,14 +96,14 @@ function* aboutLoss(facts: PartitionFacts): Generator<Statement> {
   yield* fromEntries(facts, ['acks'], lost.producerDoesNotWait, lost.leaderDoesNotWait, lost.leaderWaitsForSomeReplicas)
   if (!loss.isUnclean && loss.removedBy === undefined)
     yield* fromEntries(facts, ['join'], lost.followerJoinsTooEarly, lost.newLeaderLacksRecord)
-  if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, loss.ackedRow) >= 0)
+  if (lastEventOfKind(trace, kind.TOO_FAR_BEHIND, loss.ackedEvent) >= 0)
     yield* fromEntries(facts, [LAG_MAX, 'lagMaxMessages'], lost.smallIsrConfirmsRecord, lost.newLeaderLacksRecord)
   yield* fromEntries(facts, [MIN_ISR], lost.leaderConfirmsAlone, lost.smallIsrConfirmsRecord)
 }
 
-function* aboutBlockedWrites(facts: PartitionFacts, row: number): Generator<Statement> {
+function* aboutBlockedWrites(facts: PartitionFacts, event: EventIndex): Generator<Statement> {
   const { trace, config } = facts
-  if (fieldOf(trace, row, 'led') === 1)
+  if (fieldOf(trace, event, 'led') === 1)
     return yield* fromEntries(facts, [config.acks < 0 ? MIN_ISR : 'acks', 'acks'], failed.tooFewReplicasRemain)
   if (config[UNCLEAN]) yield* fromEntries(facts, [], failed.allBrokersAreDown, failed.partitionWaitsForInSyncReplica)
   else {

@@ -78,10 +78,13 @@ function SkippedSteps() {
   const more = all.length - MAX_LISTED
   return (
     <div role="status">
-      {all.slice(0, MAX_LISTED).map(({ description, row, variants }) => (
+      {all.slice(0, MAX_LISTED).map(({ description, event, variants }) => (
         <p key={description} className="quiet kind-help">
           {variants.length < run.variants.length && `In ${formatVariants(run.scenario, variants)}: `}
-          <RichTextView richText={[linkedText(description, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
+          <RichTextView
+            richText={[linkedText(description, event)]}
+            onEvent={() => selectEvent(variants[0] ?? 0, event)}
+          />
         </p>
       ))}
       {more > 0 && <p className="quiet kind-help">The Events tab lists {formatCount(more, 'more skipped step')}.</p>}

@@ -2,7 +2,7 @@
 
 import { appState, useAppState } from '../../../app/state/state.ts'
 import { seek } from '../../../app/state/view/view.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { timeOf } from '../../../base/core/trace/trace.ts'
 import { STEP_MS, stepOfInstant } from '../../../simulation/replication/input/world.ts'
 
 /** The step to move the cursor to when the next run arrives. */
@@ -31,7 +31,7 @@ function syncSelectionWithCursor(): void {
   const { run } = appState()
   const { selected, playhead } = appState().view.chosen
   const trace = selected && run?.traces[selected.variant]
-  if (playhead === undefined || (trace && stepOfInstant(timeOfRow(trace, selected.row)) === stepOfInstant(playhead)))
+  if (playhead === undefined || (trace && stepOfInstant(timeOf(trace, selected.event)) === stepOfInstant(playhead)))
     return
   seek(playhead)
 }

@@ -13,12 +13,12 @@ import {
   kindOf,
   NO_EVENT,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../../simulation/replication/trace/rules.ts'
 import { effectiveRule, findRecordRemoval, isRemoval, isUncleanElection } from './history.ts'
-import { describeRow } from './sentences.ts'
+import { describeEvent } from './sentences.ts'
 
 const MAX_CAUSES = 40
 
@@ -90,10 +90,10 @@ function isStepRepeatedByEffect(trace: Trace, event: EventIndex): boolean {
 /** Returns one entry of the list of causes. `source` says where its rule comes from, and `owner` who decides it. */
 function describeCause(trace: Trace, event: EventIndex): CauseLink {
   const rule = effectiveRule(trace, event)
-  const [description, details] = describeRow(trace, event)
+  const [description, details] = describeEvent(trace, event)
   return {
-    row: event,
-    at: timeOfRow(trace, event),
+    event: event,
+    at: timeOf(trace, event),
     description: [description],
     ...(details && { details: [details] }),
     source: partitionRuleText(rule).source || 'the schedule',

@@ -1,27 +1,35 @@
 // Looks up the earlier events that explain an election or a loss.
 
 import { type Rule, rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectAt,
+  type Trace,
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { type PartitionRuleId, partitionRuleNumber } from '../../../simulation/replication/trace/rules.ts'
 
-/** The last matching row before `until`, or -1. */
-function lastRow(trace: Trace, matches: (row: number) => boolean, until = trace.rows): number {
-  for (let row = until - 1; row >= 0; row--) if (matches(row)) return row
+/** The last matching event before `until`, or -1. */
+function lastEvent(trace: Trace, matches: (event: EventIndex) => boolean, until = trace.eventCount): EventIndex {
+  for (let event = until - 1; event >= 0; event--) if (matches(event)) return event
   return -1
 }
 
-export const lastRowOfKind = (trace: Trace, what: number, until?: number): number =>
-  lastRow(trace, (row) => kindOf(trace, row) === what, until)
+export const lastEventOfKind = (trace: Trace, what: number, until?: number): number =>
+  lastEvent(trace, (event) => kindOf(trace, event) === what, until)
 
-export const lastRowOfRule = (trace: Trace, rule: PartitionRuleId): number =>
+export const lastEventOfRule = (trace: Trace, rule: PartitionRuleId): EventIndex =>
   // The ISR change after an election has the same rule.
-  lastRow(trace, (row) => ruleOf(trace, row).id === rule && kindOf(trace, row) !== kind.IN_SYNC)
+  lastEvent(trace, (event) => ruleOf(trace, event).id === rule && kindOf(trace, event) !== kind.IN_SYNC)
 
-const brokerAt = (trace: Trace, row: number): number | undefined => subjectAt(trace, row).host
+const brokerAt = (trace: Trace, event: EventIndex): number | undefined => subjectAt(trace, event).host
 
-export const isRemoval = (trace: Trace, row: number): boolean =>
-  row >= 0 && [kind.LOG_CUT, kind.LOG_LOST].includes(kindOf(trace, row))
+export const isRemoval = (trace: Trace, event: EventIndex): boolean =>
+  event >= 0 && [kind.LOG_CUT, kind.LOG_LOST].includes(kindOf(trace, event))
 
 /**
  * The truncation or crash that removed a lost record from the new leader's log, or -1 if the leader never had one.
@@ -33,12 +41,12 @@ export function findRecordRemoval(
   ids: readonly number[] = restFieldsOf(trace, loss),
 ): number {
   const leader = fieldOf(trace, loss, 'leader')
-  return lastRow(
+  return lastEvent(
     trace,
-    (row) =>
-      isRemoval(trace, row) &&
-      brokerAt(trace, row) === leader &&
-      restFieldsOf(trace, row).some((id) => ids.includes(id)),
+    (event) =>
+      isRemoval(trace, event) &&
+      brokerAt(trace, event) === leader &&
+      restFieldsOf(trace, event).some((id) => ids.includes(id)),
     loss,
   )
 }
@@ -47,40 +55,43 @@ export function findRecordRemoval(
  * The rule that explains an event. The trace has `elected-last-known` whenever the last known leader is elected, but
  * that is an unclean election if the ELR still has a member.
  */
-export function effectiveRule(trace: Trace, row: number): Rule {
-  const rule = ruleOf(trace, row)
+export function effectiveRule(trace: Trace, event: EventIndex): Rule {
+  const rule = ruleOf(trace, event)
   if (rule.id !== 'elected-last-known') return rule
   // Only a restart starts this election, and the restarted broker leaves the ELR first.
-  const restarted = brokerAt(trace, lastRowOfKind(trace, kind.RESTARTED, row))
-  const elr = restFieldsOf(trace, lastRowOfKind(trace, kind.ELIGIBLE, row))
+  const restarted = brokerAt(trace, lastEventOfKind(trace, kind.RESTARTED, event))
+  const elr = restFieldsOf(trace, lastEventOfKind(trace, kind.ELIGIBLE, event))
   return elr.some((broker) => broker !== restarted) ? rules[partitionRuleNumber('elected-uncleanly')] : rule
 }
 
-export const isUncleanElection = (trace: Trace, row: number): boolean =>
-  ['elected-uncleanly', 'elected-whoever-lives'].includes(effectiveRule(trace, row).id)
+export const isUncleanElection = (trace: Trace, event: EventIndex): boolean =>
+  ['elected-uncleanly', 'elected-whoever-lives'].includes(effectiveRule(trace, event).id)
 
-/** Returns whether a follower has received the record before the row `until`. */
+/** Returns whether a follower has received the record before the event `until`. */
 export const wasFetchedBefore = (trace: Trace, id: number, until: number): boolean =>
-  lastRow(trace, (row) => kindOf(trace, row) === kind.REPLICA_FETCH && restFieldsOf(trace, row).includes(id), until) >=
-  0
+  lastEvent(
+    trace,
+    (event) => kindOf(trace, event) === kind.REPLICA_FETCH && restFieldsOf(trace, event).includes(id),
+    until,
+  ) >= 0
 
-/** Returns how many brokers are down just before the row `until`. */
+/** Returns how many brokers are down just before the event `until`. */
 export function brokersDownAt(trace: Trace, until: number): number {
   let down = 0
-  for (let row = 0; row < until; row++) {
-    if (kindOf(trace, row) === kind.CRASHED) down++
-    if (kindOf(trace, row) === kind.RESTARTED) down--
+  for (let event = 0; event < until; event++) {
+    if (kindOf(trace, event) === kind.CRASHED) down++
+    if (kindOf(trace, event) === kind.RESTARTED) down--
   }
   return down
 }
 
-/** Returns the letter of a running broker that has neither fetched nor led since its restart, before the row `until`. */
+/** Returns the letter of a running broker that has neither fetched nor led since its restart, before the event `until`. */
 export function restartedWithoutFetching(trace: Trace, until: number): string | undefined {
   const waiting = new Set<string>()
-  for (let row = 0; row < until; row++) {
-    const { name } = subjectAt(trace, row)
-    if (kindOf(trace, row) === kind.RESTARTED) waiting.add(name)
-    if ([kind.REPLICA_FETCH, kind.ELECTED, kind.CRASHED].includes(kindOf(trace, row))) waiting.delete(name)
+  for (let event = 0; event < until; event++) {
+    const { name } = subjectAt(trace, event)
+    if (kindOf(trace, event) === kind.RESTARTED) waiting.add(name)
+    if ([kind.REPLICA_FETCH, kind.ELECTED, kind.CRASHED].includes(kindOf(trace, event))) waiting.delete(name)
   }
   return [...waiting].at(0)
 }

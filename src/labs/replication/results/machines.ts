@@ -4,13 +4,14 @@ import { addStep, type Diagram, type Machine, type MachineStep } from '../../../
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import {
+  type EventIndex,
+  eventsOfKind,
   hasKind,
   kindOf,
   restFieldsOf,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 
@@ -43,35 +44,35 @@ const lagLabels = new Map([
   [kind.TOO_FAR_BEHIND, 'too far behind'],
 ])
 
-function apply(trace: Trace, row: number, host: number, facts: Facts): void {
-  const what = kindOf(trace, row)
-  const isOwn = subjectAt(trace, row).host === host
+function apply(trace: Trace, event: EventIndex, host: number, facts: Facts): void {
+  const what = kindOf(trace, event)
+  const isOwn = subjectAt(trace, event).host === host
   if (what === kind.ELECTED || what === kind.OFFLINE) facts.leads = isOwn
-  else if (what === kind.IN_SYNC) facts.isInIsr = restFieldsOf(trace, row).includes(host)
-  else if (what === kind.ELIGIBLE) facts.isInElr = restFieldsOf(trace, row).includes(host)
+  else if (what === kind.IN_SYNC) facts.isInIsr = restFieldsOf(trace, event).includes(host)
+  else if (what === kind.ELIGIBLE) facts.isInElr = restFieldsOf(trace, event).includes(host)
   else if (isOwn && (what === kind.CRASHED || what === kind.RESTARTED)) facts.isUp = what === kind.RESTARTED
 }
 
-/** `byStep` has the rows of each step of the schedule. */
+/** `byStep` has the events of each step of the schedule. */
 function stepsOf(trace: Trace, byStep: readonly (readonly number[])[], host: number, diagram: Diagram): MachineStep[] {
   const facts = { isUp: true, leads: host === 0, isInIsr: true, isInElr: false }
-  const steps: MachineStep[] = [{ at: 0, row: -1, state: roleOf(facts)[0], tone: roleOf(facts)[1] }]
-  for (const rows of byStep) {
+  const steps: MachineStep[] = [{ at: 0, event: -1, state: roleOf(facts)[0], tone: roleOf(facts)[1] }]
+  for (const events of byStep) {
     const from = steps[steps.length - 1].state
-    let row = -1
-    for (const each of rows) {
+    let event = -1
+    for (const each of events) {
       const [before] = roleOf(facts)
       apply(trace, each, host, facts)
-      if (roleOf(facts)[0] !== before) row = each
+      if (roleOf(facts)[0] !== before) event = each
     }
     const [state, tone] = roleOf(facts)
     if (state === from) continue
-    const own = rows.filter((each) => subjectAt(trace, each).host === host)
+    const own = events.filter((each) => subjectAt(trace, each).host === host)
     const lag = own.map((each) => lagLabels.get(kindOf(trace, each))).find(Boolean)
-    const isFailure = lag !== undefined || hasKind(trace, row, kind.CRASHED)
+    const isFailure = lag !== undefined || hasKind(trace, event, kind.CRASHED)
     addStep(steps, diagram, {
-      at: timeOfRow(trace, row),
-      row,
+      at: timeOf(trace, event),
+      event,
       state,
       tone,
       label: lag ?? diagram[from][state],
@@ -82,8 +83,8 @@ function stepsOf(trace: Trace, byStep: readonly (readonly number[])[], host: num
 }
 
 export function replicaMachines(trace: Trace): Machine[] {
-  const diagram = diagramOf(rowsOfKind(trace, kind.ELIGIBLE).length > 0)
-  const byStep = [...groupBy([...Array(trace.rows).keys()], (row) => timeOfRow(trace, row)).values()]
+  const diagram = diagramOf(eventsOfKind(trace, kind.ELIGIBLE).length > 0)
+  const byStep = [...groupBy([...Array(trace.eventCount).keys()], (event) => timeOf(trace, event)).values()]
   return trace.subjects.flatMap(({ name, host }, subject) =>
     host === undefined
       ? []

@@ -1,7 +1,7 @@
 // Chooses the most informative event to select when the user moves to a step.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
-import { firstRowFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, firstEventFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../../../simulation/replication/input/world.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { stepAt } from './recordOutcomes.ts'
@@ -28,13 +28,17 @@ const weights = new Map<number, number>([
   [kind.SKIPPED, 0],
 ])
 
-export const weightOf = (trace: Trace, row: number): number => weights.get(kindOf(trace, row)) ?? 1
+export const weightOf = (trace: Trace, event: EventIndex): number => weights.get(kindOf(trace, event)) ?? 1
 
-/** The row with the highest weight in a step, the first one on a tie. Undefined if the run has no such step. */
-function mainRowAt(trace: Trace, step: number): number | undefined {
+/** The event with the highest weight in a step, the first one on a tie. Undefined if the run has no such step. */
+function mainEventAt(trace: Trace, step: number): EventIndex | undefined {
   let best: number | undefined
-  for (let row = firstRowFrom(trace, step * STEP_MS); row < trace.rows && stepAt(trace, row) === step; row++)
-    if (best === undefined || weightOf(trace, row) > weightOf(trace, best)) best = row
+  for (
+    let event = firstEventFrom(trace, step * STEP_MS);
+    event < trace.eventCount && stepAt(trace, event) === step;
+    event++
+  )
+    if (best === undefined || weightOf(trace, event) > weightOf(trace, best)) best = event
   return best
 }
 
@@ -43,13 +47,13 @@ function mainRowAt(trace: Trace, step: number): number | undefined {
  * with the most important event.
  */
 export function mainEventOfStep(traces: readonly Trace[], step: number): EventRef | undefined {
-  const found = traces.map((trace) => mainRowAt(trace, step))
+  const found = traces.map((trace) => mainEventAt(trace, step))
   const weigh = (which: number): number => {
-    const [trace, row] = [traces[which], found[which]]
-    return trace === undefined || row === undefined ? -1 : weightOf(trace, row)
+    const [trace, event] = [traces[which], found[which]]
+    return trace === undefined || event === undefined ? -1 : weightOf(trace, event)
   }
   const most = traces.reduce((best, _, which) => (weigh(which) > weigh(best) ? which : best), 0)
   const chosen = weigh(0) > 0 ? 0 : most
-  const row = found[chosen]
-  return row === undefined ? undefined : { variant: chosen, row }
+  const event = found[chosen]
+  return event === undefined ? undefined : { variant: chosen, event }
 }

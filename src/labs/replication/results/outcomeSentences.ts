@@ -3,7 +3,7 @@
 import { stepName } from '../../../analysis/results/text/names.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { joinRichText, linkedNumber, type TextPiece } from '../../../base/core/text/richText.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, type EventIndex, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../../../simulation/replication/trace/names.ts'
 import { effectiveRule, findRecordRemoval } from './history.ts'
@@ -22,20 +22,23 @@ export type Sentence = TextPiece[]
 
 export const paragraphOf = (sentences: readonly Sentence[]): TextPiece[] => joinRichText(sentences, ' ')
 
-const stepLink = (trace: Trace, row: number): TextPiece => linkedNumber(stepName(stepAt(trace, row)), row)
+const stepLink = (trace: Trace, event: EventIndex): TextPiece => linkedNumber(stepName(stepAt(trace, event)), event)
 
 /** A sentence that ends with the step of an event. */
-const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']
+const atStep = (text: string, trace: Trace, event: EventIndex): Sentence => [`${text} at `, stepLink(trace, event), '.']
 
 /** Groups record ids by one of their events. */
-function groupByRow(records: readonly RecordOutcome[], event: 'acked' | 'lost'): [row: number, ids: number[]][] {
-  const rows = new Set(records.flatMap((record) => record[event] ?? []))
-  return [...rows].map((row) => [row, idsOf(records.filter((record) => record[event] === row))])
+function groupByEvent(
+  records: readonly RecordOutcome[],
+  event: 'acked' | 'lost',
+): [eventIndex: EventIndex, ids: number[]][] {
+  const events = new Set(records.flatMap((record) => record[event] ?? []))
+  return [...events].map((eventIndex) => [eventIndex, idsOf(records.filter((record) => record[event] === eventIndex))])
 }
 
 export const describeAcknowledgments = (trace: Trace): Sentence[] =>
-  groupByRow(ackedRecords(trace), 'acked').map(([row, ids]) =>
-    atStep(`${recordsAre(ids)} ${successWord(trace)}`, trace, row),
+  groupByEvent(ackedRecords(trace), 'acked').map(([event, ids]) =>
+    atStep(`${recordsAre(ids)} ${successWord(trace)}`, trace, event),
   )
 
 /** Which acknowledged records are lost and why, or else which are kept. */
@@ -43,9 +46,9 @@ export function describeAckedRecords(trace: Trace): Sentence[] {
   const [acked, lost] = [ackedRecords(trace), lostRecords(trace)]
   if (acked.length === 0) return [['No record is acknowledged.']]
   if (lost.length === 0) return [[`${recordsAre(idsOf(acked))} not lost.`]]
-  return groupByRow(lost, 'lost').flatMap(([row, ids]) => [
-    atStep(`${recordsAre(ids)} lost`, trace, row),
-    ...describeLossCause(trace, row, ids),
+  return groupByEvent(lost, 'lost').flatMap(([event, ids]) => [
+    atStep(`${recordsAre(ids)} lost`, trace, event),
+    ...describeLossCause(trace, event, ids),
   ])
 }
 
@@ -69,9 +72,11 @@ function describeLossCause(trace: Trace, loss: number, ids: readonly number[]): 
 }
 
 /** `A write is rejected at step 5.`, `2 writes are rejected, the first at step 6.` */
-function describeWrites(trace: Trace, rows: readonly number[], one: string, many: string): Sentence[] {
-  if (rows.length === 0) return []
-  return [atStep(rows.length === 1 ? `A write ${one}` : `${rows.length} writes ${many}, the first`, trace, rows[0])]
+function describeWrites(trace: Trace, events: readonly EventIndex[], one: string, many: string): Sentence[] {
+  if (events.length === 0) return []
+  return [
+    atStep(events.length === 1 ? `A write ${one}` : `${events.length} writes ${many}, the first`, trace, events[0]),
+  ]
 }
 
 function describeBlockedIntervals(trace: Trace): Sentence[] {

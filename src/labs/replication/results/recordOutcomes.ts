@@ -1,7 +1,15 @@
 // Reads from a trace what happened to each record and when, and whether writes were blocked.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  type Trace,
+  timeOf,
+} from '../../../base/core/trace/trace.ts'
 import { STEP_MS, stepOfInstant } from '../../../simulation/replication/input/world.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 
@@ -21,18 +29,18 @@ export type RecordOutcome = {
 
 type MutableOutcome = { -readonly [key in keyof RecordOutcome]: RecordOutcome[key] }
 
-/** The rows between which writes were blocked. `to` is absent if they stay blocked to the end. */
+/** The events between which writes were blocked. `to` is absent if they stay blocked to the end. */
 export type BlockedInterval = { readonly from: number; readonly to?: number }
 
 export type PartitionOutcomes = {
   readonly records: readonly RecordOutcome[]
-  /** The row from which writes stay blocked to the end, or undefined if they do not. */
+  /** The event from which writes stay blocked to the end, or undefined if they do not. */
   readonly blocked: number | undefined
   readonly blockedIntervals: readonly BlockedInterval[]
-  /** The rows of impossible steps. */
+  /** The events of impossible steps. */
   readonly skipped: readonly number[]
   /**
-   * The rows of writes that were rejected for too few in-sync replicas (`refused`) or found no leader (`leaderless`).
+   * The events of writes that were rejected for too few in-sync replicas (`refused`) or found no leader (`leaderless`).
    */
   readonly refused: readonly number[]
   readonly leaderless: readonly number[]
@@ -58,26 +66,26 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
   const refused: number[] = []
   const leaderless: number[] = []
   const blockedIntervals: { from: number; to?: number }[] = []
-  for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= until; row++) {
-    const what = kindOf(trace, row)
+  for (let event = 0; event < trace.eventCount && timeOf(trace, event) <= until; event++) {
+    const what = kindOf(trace, event)
     const mark = fieldByKind.get(what)
-    if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) records[id][mark] ??= row
+    if (mark) for (const id of restFieldsOf(trace, event)) if (records[id]) records[id][mark] ??= event
     if (what === kind.SENT_TO_NOBODY || what === kind.RECORD_APPENDED) {
-      const id = fieldOf(trace, row, 'record')
+      const id = fieldOf(trace, event, 'record')
       records[id] = { id }
     }
-    if (what === kind.SKIPPED) (ruleOf(trace, row).id === 'no-leader-found' ? leaderless : skipped).push(row)
-    if (what === kind.WRITE_REFUSED) refused.push(row)
-    if (what === kind.WRITES_BLOCKED) blockedIntervals.push({ from: row })
-    if (what === kind.WRITES_GO_ON) Object.assign(blockedIntervals.at(-1) ?? {}, { to: row })
-    if (what === kind.LOST_NO_MORE) for (const id of restFieldsOf(trace, row)) clearLoss(records[id])
+    if (what === kind.SKIPPED) (ruleOf(trace, event).id === 'no-leader-found' ? leaderless : skipped).push(event)
+    if (what === kind.WRITE_REFUSED) refused.push(event)
+    if (what === kind.WRITES_BLOCKED) blockedIntervals.push({ from: event })
+    if (what === kind.WRITES_GO_ON) Object.assign(blockedIntervals.at(-1) ?? {}, { to: event })
+    if (what === kind.LOST_NO_MORE) for (const id of restFieldsOf(trace, event)) clearLoss(records[id])
   }
   const last = blockedIntervals.at(-1)
   const blocked = last?.to === undefined ? last?.from : undefined
   return { records, blocked, blockedIntervals, skipped, refused, leaderless }
 }
 
-/** Whether a record was sent with acks=0. It then has an `acked` row, although no broker acknowledged it. */
+/** Whether a record was sent with acks=0. It then has an `acked` event, although no broker acknowledged it. */
 const isFireAndForget = (trace: Trace, { acked }: RecordOutcome): boolean =>
   acked !== undefined && ruleOf(trace, acked).id === 'sent-blindly'
 
@@ -87,8 +95,8 @@ function clearLoss(record: MutableOutcome | undefined): void {
   delete record?.unseen
 }
 
-/** The step of a row, counted from 1. Rows before the first step have step 0. */
-export const stepAt = (trace: Trace, row: number): number => stepOfInstant(timeOfRow(trace, row))
+/** The step of an event, counted from 1. Events before the first step have step 0. */
+export const stepAt = (trace: Trace, event: EventIndex): number => stepOfInstant(timeOf(trace, event))
 
 /** A record that was acknowledged and is lost. */
 type LostRecord = RecordOutcome & { readonly acked: number; readonly lost: number }

@@ -36,7 +36,7 @@ export function partitionResult(scenario: Scenario, variant: number, trace: Trac
     headline: lost.length,
     unit: `of ${acked.length} ${successWord(trace)}`,
     of: 'lost',
-    row: lost[0]?.lost ?? acked.at(-1)?.acked ?? blocked ?? -1,
+    event: lost[0]?.lost ?? acked.at(-1)?.acked ?? blocked ?? -1,
     ...(lost.length === 0 && headlineOverride(trace, acked, blocked)),
     facts: [
       paragraphOf([...describeAcknowledgments(trace), ...describeAckedRecords(trace)]),
@@ -55,7 +55,7 @@ function headlineOverride(
   trace: Trace,
   acked: readonly RecordOutcome[],
   blocked: number | undefined,
-): Pick<VariantResult, 'word' | 'of' | 'row'> | undefined {
-  if (blocked !== undefined) return { word: 'blocked', of: `from ${stepName(stepAt(trace, blocked))}`, row: blocked }
-  return acked.length === 0 ? { word: '0', of: 'acknowledged', row: -1 } : undefined
+): Pick<VariantResult, 'word' | 'of' | 'event'> | undefined {
+  if (blocked !== undefined) return { word: 'blocked', of: `from ${stepName(stepAt(trace, blocked))}`, event: blocked }
+  return acked.length === 0 ? { word: '0', of: 'acknowledged', event: -1 } : undefined
 }

@@ -28,14 +28,18 @@ const DEFAULT_LAG_MAX_MESSAGES = 4000
 const ACKS_ALL = -1
 
 /** Returns the input of a variant's run. The scenario must be a validated replication scenario. */
-export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionInput {
+export function partitionInputOf(
+  scenario: Scenario,
+  variant: number,
+  eventLimit: number = limits.events,
+): PartitionInput {
   const workload = replicationOf(scenario)
   assert(workload !== undefined, 'the scenario is about no partition')
   const parsedSchedule = validateSchedule(workload.schedule)
   const steps = 'steps' in parsedSchedule ? parsedSchedule.steps : []
   const spec = partitionSpecOf(variantOf(scenario, variant), workload)
-  // `question` is the partition to simulate, and `rowLimit` the most events that its trace may have.
-  return { partition: { question: spec, steps, until: instant(endOf(scenario)), rowLimit } }
+  // `question` is the partition to simulate, and `eventLimit` the most events that its trace may have.
+  return { partition: { question: spec, steps, until: instant(endOf(scenario)), eventLimit } }
 }
 
 /** Returns the partition that a variant describes. `order` is the order of the brokers in its assignment. */

@@ -3,7 +3,7 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { hasKind, restFieldsOf, rowsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasKind, restFieldsOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { recordRange } from '../../../simulation/replication/trace/names.ts'
 import { stepAt } from '../results/recordOutcomes.ts'
@@ -19,11 +19,11 @@ type Fetch = {
 export const fetchesOf = memoize((trace: Trace): Fetch[] => {
   const unconfirmed = new Map<number, readonly number[]>()
   const fetches: Fetch[] = []
-  for (const row of rowsOfKind(trace, kind.REPLICA_FETCH, kind.LOG_CUT, kind.LOG_LOST)) {
-    const { host: broker = 0 } = subjectAt(trace, row)
-    const [earlier, records] = [unconfirmed.get(broker) ?? [], restFieldsOf(trace, row)]
-    const isFetch = hasKind(trace, row, kind.REPLICA_FETCH)
-    if (isFetch) fetches.push({ step: stepAt(trace, row), broker, received: records, confirmed: earlier })
+  for (const event of eventsOfKind(trace, kind.REPLICA_FETCH, kind.LOG_CUT, kind.LOG_LOST)) {
+    const { host: broker = 0 } = subjectAt(trace, event)
+    const [earlier, records] = [unconfirmed.get(broker) ?? [], restFieldsOf(trace, event)]
+    const isFetch = hasKind(trace, event, kind.REPLICA_FETCH)
+    if (isFetch) fetches.push({ step: stepAt(trace, event), broker, received: records, confirmed: earlier })
     unconfirmed.set(broker, isFetch ? records : earlier.filter((id) => !records.includes(id)))
   }
   return fetches

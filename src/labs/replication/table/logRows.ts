@@ -4,7 +4,15 @@ import type { Machine } from '../../../analysis/results/machine.ts'
 import type { LogCell, LogRow } from '../../../analysis/results/steps/stepTable.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { fieldOf, kindOf, restFieldsOf, rowsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  subjectAt,
+  type Trace,
+} from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../../../simulation/replication/input/world.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds } from '../../../simulation/replication/trace/names.ts'
@@ -16,7 +24,10 @@ type Log = Pick<LogCell, 'records' | 'highWatermark' | 'removed'>
 
 export function logRowsOf(trace: Trace, lastStep: number): LogRow[] {
   const epochs = new Map(
-    rowsOfKind(trace, kind.RECORD_APPENDED).map((row) => [fieldOf(trace, row, 'record'), fieldOf(trace, row, 'epoch')]),
+    eventsOfKind(trace, kind.RECORD_APPENDED).map((event) => [
+      fieldOf(trace, event, 'record'),
+      fieldOf(trace, event, 'epoch'),
+    ]),
   )
   return replicaMachines(trace).map((machine, broker) => ({
     names: [`Log of ${letterOf(broker)}`, letterOf(broker)],
@@ -30,34 +41,34 @@ export function logRowsOf(trace: Trace, lastStep: number): LogRow[] {
 type Cell = Omit<LogCell, 'description'>
 
 function cellsOf(trace: Trace, { steps: roles }: Machine, broker: number, lastStep: number): Cell[] {
-  const own = [...Array(trace.rows).keys()].filter((row) => subjectAt(trace, row).host === broker)
-  const byStep = groupBy(own, (row) => stepAt(trace, row))
+  const own = [...Array(trace.eventCount).keys()].filter((event) => subjectAt(trace, event).host === broker)
+  const byStep = groupBy(own, (event) => stepAt(trace, event))
   const cells: Cell[] = []
   for (let step = 0; step <= lastStep; step++) {
-    const { records = [], highWatermark = 0, row: lastRow = 0 } = cells.at(-1) ?? {}
-    const rows = byStep.get(step) ?? []
+    const { records = [], highWatermark = 0, event: lastEvent = 0 } = cells.at(-1) ?? {}
+    const events = byStep.get(step) ?? []
     const role = roles.findLast(({ at }) => at <= step * STEP_MS) ?? roles[0]
-    const candidates = step > 0 && role.at === step * STEP_MS ? [role.row, ...rows] : rows
+    const candidates = step > 0 && role.at === step * STEP_MS ? [role.event, ...events] : events
     cells.push({
-      ...rows.reduce((log: Log, row) => logAfter(trace, row, log), { records, highWatermark }),
+      ...events.reduce((log: Log, event) => logAfter(trace, event, log), { records, highWatermark }),
       role: role.state,
       tone: role.tone,
-      row: candidates.toSorted((a, b) => weightOf(trace, b) - weightOf(trace, a))[0] ?? lastRow,
+      event: candidates.toSorted((a, b) => weightOf(trace, b) - weightOf(trace, a))[0] ?? lastEvent,
     })
   }
   return cells
 }
 
-function logAfter(trace: Trace, row: number, log: Log): Log {
-  const what = kindOf(trace, row)
+function logAfter(trace: Trace, event: EventIndex, log: Log): Log {
+  const what = kindOf(trace, event)
   switch (what) {
     case kind.RECORD_APPENDED:
-      return { ...log, records: [...log.records, fieldOf(trace, row, 'record')] }
+      return { ...log, records: [...log.records, fieldOf(trace, event, 'record')] }
     case kind.REPLICA_FETCH:
-      return { ...log, records: [...log.records, ...restFieldsOf(trace, row)] }
+      return { ...log, records: [...log.records, ...restFieldsOf(trace, event)] }
     case kind.LOG_CUT:
     case kind.LOG_LOST: {
-      const gone = restFieldsOf(trace, row)
+      const gone = restFieldsOf(trace, event)
       const records = log.records.filter((id) => !gone.includes(id))
       const removed = {
         records: [...gone, ...(log.removed?.records ?? [])],
@@ -66,10 +77,10 @@ function logAfter(trace: Trace, row: number, log: Log): Log {
       return gone.length === 0 ? log : { records, highWatermark: Math.min(log.highWatermark, records.length), removed }
     }
     case kind.CRASHED:
-      return { ...log, highWatermark: fieldOf(trace, row, 'mark') }
+      return { ...log, highWatermark: fieldOf(trace, event, 'mark') }
     case kind.FOLLOWER_MARK:
     case kind.LEADER_MARK:
-      return { ...log, highWatermark: fieldOf(trace, row, 'to') }
+      return { ...log, highWatermark: fieldOf(trace, event, 'to') }
     default:
       return log
   }

@@ -11,11 +11,11 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   NO_EVENT,
   restFieldsOf,
-  rowsOfKind,
   subjectAt,
   type Trace,
 } from '../../../base/core/trace/trace.ts'
@@ -59,7 +59,7 @@ function listRecordStates(
   config: PartitionConfig,
 ): States[] {
   // The id of a record is its position among these events. SENT_TO_NOBODY is a record that no leader receives.
-  const writeEvents = rowsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY)
+  const writeEvents = eventsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY)
   return writeEvents.map((writeEvent, id) =>
     outcomesByStep.map(({ records }, step) => {
       if (!records[id]) return undefined
@@ -76,24 +76,24 @@ function describeRecordOutcome(outcome: RecordOutcome, acks: number): State | un
   // Each field is the event at which that has happened. `unseen` is the loss of a record that was never acknowledged. A
   // record can have several, such as `acked` and later `lost`, so a loss is checked before what preceded it.
   const { acked, failed, unknown, lost, unseen } = outcome
-  if (lost !== undefined) return { tone: 'failed', texts: ['lost'], row: lost }
+  if (lost !== undefined) return { tone: 'failed', texts: ['lost'], event: lost }
   if (acked !== undefined) {
-    if (acks === 0) return { tone: 'plain', texts: ['sent, without a response', 'sent'], row: acked }
-    return { tone: 'healthy', texts: ['acknowledged', 'acked'], row: acked }
+    if (acks === 0) return { tone: 'plain', texts: ['sent, without a response', 'sent'], event: acked }
+    return { tone: 'healthy', texts: ['acknowledged', 'acked'], event: acked }
   }
   if (unseen !== undefined) {
     const texts = failed === undefined ? ['lost, but never acknowledged', 'lost, not acked'] : ['failed, and lost']
-    return { tone: 'collateral', texts, row: unseen }
+    return { tone: 'collateral', texts, event: unseen }
   }
-  if (failed !== undefined) return { tone: 'collateral', texts: ['failed after the append', 'failed'], row: failed }
-  if (unknown !== undefined) return { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
+  if (failed !== undefined) return { tone: 'collateral', texts: ['failed after the append', 'failed'], event: failed }
+  if (unknown !== undefined) return { tone: 'plain', texts: ['never acknowledged', 'not acked'], event: unknown }
   return undefined
 }
 
 /** Returns the state of a record that waits for its acknowledgment. At `appendEvent`, the leader has appended it. */
 function describeWaitingRecord(trace: Trace, appendEvent: EventIndex, step: number, config: PartitionConfig): State {
   const texts = nameAwaitedReplicas(trace, appendEvent, step, config).map((awaited) => `waits for ${awaited}`)
-  return { tone: 'pending', texts: [...texts, 'waits'], row: appendEvent }
+  return { tone: 'pending', texts: [...texts, 'waits'], event: appendEvent }
 }
 
 /** Returns what a record waits for after a step, from the longest form to the shortest. */
@@ -131,27 +131,27 @@ function findWriteState(
   config: PartitionConfig,
 ): State | undefined {
   const rejectionEvent = findEventInStep(trace, refused, step)
-  if (rejectionEvent !== undefined) return { tone: 'collateral', texts: ['rejected'], row: rejectionEvent }
+  if (rejectionEvent !== undefined) return { tone: 'collateral', texts: ['rejected'], event: rejectionEvent }
   const noLeaderEvent = findEventInStep(trace, leaderless, step)
-  if (noLeaderEvent !== undefined) return { tone: 'collateral', texts: ['no leader'], row: noLeaderEvent }
-  if (blocked !== undefined) return { tone: 'collateral', texts: ['blocked'], row: blocked }
+  if (noLeaderEvent !== undefined) return { tone: 'collateral', texts: ['no leader'], event: noLeaderEvent }
+  if (blocked !== undefined) return { tone: 'collateral', texts: ['blocked'], event: blocked }
 
   // A restart ends the block, because the follower can catch up. Until it has, a write would still be rejected.
   const blockEndEvent = blockedIntervals.at(-1)?.to
   if (blockEndEvent === undefined || !isAcksAll(config)) return undefined
   const isIsrTooSmall = readIsrAfter(trace, step).length < config['min.insync.replicas']
-  return isIsrTooSmall ? { tone: 'collateral', texts: ['ISR too small', 'small ISR'], row: blockEndEvent } : undefined
+  return isIsrTooSmall ? { tone: 'collateral', texts: ['ISR too small', 'small ISR'], event: blockEndEvent } : undefined
 }
 
 function findSkipState(trace: Trace, { skipped }: PartitionOutcomes, step: number): State | undefined {
   const skipEvent = findEventInStep(trace, skipped, step)
-  return skipEvent === undefined ? undefined : { tone: 'plain', texts: ['skipped'], row: skipEvent }
+  return skipEvent === undefined ? undefined : { tone: 'plain', texts: ['skipped'], event: skipEvent }
 }
 
 /** Returns the leader epoch, the ISR and the eligible leader replicas (ELR) after a step, as one text. */
 function findControllerState(trace: Trace, step: number): State {
   const findLastEvent = (eventKind: number): EventIndex =>
-    rowsOfKind(trace, eventKind).findLast((event) => stepAt(trace, event) <= step) ?? NO_EVENT
+    eventsOfKind(trace, eventKind).findLast((event) => stepAt(trace, event) <= step) ?? NO_EVENT
   const electionEvent = findLastEvent(kind.ELECTED)
   const isrEvent = findLastEvent(kind.IN_SYNC)
   const elrEvent = findLastEvent(kind.ELIGIBLE)
@@ -166,7 +166,7 @@ function findControllerState(trace: Trace, step: number): State {
 
   // Before the controller's first decision, the first event of the run stands in.
   const latestEvent = Math.max(0, electionEvent, isrEvent, elrEvent, offlineEvent)
-  return { tone: isOffline ? 'collateral' : 'plain', texts: [parts.join(', ')], row: latestEvent }
+  return { tone: isOffline ? 'collateral' : 'plain', texts: [parts.join(', ')], event: latestEvent }
 }
 
 /** acks=all is stored as -1. */
@@ -177,12 +177,12 @@ const findEventInStep = (trace: Trace, events: readonly EventIndex[], step: numb
 
 function readIsrAfter(trace: Trace, step: number): readonly number[] {
   // Step n happens at n × `STEP_MS` in the trace, so the first event from 1 ms later belongs to a later step.
-  const firstEventAfterStep = firstRowFrom(trace, step * STEP_MS + 1)
+  const firstEventAfterStep = firstEventFrom(trace, step * STEP_MS + 1)
   return isrBefore(trace, firstEventAfterStep)
 }
 
 const hasSameText = (a: State, b: State): boolean => a.texts[0] === b.texts[0]
-const hasSameEvent = (a: State, b: State): boolean => a.row === b.row
+const hasSameEvent = (a: State, b: State): boolean => a.event === b.event
 
 /** Returns one span for each series of consecutive steps with the same state. Steps without a state stay empty. */
 function mergeIntoSpans(states: States, isSame: (a: State, b: State) => boolean): StepSpan[] {
@@ -220,7 +220,11 @@ function buildRecordRow(ids: readonly number[], statesByRecord: readonly States[
     // While only a part of a range is written, the text names that part, as in `m0 to m1: waits`.
     const newestId = writtenIds[writtenIds.length - 1]
     const newestState = statesByRecord[newestId][step] ?? state
-    return { ...state, row: newestState.row, texts: state.texts.map((text) => `${recordRange(writtenIds)}: ${text}`) }
+    return {
+      ...state,
+      event: newestState.event,
+      texts: state.texts.map((text) => `${recordRange(writtenIds)}: ${text}`),
+    }
   })
   const name = recordRange(ids)
   const longName = ids.length > 1 ? `Records ${name}` : `Record ${name}`

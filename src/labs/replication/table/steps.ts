@@ -1,7 +1,7 @@
 // The table of a run, its headings, and the edits of its schedule.
 
 import type { StepHeading, StepsModel } from '../../../analysis/results/steps/stepTable.ts'
-import { fieldOf, rowsOfKind, type Trace } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import {
   CRASH,
@@ -31,9 +31,9 @@ const failures = [FETCH_LOST, DROP_BEHIND, DROP_SLOW, CRASH]
 /** The id of the record that each step writes, by step. */
 const writtenRecords = (trace: Trace): Map<number, number> =>
   new Map(
-    rowsOfKind(trace, RECORD_APPENDED, SENT_TO_NOBODY).map((row) => [
-      stepAt(trace, row),
-      fieldOf(trace, row, 'record'),
+    eventsOfKind(trace, RECORD_APPENDED, SENT_TO_NOBODY).map((event) => [
+      stepAt(trace, event),
+      fieldOf(trace, event, 'record'),
     ]),
   )
 

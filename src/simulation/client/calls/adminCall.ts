@@ -4,6 +4,7 @@
 
 import type { Engine } from '../../../base/core/engine/engine.ts'
 import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../base/core/time.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../input/world.ts'
 import { type Caller, type Completion, type PollingClient, type PollWait, shortestOf } from '../pollingClient.ts'
@@ -23,7 +24,7 @@ type Call = {
   tries: number
   assigned: number
   nextTryAt: Instant
-  row: number
+  event: EventIndex
 }
 
 /** The longest poll of an admin client, in ms. */
@@ -33,13 +34,13 @@ export class AdminCall implements Caller {
   private readonly caller: ApiCaller
   private calls: Call[] = []
   private requests = 0
-  private readonly responses: { readonly completion: Completion; readonly row: number }[] = []
+  private readonly responses: { readonly completion: Completion; readonly event: EventIndex }[] = []
   // AdminMetadataManager.
   private ready: boolean
   private fetch: 'quiescent' | 'requested' | 'pending' = 'quiescent'
   private fetchedAt = Number.NEGATIVE_INFINITY as Instant
   private updatedAt: Instant
-  private metadataRow = 0
+  private metadataEvent = 0
   /** The time by which each node must become ready. */
   private readonly readyDeadlines = new Map<number, Instant>()
 
@@ -57,11 +58,11 @@ export class AdminCall implements Caller {
     client.keepNoMetadata((cause) => this.requestUpdate(cause))
   }
 
-  begins(cause: number): void {
+  begins(cause: EventIndex): void {
     this.caller.begin(cause)
-    const { row, deadline } = this.caller
-    this.metadataRow = row
-    this.calls.push(newCall('listTopics()', deadline, row))
+    const { event, deadline } = this.caller
+    this.metadataEvent = event
+    this.calls.push(newCall('listTopics()', deadline, event))
   }
 
   metadataArrived(): void {}
@@ -79,55 +80,55 @@ export class AdminCall implements Caller {
     const delay = this.fetchDelay()
     if (delay === 0) this.fetchMetadata()
     waits.push(this.sendEligible())
-    if (delay > 0) waits.push({ wait: ms(delay), rule: rule.WAIT_AGE, armedBy: this.metadataRow })
+    if (delay > 0) waits.push({ wait: ms(delay), rule: rule.WAIT_AGE, armedBy: this.metadataEvent })
     if (this.calls.some(({ place }) => place === 'pending'))
-      waits.push({ wait: this.world.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row })
+      waits.push({ wait: this.world.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.event })
     return shortestOf(waits)
   }
 
-  completed(completion: Completion, row: number): void {
-    this.responses.push({ completion, row })
+  completed(completion: Completion, event: EventIndex): void {
+    this.responses.push({ completion, event })
   }
 
   // Calls.
 
   private handleResponses(): void {
     const answers = this.responses.splice(0)
-    for (const { completion, row } of answers) {
+    for (const { completion, event } of answers) {
       const call = this.calls.find(({ place, request }) => place === 'in flight' && request === completion.request)
       if (!call) continue
-      if (completion.outcome !== 'response') this.fail(call, completion.outcome, callRule.ATTEMPT_FAILED, row)
-      else this.succeed(call, completion, row)
+      if (completion.outcome !== 'response') this.fail(call, completion.outcome, callRule.ATTEMPT_FAILED, event)
+      else this.succeed(call, completion, event)
     }
     this.calls = this.calls.filter(({ place }) => place !== 'done')
   }
 
-  private succeed(call: Call, { brokers = [] }: Completion, row: number): void {
+  private succeed(call: Call, { brokers = [] }: Completion, event: EventIndex): void {
     call.place = 'done'
     const { what, assigned } = call
-    const resultRow = this.caller.recordAttemptResult(
+    const resultEvent = this.caller.recordAttemptResult(
       what,
       assigned,
       'response',
       NEVER,
       callRule.ATTEMPT_SUCCEEDED,
-      row,
+      event,
     )
     if (what === 'listTopics()') {
-      this.caller.end('response', callRule.API_RETURNS, resultRow)
+      this.caller.end('response', callRule.API_RETURNS, resultEvent)
       return
     }
     this.fetch = 'quiescent'
     this.updatedAt = this.engine.now
     // Metadata without nodes counts as not ready.
     this.ready = brokers.length > 0
-    if (this.ready) this.client.learn(brokers, resultRow)
-    this.metadataRow = resultRow
+    if (this.ready) this.client.learn(brokers, resultEvent)
+    this.metadataEvent = resultEvent
     this.unassign(() => true, 'metadata')
   }
 
   /** Call.fail, for retriable errors. The next call to the node gets a new deadline for the node to become ready. */
-  private fail(call: Call, outcome: Word, why: number, cause: number): void {
+  private fail(call: Call, outcome: Word, why: number, cause: EventIndex): void {
     const { caller, engine } = this
     const failures = call.tries++
     call.nextTryAt = plus(engine.now, caller.retryBackoff(failures))
@@ -137,7 +138,7 @@ export class AdminCall implements Caller {
     if (wasAssigned) this.readyDeadlines.delete(call.node)
     call.place = continues ? 'pending' : 'done'
     if (wasAssigned)
-      call.row = caller.recordAttemptResult(
+      call.event = caller.recordAttemptResult(
         call.what,
         call.assigned,
         outcome,
@@ -148,9 +149,9 @@ export class AdminCall implements Caller {
     if (continues) return
     if (call.what === 'metadata') {
       this.fetch = 'quiescent'
-      this.metadataRow = call.row
+      this.metadataEvent = call.event
     } else if (late) caller.timeOut()
-    else caller.end('TimeoutException', callRule.API_RETRIES_EXHAUSTED, call.row)
+    else caller.end('TimeoutException', callRule.API_RETRIES_EXHAUSTED, call.event)
   }
 
   /** timeoutPendingCalls, timeoutCallsToSend, timeoutCallsInFlight. A call times out when now > deadline. */
@@ -160,9 +161,9 @@ export class AdminCall implements Caller {
     for (const call of [...this.calls]) {
       const left = call.deadline - engine.now
       if (left >= 0) {
-        if (left < least.wait) least = { wait: ms(left), rule: callRule.WAIT_API, armedBy: call.row }
-      } else if (call.place === 'in flight') client.disconnect(call.node, call.row)
-      else this.fail(call, 'unsent', callRule.ATTEMPT_UNSENT, call.row)
+        if (left < least.wait) least = { wait: ms(left), rule: callRule.WAIT_API, armedBy: call.event }
+      } else if (call.place === 'in flight') client.disconnect(call.node, call.event)
+      else this.fail(call, 'unsent', callRule.ATTEMPT_UNSENT, call.event)
     }
     this.calls = this.calls.filter(({ place }) => place !== 'done')
     return least
@@ -170,13 +171,13 @@ export class AdminCall implements Caller {
 
   /** maybeDrainPendingCalls: assigns a node to each pending call that is not backing off. */
   private drainPending(): PollWait {
-    let wait: PollWait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row }
+    let wait: PollWait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.event }
     // Thousands of metadata calls can be pending. If one finds no node and leaves the node list as it is, so does the next.
     let isBlocked = false
     for (const call of this.calls) {
       if (call.place !== 'pending') continue
       const left = remaining(call.nextTryAt, this.engine.now)
-      if (left > 0 && left < wait.wait) wait = { wait: left, rule: callRule.WAIT_ATTEMPT, armedBy: call.row }
+      if (left > 0 && left < wait.wait) wait = { wait: left, rule: callRule.WAIT_ATTEMPT, armedBy: call.event }
       if (left > 0 || (isBlocked && call.what === 'metadata')) continue
       const wasReady = this.ready
       this.assign(call)
@@ -187,17 +188,17 @@ export class AdminCall implements Caller {
 
   private assign(call: Call): void {
     if (call.what !== 'metadata' && !this.ready) {
-      this.requestUpdate(call.row)
+      this.requestUpdate(call.event)
       return
     }
     const node = this.client.leastLoaded()
     if (node === undefined) {
-      if (call.what === 'metadata') this.maybeRebootstrap(call.row)
+      if (call.what === 'metadata') this.maybeRebootstrap(call.event)
       return
     }
     call.place = 'to send'
     call.node = node
-    call.row = this.caller.recordAttempt(call.what, ++call.assigned, node, call.row)
+    call.event = this.caller.recordAttempt(call.what, ++call.assigned, node, call.event)
   }
 
   private sendEligible(): PollWait {
@@ -209,7 +210,7 @@ export class AdminCall implements Caller {
         continue
       }
       const call = this.calls.find((each) => each.place === 'to send' && each.node === node) as Call
-      if (client.ready(node, call.row)) this.send(call)
+      if (client.ready(node, call.event)) this.send(call)
       else {
         const waits = [this.awaitReady(node, call), client.pollDelay(node)]
         for (const each of waits) if (each && each.wait < least.wait) least = each
@@ -228,9 +229,9 @@ export class AdminCall implements Caller {
       return undefined
     }
     const left = remaining(deadline, engine.now)
-    if (left > 0) return { wait: left, rule: rule.WAIT_REQUEST, armedBy: call.row }
+    if (left > 0) return { wait: left, rule: rule.WAIT_REQUEST, armedBy: call.event }
     this.unassign((each) => each.node === node, 'unsent', callRule.NODE_NEVER_READY)
-    client.disconnect(node, call.row)
+    client.disconnect(node, call.event)
     this.readyDeadlines.delete(node)
     return undefined
   }
@@ -252,20 +253,20 @@ export class AdminCall implements Caller {
       if (call.place !== 'to send' || !which(call)) continue
       call.place = 'pending'
       this.readyDeadlines.delete(call.node)
-      const { row } = this.client.connection(call.node)
-      let cause = call.row
-      if (outcome === 'disconnected') cause = row
-      else if (outcome === 'metadata') cause = this.metadataRow
-      call.row = this.caller.recordAttemptResult(call.what, call.assigned, outcome, this.engine.now, why, cause)
+      const { event } = this.client.connection(call.node)
+      let cause = call.event
+      if (outcome === 'disconnected') cause = event
+      else if (outcome === 'metadata') cause = this.metadataEvent
+      call.event = this.caller.recordAttemptResult(call.what, call.assigned, outcome, this.engine.now, why, cause)
     }
   }
 
   // Metadata.
 
-  private requestUpdate(cause: number): void {
+  private requestUpdate(cause: EventIndex): void {
     if (this.fetch !== 'quiescent') return
     this.fetch = 'requested'
-    this.metadataRow = cause
+    this.metadataEvent = cause
   }
 
   /**
@@ -273,7 +274,7 @@ export class AdminCall implements Caller {
    * AdminMetadataManager.update then forgets that a fetch is pending, so a second metadata call starts beside the
    * first. Each has its own deadline, and closes the connection when it expires.
    */
-  private maybeRebootstrap(cause: number): void {
+  private maybeRebootstrap(cause: EventIndex): void {
     const { client, world } = this
     if (!world.config.rebootstraps || !('rebootstrap' in world.behavior) || world.behavior.rebootstrap === 'none')
       return
@@ -284,8 +285,8 @@ export class AdminCall implements Caller {
     this.fetch = 'quiescent'
     if (this.ready) metadata.order = client.shuffled(world.hosts.flatMap(({ boot }) => boot ?? []))
     this.ready = false
-    metadata.row = client.recordMetadata('rebootstrap', rule.REBOOTSTRAPPED, cause, NEVER, metadata.order)
-    this.metadataRow = metadata.row
+    metadata.event = client.recordMetadata('rebootstrap', rule.REBOOTSTRAPPED, cause, NEVER, metadata.order)
+    this.metadataEvent = metadata.event
   }
 
   /** metadataFetchDelayMs. */
@@ -302,13 +303,13 @@ export class AdminCall implements Caller {
     const { engine } = this
     this.fetch = 'pending'
     this.fetchedAt = engine.now
-    const call = newCall('metadata', plus(engine.now, this.call.requestTimeout), this.metadataRow)
+    const call = newCall('metadata', plus(engine.now, this.call.requestTimeout), this.metadataEvent)
     this.calls.push(call)
     this.assign(call)
   }
 }
 
-const newCall = (what: Call['what'], deadline: Instant, row: number): Call => ({
+const newCall = (what: Call['what'], deadline: Instant, event: EventIndex): Call => ({
   what,
   deadline,
   place: 'pending',
@@ -317,5 +318,5 @@ const newCall = (what: Call['what'], deadline: Instant, row: number): Call => ({
   tries: 0,
   assigned: 0,
   nextTryAt: 0 as Instant,
-  row,
+  event,
 })

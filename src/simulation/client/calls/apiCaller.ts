@@ -7,6 +7,7 @@
 import type { Engine } from '../../../base/core/engine/engine.ts'
 import { type Instant, type Ms, plus } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { type Word, word } from '../../../base/core/trace/words.ts'
 import { type Backoff, createBackoff } from '../backoff.ts'
 import type { ApiCall, ClientWorld } from '../input/world.ts'
@@ -24,8 +25,8 @@ const timeoutRules: { readonly [by in ApiCall['boundBy']]: readonly [blocks: num
 }
 
 export class ApiCaller {
-  /** The call's BLOCKED row. */
-  row = -1
+  /** The call's BLOCKED event. */
+  event = -1
   deadline = 0 as Instant
   isDone = false
   private startedAt = 0 as Instant
@@ -45,49 +46,62 @@ export class ApiCaller {
   }
 
   /** Starts the call at the current time. */
-  begin(cause: number): void {
+  begin(cause: EventIndex): void {
     const { engine, tracing, call } = this
     this.startedAt = engine.now
     this.deadline = plus(engine.now, call.budget)
-    this.row = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, timeoutRules[call.boundBy][0], cause, -1)
+    this.event = tracing.writer.startEvent(
+      engine.now,
+      CALLER_SUBJECT,
+      BLOCKED,
+      timeoutRules[call.boundBy][0],
+      cause,
+      -1,
+    )
     tracing.writer.field(word(this.what))
     tracing.writer.field(this.deadline)
   }
 
   /** Fails the call with a TimeoutException. */
   timeOut(): void {
-    this.end('TimeoutException', timeoutRules[this.call.boundBy][1], this.row, this.row)
+    this.end('TimeoutException', timeoutRules[this.call.boundBy][1], this.event, this.event)
   }
 
   /** Records that the call returns or throws. */
-  end(outcome: Word, why: number, cause: number, armedBy = -1): void {
+  end(outcome: Word, why: number, cause: EventIndex, armedBy = -1): void {
     const { engine, tracing } = this
     this.isDone = true
-    tracing.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
+    tracing.writer.startEvent(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
     tracing.writer.field(word(this.what))
     tracing.writer.field(word(outcome))
     tracing.writer.field(engine.now - this.startedAt)
   }
 
-  /** Records that the n-th attempt is assigned to a node. Returns the row. */
-  recordAttempt(what: Word, nth: number, node: number, cause: number, why: number = callRule.ATTEMPT_BEGINS): number {
+  /** Records that the n-th attempt is assigned to a node. Returns the event. */
+  recordAttempt(
+    what: Word,
+    nth: number,
+    node: number,
+    cause: EventIndex,
+    why: number = callRule.ATTEMPT_BEGINS,
+  ): number {
     const { engine, tracing } = this
-    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, why, cause, -1)
+    const event = tracing.writer.startEvent(engine.now, CALLER_SUBJECT, ATTEMPT, why, cause, -1)
     tracing.writer.field(word(what))
     tracing.writer.field(nth)
     tracing.writer.field(node)
-    return row
+    return event
   }
 
-  /** Records an attempt's outcome and returns the row. `retryAt` is Infinity if there is no retry. */
-  recordAttemptResult(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: number): number {
+  /** Records an attempt's outcome and returns the event. `retryAt` is Infinity if there is no retry. */
+  recordAttemptResult(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: EventIndex): number {
     const { engine, tracing } = this
-    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
+    const event = tracing.writer.startEvent(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
     tracing.writer.field(word(what))
     tracing.writer.field(nth)
     tracing.writer.field(word(outcome))
     tracing.writer.field(retryAt)
-    return row
+    return event
   }
 
   /** The backoff after `failures` earlier failed attempts. It has jitter since 3.7 (KIP-580). */

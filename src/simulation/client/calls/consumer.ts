@@ -6,6 +6,7 @@
 
 import { type Instant, NEVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { type Word, word } from '../../../base/core/trace/words.ts'
 import type { ClientFaultKind } from '../../network/faultKinds.ts'
 import { leadersAt } from '../../producer/partitions.ts'
@@ -57,8 +58,8 @@ export class ConsumerCaller implements Caller {
     this.network.metadataArrived()
   }
 
-  completed(completion: Completion, row: number): void {
-    this.network.completed(completion, row)
+  completed(completion: Completion, event: EventIndex): void {
+    this.network.completed(completion, event)
   }
 
   sleepsUntil(): Instant {
@@ -100,7 +101,7 @@ export class ConsumerCaller implements Caller {
 
   private makeLocalCall({ what }: PlannedCall): void {
     const { engine, tracing } = this.client
-    tracing.writer.row(engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
+    tracing.writer.startEvent(engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
     tracing.writer.field(word(`${what}()`))
     tracing.writer.field(NONE)
     if (what !== 'seek') this.mustJoin = what === 'subscribe'
@@ -110,13 +111,13 @@ export class ConsumerCaller implements Caller {
   private *makeBlockingCall({ what }: PlannedCall, caller: ApiCaller): Blocking {
     const { network } = this
     if (what === 'position' && this.mustJoin)
-      return caller.end(this.world.notAssigned, callRule.NOT_ASSIGNED, caller.row)
+      return caller.end(this.world.notAssigned, callRule.NOT_ASSIGNED, caller.event)
     let isDone = yield* this.tryCall(what)
     while (!isDone && !network.isLate) isDone = yield* this.tryCall(what)
     const isEmpty = what === 'partitionsFor' && !this.topic.current && this.leaders.isMissing
-    if (isDone && isEmpty) caller.end('empty result', callRule.API_RETURNS, this.faultRow('no topic'))
+    if (isDone && isEmpty) caller.end('empty result', callRule.API_RETURNS, this.faultEvent('no topic'))
     else if (isDone) caller.end('response', callRule.API_RETURNS, network.cause)
-    else if (what === 'poll') caller.end('empty result', callRule.POLL_EMPTY, caller.row, caller.row)
+    else if (what === 'poll') caller.end('empty result', callRule.POLL_EMPTY, caller.event, caller.event)
     else caller.timeOut()
   }
 
@@ -170,8 +171,8 @@ export class ConsumerCaller implements Caller {
   private *askCoordinator(what: Word): Blocking<boolean> {
     const { network, world } = this
     const errorOf = (): ResponseError | undefined => {
-      const row = this.faultRow('no coordinator')
-      return row < 0 ? undefined : { name: 'COORDINATOR_NOT_AVAILABLE', row }
+      const event = this.faultEvent('no coordinator')
+      return event < 0 ? undefined : { name: 'COORDINATOR_NOT_AVAILABLE', event }
     }
     this.knowsCoordinator ||= yield* network.send({ what: 'FIND_COORDINATOR', errorOf })
     if (!this.knowsCoordinator) return yield* this.refreshMetadata()
@@ -184,8 +185,8 @@ export class ConsumerCaller implements Caller {
     const node = this.topic.leader(0)
     const errorOf = (): ResponseError | undefined => {
       const { leaders, isMissing } = this.leaders
-      if (isMissing) return { name: 'UNKNOWN_TOPIC_OR_PARTITION', row: this.faultRow('no topic') }
-      return leaders[0] === node ? undefined : { name: 'NOT_LEADER_OR_FOLLOWER', row: this.faultRow('no leader') }
+      if (isMissing) return { name: 'UNKNOWN_TOPIC_OR_PARTITION', event: this.faultEvent('no topic') }
+      return leaders[0] === node ? undefined : { name: 'NOT_LEADER_OR_FOLLOWER', event: this.faultEvent('no leader') }
     }
     if (node === undefined) yield* this.network.awaitMetadataUpdate()
     else return (yield* this.network.send({ what, node, errorOf })) || (yield* this.refreshMetadata())
@@ -202,10 +203,10 @@ export class ConsumerCaller implements Caller {
     return leadersAt(this.world, this.client.engine.now)
   }
 
-  /** The row of an active fault of this kind, or -1. */
-  private faultRow(kind: ClientFaultKind): number {
+  /** The event of an active fault of this kind, or -1. */
+  private faultEvent(kind: ClientFaultKind): EventIndex {
     const { world, engine, network } = this.client
     const fault = world.faults.find(({ what, at, until }) => what === kind && at <= engine.now && engine.now < until)
-    return fault ? network.hosts.faultRow(fault.index, -1) : -1
+    return fault ? network.hosts.faultEvent(fault.index, -1) : -1
   }
 }

@@ -4,6 +4,7 @@
 // Leaves out  concurrent requests.
 
 import { type Instant, ms, NEVER, plus, remaining, START } from '../../../base/core/time.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { ApiCall } from '../input/world.ts'
 import { type Completion, type PollingClient, type PollWait, shortestOf } from '../pollingClient.ts'
@@ -14,8 +15,8 @@ import { type ApiCaller, connectionFailed } from './apiCaller.ts'
 /** Blocking code of the application's thread. It yields the timeout of each poll, or undefined to sleep. */
 export type Blocking<Result = void> = Generator<PollWait | undefined, Result>
 
-/** An error in a response, and the row of the fault behind it, or -1. */
-export type ResponseError = { readonly name: Word; readonly row: number }
+/** An error in a response, and the event of the fault behind it, or -1. */
+export type ResponseError = { readonly name: Word; readonly event: EventIndex }
 
 export type Request = {
   readonly what: Word
@@ -31,13 +32,13 @@ type Attempt = {
   readonly nth: number
   readonly node: number | undefined
   readonly createdAt: Instant
-  readonly row: number
+  readonly event: EventIndex
   state: 'unsent' | 'sent' | 'succeeded' | 'failed'
 }
 
 export class ConsumerNetwork {
   sleepsUntil: Instant = START
-  /** The row of the latest step. */
+  /** The event of the latest step. */
   cause = 0
   /** The call in progress. */
   caller!: ApiCaller
@@ -68,7 +69,7 @@ export class ConsumerNetwork {
   begin(caller: ApiCaller, resumes: boolean): void {
     this.caller = caller
     caller.begin(0)
-    this.cause = caller.row
+    this.cause = caller.event
     this.attempts = 0
     this.failures = 0
     if (!resumes) this.attempt = undefined
@@ -105,15 +106,15 @@ export class ConsumerNetwork {
     this.updates++
   }
 
-  completed({ request, outcome, brokers }: Completion, row: number): void {
+  completed({ request, outcome, brokers }: Completion, event: EventIndex): void {
     const { attempt, caller } = this
     if (attempt?.id !== request || isOver(attempt)) return
-    if (outcome !== 'response' || brokers?.length === 0) return this.fail(attempt, outcome, row)
+    if (outcome !== 'response' || brokers?.length === 0) return this.fail(attempt, outcome, event)
     const error = attempt.request.errorOf?.()
-    if (error) return this.fail(attempt, error.name, error.row < 0 ? row : error.row)
+    if (error) return this.fail(attempt, error.name, error.event < 0 ? event : error.event)
     attempt.state = 'succeeded'
     const { what } = attempt.request
-    this.cause = caller.recordAttemptResult(what, attempt.nth, outcome, NEVER, callRule.ATTEMPT_SUCCEEDED, row)
+    this.cause = caller.recordAttemptResult(what, attempt.nth, outcome, NEVER, callRule.ATTEMPT_SUCCEEDED, event)
   }
 
   private startAttempt(request: Request): Attempt {
@@ -123,14 +124,14 @@ export class ConsumerNetwork {
     const why = request.node === undefined ? callRule.ATTEMPT_BEGINS : callRule.ATTEMPT_DIRECTED
     // Without a node, the future fails immediately (RequestFuture.noBrokersAvailable). The caller sees this after poll
     // returns.
-    const row = node === undefined ? cause : caller.recordAttempt(request.what, nth, node, cause, why)
-    return { request, id: ++this.requests, nth, node, createdAt: client.engine.now, row, state: 'unsent' }
+    const event = node === undefined ? cause : caller.recordAttempt(request.what, nth, node, cause, why)
+    return { request, id: ++this.requests, nth, node, createdAt: client.engine.now, event, state: 'unsent' }
   }
 
   private pollLimits(): PollWait[] {
     const { call, caller, client } = this
     return [
-      { wait: remaining(caller.deadline, client.engine.now), rule: callRule.WAIT_API, armedBy: caller.row },
+      { wait: remaining(caller.deadline, client.engine.now), rule: callRule.WAIT_API, armedBy: caller.event },
       { wait: call.longestPoll, rule: call.byHeartbeat ? callRule.WAIT_HEARTBEAT : rule.WAIT_CALLER, armedBy: -1 },
     ]
   }
@@ -146,7 +147,7 @@ export class ConsumerNetwork {
     if (attempt.state === 'unsent' && call.waitsForNode) waits.push(client.pollDelay(attempt.node))
     const inFlight = client.inFlight.values().some(({ length }) => length > 0)
     if (!inFlight && call.longestPoll < Number.POSITIVE_INFINITY)
-      waits.push({ wait: client.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: attempt.row })
+      waits.push({ wait: client.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: attempt.event })
     return shortestOf(waits)
   }
 
@@ -156,23 +157,23 @@ export class ConsumerNetwork {
     if (!attempt) return
     this.polled = undefined
     const { node } = attempt
-    if (node === undefined) return this.fail(attempt, 'no node', attempt.row)
+    if (node === undefined) return this.fail(attempt, 'no node', attempt.event)
     if (attempt.state !== 'unsent') return
-    if (connectionFailed(client, node)) return this.fail(attempt, 'disconnected', client.connection(node).row)
+    if (connectionFailed(client, node)) return this.fail(attempt, 'disconnected', client.connection(node).event)
     const isExpired = call.unsentTimeout === 0 || client.engine.now - attempt.createdAt > call.unsentTimeout
-    if (!this.trySend(attempt) && isExpired) this.fail(attempt, 'unsent', attempt.row, callRule.ATTEMPT_UNSENT)
+    if (!this.trySend(attempt) && isExpired) this.fail(attempt, 'unsent', attempt.event, callRule.ATTEMPT_UNSENT)
   }
 
   private trySend(attempt: Attempt): boolean {
-    const { node, state, row, id } = attempt
-    if (state !== 'unsent' || node === undefined || !this.client.ready(node, row)) return false
+    const { node, state, event, id } = attempt
+    if (state !== 'unsent' || node === undefined || !this.client.ready(node, event)) return false
     attempt.state = 'sent'
     this.client.sendUser(node, id, this.call.requestTimeout)
     return true
   }
 
   /** The backoff starts after poll returns. */
-  private fail(attempt: Attempt, outcome: Word, cause: number, why: number = callRule.ATTEMPT_FAILED): void {
+  private fail(attempt: Attempt, outcome: Word, cause: EventIndex, why: number = callRule.ATTEMPT_FAILED): void {
     const { caller } = this
     const { now } = this.client.engine
     attempt.state = 'failed'

@@ -1,5 +1,5 @@
-// Behavior switches of the network layer, one row per client generation. A release selects a row and its defaults. A
-// draft is a row with a few switches changed, and the user can override single switches. The state machines read
+// Behavior switches of the network layer, one event per client generation. A release selects an event and its defaults. A
+// draft is an event with a few switches changed, and the user can override single switches. The state machines read
 // switches, never a version. The switches follow KIP-601 and the releases around it.
 // switchTexts.ts describes each switch and names its source.
 

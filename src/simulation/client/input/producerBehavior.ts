@@ -1,4 +1,4 @@
-// Behavior switches of the producer, one row per generation. They are separate from the network layer's switches
+// Behavior switches of the producer, one event per generation. They are separate from the network layer's switches
 // because scenarios of the client lab do not use them.
 // switchTexts.ts describes each switch and names its source.
 

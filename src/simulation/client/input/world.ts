@@ -133,7 +133,7 @@ export type MessageLoss = {
 }
 
 /** A fault as recorded in the trace. Its effect comes from the host conditions. */
-export type FaultRow = {
+export type FaultEvent = {
   readonly at: Instant
   readonly until: Instant
   /** Undefined for a fault of a cluster's controller. */
@@ -325,7 +325,7 @@ export type ClientWorld = {
    * transit are subject to the conditions at their arrival.
    */
   readonly scripted?: ScriptedBroker
-  readonly faults: readonly FaultRow[]
+  readonly faults: readonly FaultEvent[]
   readonly metadata: {
     readonly known: 'bootstrap' | 'brokers'
     /** The brokers that the client knows from an earlier response. Undefined means all. */
@@ -361,5 +361,5 @@ export type ClientWorld = {
   readonly apiCall?: ApiCall
   /** Present if a lab simulates the brokers and their controller. `nodes` names its other subjects. */
   readonly cluster?: { readonly lab: string; readonly nodes?: readonly string[] }
-  readonly rowLimit: number
+  readonly eventLimit: number
 }

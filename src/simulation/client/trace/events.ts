@@ -92,7 +92,7 @@ export const EXPIRED = kind('EXPIRED', { api: 'word', correlation: 'count' })
 /** For a PRODUCE response, the remaining fields are the errors of the batches, in SEND order. NONE means success. */
 export const COMPLETED = kind('COMPLETED', { request: 'count', outcome: 'word' }, 'word')
 /**
- * A request reached the broker, and waits for `ahead` earlier requests of its connection. Its REACHED row follows when
+ * A request reached the broker, and waits for `ahead` earlier requests of its connection. Its REACHED event follows when
  * the broker reads it, unless the connection is closed by then.
  */
 export const QUEUED = kind('QUEUED', { api: 'word', correlation: 'count', ahead: 'count' })

@@ -1,6 +1,6 @@
 // The trace writer and subject ids shared by all components of a run.
 
-import type { Subject } from '../../../base/core/trace/trace.ts'
+import type { EventIndex, Subject } from '../../../base/core/trace/trace.ts'
 import { TraceWriter } from '../../../base/core/trace/writer.ts'
 import type { ClientWorld } from '../input/world.ts'
 
@@ -13,15 +13,15 @@ export type TraceContext = {
   readonly connection: (node: number) => number
   readonly broker: (host: number) => number
   readonly partition: (partition: number) => number
-  /** By the row of each SYN that waits for ARP, when ARP fails, in ms. No event has that time. */
+  /** By the event of each SYN that waits for ARP, when ARP fails, in ms. No event has that time. */
   readonly arpDeadlines?: Map<number, number>
-  /** The client's list of nodes before its first update. The row of its shuffle has only the first of them. */
+  /** The client's list of nodes before its first update. The event of its shuffle has only the first of them. */
   firstNodeList?: readonly number[]
 }
 
 /**
  * The subjects are, in order: run, caller, client, each host's connections and broker, then partitions and controller. `full` is
- * called when the row limit is reached.
+ * called when the event limit is reached.
  */
 export function createTraceContext(world: ClientWorld, full: () => void): TraceContext {
   const subjects: Subject[] = [
@@ -47,7 +47,7 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
   if (world.cluster) subjects.push({ kind: 'controller', name: 'controller' })
   const lab = world.cluster?.lab ?? (world.producer || world.apiCall ? 'requests' : 'client')
   return {
-    writer: new TraceWriter(lab, subjects, world.rowLimit, full),
+    writer: new TraceWriter(lab, subjects, world.eventLimit, full),
     connection: (node) => connections.get(node) as number,
     broker: (host) => brokers[host],
     partition: (partition) => partitions + partition,
@@ -56,7 +56,7 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
 }
 
 class DiscardingWriter extends TraceWriter {
-  override row(): number {
+  override startEvent(): EventIndex {
     return 0
   }
   override field(): void {}

@@ -4,6 +4,7 @@
 
 import { ms } from '../../../base/core/time.ts'
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Caller, Completion, PollWait } from '../../client/pollingClient.ts'
 import { MAX_NETWORK_WAIT_MS } from '../../group/consumer/heartbeats.ts'
 import { write } from '../../group/consumer/output.ts'
@@ -52,7 +53,7 @@ export class ConsumerClient implements ClusterClient, Caller {
     this.fetcher = new (this.hasOwnThreads ? LibrdkafkaFetcher : Fetcher)(group, self, this.network)
     this.network.onMetadataUpdate = () => {
       this.fetcher.noteLeaders()
-      this.network.expiredRow = -1
+      this.network.expiredEvent = -1
     }
     this.knownCoordinator = this.coordinator.broker
     if (this.knownCoordinator !== undefined) this.network.ready(coordinatorNode(this.knownCoordinator), 0)
@@ -83,8 +84,8 @@ export class ConsumerClient implements ClusterClient, Caller {
 
   delivered(partition: number, from: number, to: number): void {
     const newFrom = Math.min(to, Math.max(from, this.group.offsets.delivered[partition]))
-    const row = write(this.self, DELIVERED, FETCHED, this.self.assignedRow, [partition, from, newFrom, to])
-    this.group.noteDelivery(row, partition, from, to)
+    const event = write(this.self, DELIVERED, FETCHED, this.self.assignedEvent, [partition, from, newFrom, to])
+    this.group.noteDelivery(event, partition, from, to)
   }
 
   /** As many full polls as fit into a step of the records. */
@@ -105,8 +106,8 @@ export class ConsumerClient implements ClusterClient, Caller {
     return this.network.retryBackoff(failures)
   }
 
-  silenceRow(): number {
-    return this.coordinator.silenceRow
+  silenceEvent(): EventIndex {
+    return this.coordinator.silenceEvent
   }
 
   resume(): void {

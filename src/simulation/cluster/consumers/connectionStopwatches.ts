@@ -1,7 +1,8 @@
-// Records the request and setup timeouts of a consumer's process, whose network client writes no rows.
+// Records the request and setup timeouts of a consumer's process, whose network client writes no events.
 
 import type { PeriodStop } from '../../../base/core/timers.ts'
 import type { PeriodLog, Stopwatch } from '../../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { type Backoff, createBackoff, nominalBackoff } from '../../client/backoff.ts'
 import { deadlineOf, type InFlightRequest } from '../../client/inFlightRequests.ts'
 import type { NetworkClient } from '../../client/networkClient.ts'
@@ -59,12 +60,12 @@ export class ConnectionStopwatches {
     }
   }
 
-  /** A timeout closes a connection with `row`. */
-  expire(node: number, row: number): void {
+  /** A timeout closes a connection with `event`. */
+  expire(node: number, event: EventIndex): void {
     const { now } = this.group
     const late = this.client.inFlight.get(node)?.find((each) => deadlineOf(each) <= now)
-    if (late) this.ofRequest(node, late)?.expireAfter(late.timeout, now - late.sentAt, row)
-    else this.of(node).setup.expire(row)
+    if (late) this.ofRequest(node, late)?.expireAfter(late.timeout, now - late.sentAt, event)
+    else this.of(node).setup.expire(event)
   }
 
   stop(node: number, by?: PeriodStop): void {

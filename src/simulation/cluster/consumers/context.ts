@@ -1,5 +1,6 @@
 // What the consumers of a cluster and the brokers that serve them share.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Process } from '../../group/consumer/process.ts'
 import type { GroupContext } from '../../group/context.ts'
 import type { Cluster } from '../cluster.ts'
@@ -14,6 +15,6 @@ export type ClusterGroupContext = GroupContext & {
   serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void
   /** Called after a consumer's network client has polled, which can change whether the consumer reads. */
   noteTurn(self: Process): void
-  /** A poll returns the offsets from `from` up to `to`. `row` is its DELIVERED row. */
-  noteDelivery(row: number, partition: number, from: number, to: number): void
+  /** A poll returns the offsets from `from` up to `to`. `event` is its DELIVERED event. */
+  noteDelivery(event: EventIndex, partition: number, from: number, to: number): void
 }

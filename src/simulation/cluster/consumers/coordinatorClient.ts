@@ -5,6 +5,7 @@
 
 import { ms } from '../../../base/core/time.ts'
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { write } from '../../group/consumer/output.ts'
 import { isClassic, isInCommitSync, type Process } from '../../group/consumer/process.ts'
@@ -32,8 +33,8 @@ export type CoordinatorLink = {
   readonly nextAt: number
   /** When it gives up a coordinator that does not respond. */
   readonly sessionEndsAt: number
-  /** The row that explains why the coordinator does not respond. */
-  readonly silenceRow: number
+  /** The event that explains why the coordinator does not respond. */
+  readonly silenceEvent: EventIndex
   send(request: GroupRequest): void
   check(): void
   sendRequests(): void
@@ -47,8 +48,8 @@ export class CoordinatorClient implements CoordinatorLink {
   private lookupAt = 0
   private latestLookup: LookupCall | undefined
   private failedLookups = 0
-  /** The latest COORDINATOR_LOST row. */
-  private lostRow = 0
+  /** The latest COORDINATOR_LOST event. */
+  private lostEvent = 0
 
   constructor(
     private readonly group: ClusterGroupContext,
@@ -63,8 +64,8 @@ export class CoordinatorClient implements CoordinatorLink {
     return this.broker === undefined ? undefined : coordinatorNode(this.broker)
   }
 
-  get silenceRow(): number {
-    return this.lostRow
+  get silenceEvent(): EventIndex {
+    return this.lostEvent
   }
 
   get hasRequests(): boolean {
@@ -112,7 +113,7 @@ export class CoordinatorClient implements CoordinatorLink {
         request.api === 'OffsetCommit' &&
         (self.commitsSync || self.commitsOnClose || failures > 0) &&
         request !== self.awaitedCommit
-      if (isAbandoned) self.inbox.push(errorResponse(request, 'disconnected', this.lostRow))
+      if (isAbandoned) self.inbox.push(errorResponse(request, 'disconnected', this.lostEvent))
       else if (at > now) this.held.push(each)
       else this.enqueue(broker, request, failures)
     }
@@ -130,7 +131,7 @@ export class CoordinatorClient implements CoordinatorLink {
 
       if (isRetriable(error) && request === self.awaitedCommit)
         this.held.push({ request, at: group.now + client.retryBackoff(failures), failures: failures + 1 })
-      else self.inbox.push(response ?? errorResponse(request, error, this.lostRow))
+      else self.inbox.push(response ?? errorResponse(request, error, this.lostEvent))
     }
     this.open++
     client.enqueue(call, coordinatorNode(broker), done, ms(Math.max(client.config.requestTimeout, least)))
@@ -144,12 +145,12 @@ export class CoordinatorClient implements CoordinatorLink {
     if (reason === 'session') rule = NO_HEARTBEAT_RESPONSE
     else if (isUnreplicated) rule = COMMIT_NOT_REPLICATED
     const cause = isUnreplicated
-      ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultRowOf(each)))
-      : Math.max(client.expiredRow, client.faultRowOf(broker))
-    this.lostRow = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
+      ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultEventOf(each)))
+      : Math.max(client.expiredEvent, client.faultEventOf(broker))
+    this.lostEvent = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
     if (reason === 'session')
-      group.stopwatches?.expireOwnSession(self.host.index, group.now - self.confirmedAt, this.lostRow)
-    if (!self.host.cutOff && self.state === 'STABLE') group.troubleRows[self.host.index] = this.lostRow
+      group.stopwatches?.expireOwnSession(self.host.index, group.now - self.confirmedAt, this.lostEvent)
+    if (!self.host.cutOff && self.state === 'STABLE') group.troubleEvents[self.host.index] = this.lostEvent
     this.broker = undefined
     self.lookupEndsAt = Infinity
     if (isClassic(self) && reason !== 'disconnected') client.disconnect(coordinatorNode(broker), 0)
@@ -179,7 +180,7 @@ export class CoordinatorClient implements CoordinatorLink {
     const { client, self, group } = this
     const node = coordinatorNode(broker)
     if (isClassic(self) && client.isUnavailable(node)) return this.backOff()
-    write(self, COORDINATOR_FOUND, LOOKUP, this.lostRow, [broker])
+    write(self, COORDINATOR_FOUND, LOOKUP, this.lostEvent, [broker])
     this.broker = broker
     this.failedLookups = 0
     this.lookupAt = group.now + (isClassic(self) ? 0 : client.retryBackoff(0))

@@ -52,7 +52,7 @@ export class Fetcher {
     const { self, client, leaders } = this
     for (const [partition, node] of client.topic.current?.leaders.entries() ?? []) {
       if (node === undefined || node === leaders[partition]) continue
-      const cause = Math.max(client.expiredRow, this.group.cluster.controller.metadata.partitions[partition].row)
+      const cause = Math.max(client.expiredEvent, this.group.cluster.controller.metadata.partitions[partition].event)
       if (self.owned.includes(partition))
         write(self, LEADER_FOUND, NEW_METADATA, cause, [partition, client.network.hosts.hostOf(node)])
       leaders[partition] = node

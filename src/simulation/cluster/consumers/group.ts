@@ -3,6 +3,7 @@
 import { RANK_CALLER, RANK_WORLD } from '../../../base/core/engine/engine.ts'
 import type { Simulation } from '../../../base/core/engine/simulation.ts'
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { createConsumer } from '../../group/consumer/consumer.ts'
 import { isSettled, type Process } from '../../group/consumer/process.ts'
 import type { Consumer, Coordinator, GroupTimer, Offsets } from '../../group/context.ts'
@@ -23,14 +24,14 @@ import { ReadStates } from './readState.ts'
 import type { ConsumerRequest } from './requests.ts'
 import { TopicReads } from './topicReads.ts'
 
-/** Empty fetches write no rows, but take time and memory. So a run has also reached its row limit after as many turns, or this many. */
+/** Empty fetches write no events, but take time and memory. So a run has also reached its event limit after as many turns, or this many. */
 const MAX_TURNS = 1_500_000
 
 export class ClusterGroup implements ClusterGroupContext {
   readonly world: GroupWorld
   readonly offsets: Offsets
   readonly stopwatches: GroupStopwatches | undefined
-  readonly troubleRows: Int32Array
+  readonly troubleEvents: Int32Array
   readonly draw: ClusterGroupContext['draw']
   readonly offsetsPartition: OffsetsPartition
   readonly coordinator: Coordinator
@@ -56,7 +57,7 @@ export class ClusterGroup implements ClusterGroupContext {
     const draw = seededDraws({ ...world, seed: cluster.context.input.seed })
     this.world = world
     this.offsets = emptyOffsets(world)
-    this.troubleRows = new Int32Array(world.consumers.length)
+    this.troubleEvents = new Int32Array(world.consumers.length)
     // A member ID starts with the client ID, which orders the members.
     this.draw = (consumer, name, bound) => (name === 'member ID' ? consumer : draw(consumer, name, bound))
     this.subjectShift = tracing.writer.subjects.findIndex(({ kind }) => kind === 'node') - COORDINATOR_SUBJECT
@@ -131,7 +132,7 @@ export class ClusterGroup implements ClusterGroupContext {
     subject: number,
     kind: number,
     rule: number,
-    cause: number,
+    cause: EventIndex,
     fields: readonly number[] = [],
     armedBy = -1,
   ): number {
@@ -154,13 +155,13 @@ export class ClusterGroup implements ClusterGroupContext {
     respond()
   }
 
-  noteDelivery(row: number, partition: number, from: number, to: number): void {
-    if (!this.topic.markRead(partition, from, to)) this.repeatedDeliveries.push(row)
+  noteDelivery(event: EventIndex, partition: number, from: number, to: number): void {
+    if (!this.topic.markRead(partition, from, to)) this.repeatedDeliveries.push(event)
   }
 
   noteTurn({ host }: Process): void {
     if (this.states.mayHaveChanged(this.clients.get(host.index))) this.review.set(this.now)
-    if (++this.turns === Math.min(MAX_TURNS, this.world.rowLimit)) this.cluster.context.tracing.writer.reachLimit()
+    if (++this.turns === Math.min(MAX_TURNS, this.world.eventLimit)) this.cluster.context.tracing.writer.reachLimit()
   }
 
   /** Each consumer continues where the logs diverge (KIP-320). */

@@ -9,6 +9,7 @@
 // out, after 60.5 s. A shorter session timeout does not help.
 
 import { type Ms, ms } from '../../../base/core/time.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { reportActivity, write } from '../../group/consumer/output.ts'
 import type { Process } from '../../group/consumer/process.ts'
@@ -48,8 +49,8 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
   private queryAt = 0
   /** The node of the latest lookup. */
   private asked: number | undefined
-  /** The latest COORDINATOR_LOST row. */
-  private lostRow = 0
+  /** The latest COORDINATOR_LOST event. */
+  private lostEvent = 0
 
   constructor(
     private readonly group: ClusterGroupContext,
@@ -78,9 +79,9 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
     return this.state === 'WAIT_COORD' ? Infinity : this.queryAt
   }
 
-  get silenceRow(): number {
+  get silenceEvent(): EventIndex {
     const { client, target } = this
-    return Math.max(this.state === 'UP' ? 0 : this.lostRow, target === undefined ? 0 : client.faultRowOf(target))
+    return Math.max(this.state === 'UP' ? 0 : this.lostEvent, target === undefined ? 0 : client.faultEventOf(target))
   }
 
   send(request: GroupRequest): void {
@@ -112,7 +113,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
       const { request, at, failures } = each
       const isOutdated = request.incarnation !== self.host.incarnation && request.api !== 'LeaveGroup'
       const isAbandoned = failures > 0 && request !== self.awaitedCommit
-      if (isOutdated || isAbandoned) self.inbox.push(errorResponse(request, 'disconnected', this.lostRow))
+      if (isOutdated || isAbandoned) self.inbox.push(errorResponse(request, 'disconnected', this.lostEvent))
       else if (at > group.now) this.held.push(each)
       else this.enqueue(broker, request, failures)
     }
@@ -139,7 +140,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
       this.pendingCount--
       if (broker === this.broker) this.handleError(call, error)
       if (!isRetriable(error) || !this.retriesCommit(request, error, failures + 1))
-        self.inbox.push(response ?? errorResponse(request, error, this.lostRow))
+        self.inbox.push(response ?? errorResponse(request, error, this.lostEvent))
     }
     this.pendingCount++
     client.enqueue(call, coordinatorNode(broker), done, this.timeoutOf(request.api))
@@ -164,9 +165,12 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
       this.held.push({ request, at: group.now + client.retryBackoff(failures - 1), failures })
       return true
     }
-    const row = write(self, COMMIT_FAILED, COMMIT_RETRIES_USED, this.lostRow, [word(error), Number(self.commitsSync)])
+    const event = write(self, COMMIT_FAILED, COMMIT_RETRIES_USED, this.lostEvent, [
+      word(error),
+      Number(self.commitsSync),
+    ])
     self.awaitedCommit = undefined
-    reportActivity(self, COMMIT_RETRIES_USED, row)
+    reportActivity(self, COMMIT_RETRIES_USED, event)
     return false
   }
 
@@ -175,11 +179,11 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
     if (broker === undefined) return
     const isUnreplicated = reason === 'COORDINATOR_NOT_AVAILABLE'
     const cause = isUnreplicated
-      ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultRowOf(each)))
-      : Math.max(client.expiredRow, client.faultRowOf(broker))
+      ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultEventOf(each)))
+      : Math.max(client.expiredEvent, client.faultEventOf(broker))
     const rule = isUnreplicated ? COMMIT_NOT_REPLICATED : COORDINATOR_QUERY
-    this.lostRow = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
-    if (!self.host.cutOff && self.state === 'STABLE') group.troubleRows[self.host.index] = this.lostRow
+    this.lostEvent = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
+    if (!self.host.cutOff && self.state === 'STABLE') group.troubleEvents[self.host.index] = this.lostEvent
     this.state = 'QUERY_COORD'
     self.lookupEndsAt = Infinity
   }
@@ -231,7 +235,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
   }
 
   private enterUp(broker: number): void {
-    write(this.self, COORDINATOR_FOUND, COORDINATOR_QUERY, this.lostRow, [broker])
+    write(this.self, COORDINATOR_FOUND, COORDINATOR_QUERY, this.lostEvent, [broker])
     this.state = 'UP'
     this.self.lookupEndsAt = this.group.now
   }

@@ -6,6 +6,7 @@ import { assert } from '../../../base/core/assert.ts'
 import { seededRandomSource } from '../../../base/core/engine/randomSource.ts'
 import type { Ms } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { type Backoff, createBackoff } from '../../client/backoff.ts'
@@ -74,8 +75,8 @@ export class ProcessAlarm implements Alarm {
 export class ConsumerNetworkClient extends NetworkClient {
   override readonly topic: TopicMetadata
   readonly unsent: Pending[] = []
-  /** Its latest WAIT_EXPIRED row, until it has new metadata. Otherwise -1. */
-  expiredRow = -1
+  /** Its latest WAIT_EXPIRED event, until it has new metadata. Otherwise -1. */
+  expiredEvent = -1
   /** By the id of the request. A Map would allocate a new table every few requests. */
   private readonly sent: (Pending | undefined)[] = []
   /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
@@ -211,13 +212,13 @@ export class ConsumerNetworkClient extends NetworkClient {
     for (const { done } of failed) done('disconnected')
   }
 
-  /** The row of the fault that keeps a broker from responding to this consumer. */
-  faultRowOf(broker: number): number {
-    const { cluster, troubleRows } = this.group
+  /** The event of the fault that keeps a broker from responding to this consumer. */
+  faultEventOf(broker: number): EventIndex {
+    const { cluster, troubleEvents } = this.group
     const { host } = this.self
     return host.cutOff
-      ? troubleRows[host.index]
-      : Math.max(cluster.processes[broker].faultRow, host.slowLinkRow, host.healedRow)
+      ? troubleEvents[host.index]
+      : Math.max(cluster.processes[broker].faultEvent, host.slowLinkEvent, host.healedEvent)
   }
 
   closeAll(): void {
@@ -228,15 +229,15 @@ export class ConsumerNetworkClient extends NetworkClient {
     for (const { clients } of this.group.cluster.processes) clients.delete(this.network)
   }
 
-  override connect(node: number, why: number, cause: number, armedBy: number): void {
+  override connect(node: number, why: number, cause: EventIndex, armedBy: EventIndex): void {
     super.connect(node, why, cause, armedBy)
     this.stopwatches?.update(node)
   }
 
   override send(...request: Parameters<NetworkClient['send']>): number {
-    const row = super.send(...request)
+    const event = super.send(...request)
     this.stopwatches?.update(request[0])
-    return row
+    return event
   }
 
   protected override selectReturned(): void {
@@ -244,18 +245,18 @@ export class ConsumerNetworkClient extends NetworkClient {
     this.stopwatches?.afterSelect()
   }
 
-  protected override closeChannel(node: number, why: number, cause: number, armedBy: number): number {
+  protected override closeChannel(node: number, why: number, cause: EventIndex, armedBy: EventIndex): number {
     const wait = [REQUEST_TIMED_OUT, SETUP_TIMED_OUT, API_VERSIONS_TIMED_OUT].includes(why) && this.waitFor(node)
     if (wait) {
       const broker = this.network.hosts.hostOf(node)
       const request = this.decidingRequest(node)
       const api = this.sent[request?.request ?? -1]?.call.api ?? request?.api ?? 'setup'
-      this.expiredRow = write(this.self, WAIT_EXPIRED, wait.rule, this.faultRowOf(broker), [
+      this.expiredEvent = write(this.self, WAIT_EXPIRED, wait.rule, this.faultEventOf(broker), [
         broker,
         word(api),
         this.engine.now - wait.armedAt,
       ])
-      this.stopwatches?.expire(node, this.expiredRow)
+      this.stopwatches?.expire(node, this.expiredEvent)
     }
     this.stopwatches?.stop(node)
     return super.closeChannel(node, why, cause, armedBy)

@@ -29,7 +29,7 @@ export class OffsetsPartition {
   private epoch = 1
   /** The leader has resigned or stopped since it loaded the group. */
   private isUnloaded = false
-  private movedRow = 0
+  private movedEvent = 0
   private readonly open = new Map<GroupRequest, Open>()
   /** The committed offsets after each write. The write with the id -1 is the first. */
   private readonly writes: number[][] = []
@@ -38,20 +38,20 @@ export class OffsetsPartition {
   private readonly replaced = new Map<BrokerProcess, ReplacedCoordinator>()
 
   constructor(private readonly group: ClusterGroupContext) {
-    const { cluster, world, offsets, troubleRows } = group
+    const { cluster, world, offsets, troubleEvents } = group
     this.partition = world.partitions
     this.leader = cluster.replicas[this.partition][0]
     this.coordinator = createCoordinator({
       world,
       offsets,
-      troubleRows,
+      troubleEvents,
       get now() {
         return group.now
       },
       draw: group.draw,
       stopwatches: group.stopwatches,
-      write: (...row) => group.write(...row),
-      routine: (...row) => group.routine(...row),
+      write: (...event) => group.write(...event),
+      routine: (...event) => group.routine(...event),
       timer: (expire) => this.timer(expire),
       respond: (response) => this.respond(response),
     })
@@ -84,7 +84,7 @@ export class OffsetsPartition {
     const leaves = request.api === 'LeaveGroup' || request.generation < JOIN_EPOCH
     if (error || leaves) {
       call.response =
-        this.replaced.get(broker)?.responseTo(request) ?? errorResponse(request, error ?? 'NONE', this.movedRow)
+        this.replaced.get(broker)?.responseTo(request) ?? errorResponse(request, error ?? 'NONE', this.movedEvent)
       respond()
     } else this.open.set(request, { call, replica, respond })
     if (!error) this.coordinator.receive(request)
@@ -128,7 +128,7 @@ export class OffsetsPartition {
     if (!open) return
     const { replica } = open
     const { cluster } = this.group
-    const fail = (reason: GroupError): void => this.complete(open, errorResponse(request, reason, this.movedRow))
+    const fail = (reason: GroupError): void => this.complete(open, errorResponse(request, reason, this.movedEvent))
     const isWrite =
       error === 'NONE' && (request.api === 'OffsetCommit' || (assignment !== undefined && !request.isFull))
     if (replica !== this.leader) return fail('NOT_COORDINATOR')
@@ -152,7 +152,7 @@ export class OffsetsPartition {
       cluster.context.periods?.addExpired(OFFSETS_WRITE, input.writeTimeout, this.group.now - now, -1)
       // The coordinator before 4.0 passes the timeout of a commit on (GroupMetadataManager.storeOffsets).
       open.call.isTimedOut = request.api === 'OffsetCommit' && !cluster.context.input.behavior.heartbeatsWaitForCommits
-      this.complete(open, errorResponse(request, 'COORDINATOR_NOT_AVAILABLE', this.movedRow))
+      this.complete(open, errorResponse(request, 'COORDINATOR_NOT_AVAILABLE', this.movedEvent))
     })
   }
 
@@ -174,21 +174,23 @@ export class OffsetsPartition {
     if (!replica.state || !replica.isLeader || replica.state.leaderEpoch < this.epoch) return
     this.epoch = replica.state.leaderEpoch
     if (replica === this.leader && !this.isUnloaded) return
-    const row = group.write(COORDINATOR_SUBJECT, COORDINATOR_MOVED, GROUP_LOADED, replica.roleRow, [replica.process.id])
+    const event = group.write(COORDINATOR_SUBJECT, COORDINATOR_MOVED, GROUP_LOADED, replica.roleEvent, [
+      replica.process.id,
+    ])
     for (const open of this.open.values())
       if (open.replica.process.isIsolated) this.serveIsolated(open)
-      else this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', row))
+      else this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', event))
     this.open.clear()
     if (this.leader.isLeader && this.leader.process.faults.silent > 0 && this.coordinator.isSteady())
       this.replaced.set(this.leader.process, new ReplacedCoordinator(group, this.leader, this.coordinator.sessions()))
     this.leader = replica
     this.isUnloaded = false
-    this.movedRow = row
+    this.movedEvent = event
     this.loadedAt = Infinity
-    this.coordinator.setLoading(true, row)
+    this.coordinator.setLoading(true, event)
     replica.process.at(
       group.now + group.cluster.context.input.workload.loadTime,
-      () => row === this.movedRow && this.load(),
+      () => event === this.movedEvent && this.load(),
     )
   }
 
@@ -197,7 +199,7 @@ export class OffsetsPartition {
     const last = this.leader.log.at(-1)
     offsets.committed.fill(0).set(last ? this.writes[-last.batch - 1] : [])
     this.loadedAt = now
-    this.coordinator.setLoading(false, this.movedRow)
+    this.coordinator.setLoading(false, this.movedEvent)
   }
 
   /** The timers of the group wait while its broker does not work. */

@@ -122,8 +122,8 @@ export class ReadStates {
    */
   private findCause({ state, consumer, broker }: ReadStatus): EventIndex {
     if (state === 'reading') return RUN_EVENT
-    if (broker !== NO_BROKER) return this.group.cluster.processes[broker].faultRow
-    return this.group.troubleRows[consumer] ?? RUN_EVENT
+    if (broker !== NO_BROKER) return this.group.cluster.processes[broker].faultEvent
+    return this.group.troubleEvents[consumer] ?? RUN_EVENT
   }
 
   /** Returns each partition's reader. A removed member reads on until it learns of that, so the newest reader counts. */
@@ -131,8 +131,8 @@ export class ReadStates {
     const readers: (ConsumerClient | undefined)[] = Array(this.group.world.partitions)
     for (const client of this.clients.values()) {
       for (const partition of client.self.reading) {
-        const newestAssignment = readers[partition]?.self.assignedRow ?? NO_EVENT
-        if (client.self.assignedRow > newestAssignment) readers[partition] = client
+        const newestAssignment = readers[partition]?.self.assignedEvent ?? NO_EVENT
+        if (client.self.assignedEvent > newestAssignment) readers[partition] = client
       }
     }
     return readers

@@ -25,7 +25,7 @@ export const firstToRun = <T>({ draw }: ClusterGroupContext, overdue: readonly T
 export class ReplacedCoordinator {
   private readonly sessions: readonly Session[]
   private readonly epoch: number | undefined
-  /** The row of each removal, by member. Undefined until the first request. */
+  /** The event of each removal, by member. Undefined until the first request. */
   private removed: Map<number, number> | undefined
 
   constructor(
@@ -44,8 +44,8 @@ export class ReplacedCoordinator {
     const { replica, epoch, sessions } = this
     if (!replica.isLeader || replica.state?.leaderEpoch !== epoch) return undefined
     this.removed ??= this.expireSessions()
-    const row = this.removed.get(request.member)
-    if (row !== undefined) return errorResponse(request, 'UNKNOWN_MEMBER_ID', row)
+    const event = this.removed.get(request.member)
+    if (event !== undefined) return errorResponse(request, 'UNKNOWN_MEMBER_ID', event)
     if (request.api !== 'Heartbeat' || !sessions.some(({ id }) => id === request.member)) return undefined
     const [first] = this.removed.values()
     return first === undefined
@@ -55,13 +55,13 @@ export class ReplacedCoordinator {
 
   private expireSessions(): Map<number, number> {
     const { group } = this
-    const { id: broker, faultRow } = this.replica.process
+    const { id: broker, faultEvent } = this.replica.process
     const overdue = this.sessions.filter(
       ({ sessionStartedAt }) => sessionStartedAt + group.world.config.sessionTimeout <= group.now,
     )
     return new Map(
       firstToRun(group, overdue).map(({ id, consumer, sessionStartedAt }) => {
-        const row = group.write(FIRST_CONSUMER_SUBJECT + consumer, REMOVED_BY_REPLACED, OVERDUE_SESSION, faultRow, [
+        const event = group.write(FIRST_CONSUMER_SUBJECT + consumer, REMOVED_BY_REPLACED, OVERDUE_SESSION, faultEvent, [
           broker,
         ])
         const { stopwatches, world, now, cluster } = group
@@ -69,9 +69,9 @@ export class ReplacedCoordinator {
           { ...stopwatches.about(consumer, 'session', 'a heartbeat'), node: cluster.context.nameOf(broker) },
           world.config.sessionTimeout,
           now - sessionStartedAt,
-          row,
+          event,
         )
-        return [id, row]
+        return [id, event]
       }),
     )
   }

@@ -1,5 +1,6 @@
 // What a consumer asks of a broker.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Leaders } from '../../client/input/world.ts'
 import type { GroupError, GroupRequest, GroupResponse } from '../../group/messages.ts'
 
@@ -26,7 +27,7 @@ export type GroupCall = {
 /** The broker fills in the response. */
 export type ConsumerRequest = FetchCall | LookupCall | GroupCall
 
-export const errorResponse = (request: GroupRequest, error: GroupError, cause: number): GroupResponse => ({
+export const errorResponse = (request: GroupRequest, error: GroupError, cause: EventIndex): GroupResponse => ({
   request,
   error,
   member: request.member,

@@ -1,5 +1,5 @@
 // What each kind of fault does to a broker. The simulation applies this table, and the lab's cards, remedies and notes
-// ask it too. So a new kind needs one row here, and not an entry in each of their conditions.
+// ask it too. So a new kind needs one event here, and not an entry in each of their conditions.
 
 /**
  * What a broker is while a fault lasts.

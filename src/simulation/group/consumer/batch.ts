@@ -52,12 +52,12 @@ export function startBatch(self: Process, recordCount: number): void {
 function recordLongBatch(self: Process, durationMs: number, fault: ConsumerHost['slowBatch']): void {
   const { context, host } = self
   // Without a fault, the cause is the latest of its assignment, its last long batch, and the end of a pause or cut link.
-  const cause = fault?.row ?? Math.max(self.assignedRow, self.batchDoneRow, host.healedRow)
+  const cause = fault?.event ?? Math.max(self.assignedEvent, self.batchDoneEvent, host.healedEvent)
   const rule = fault ? INJECTED_FAULT : BATCH_SIZE
-  self.longBatchRow = write(self, LONG_BATCH, rule, cause, [self.batchSize, durationMs])
+  self.longBatchEvent = write(self, LONG_BATCH, rule, cause, [self.batchSize, durationMs])
   // If the consumer is removed from the group later, this event is named as the cause.
-  context.troubleRows[host.index] = self.longBatchRow
-  reportActivity(self, PROCESSING, self.longBatchRow)
+  context.troubleEvents[host.index] = self.longBatchEvent
+  reportActivity(self, PROCESSING, self.longBatchEvent)
 }
 
 /**
@@ -85,13 +85,13 @@ function takeProcessingTime(self: Process, recordCount: number): number {
 export function finishBatch(self: Process): void {
   markProcessed(self)
   noteProgress(self)
-  if (self.longBatchRow !== NO_EVENT) {
-    self.batchDoneRow = write(self, BATCH_DONE, PROCESSING, self.longBatchRow, [self.batchSize])
-    self.longBatchRow = NO_EVENT
+  if (self.longBatchEvent !== NO_EVENT) {
+    self.batchDoneEvent = write(self, BATCH_DONE, PROCESSING, self.longBatchEvent, [self.batchSize])
+    self.longBatchEvent = NO_EVENT
     // Without a heartbeat thread, the consumer has sent no heartbeat during the batch, so its session may have expired.
     // `prefetched` says that the response to its last fetch is already waiting.
-    if (!self.context.world.behavior.heartbeatThread) checkSession(self, self.batchDoneRow, { prefetched: true })
-    reportActivity(self, PROCESSING, self.batchDoneRow)
+    if (!self.context.world.behavior.heartbeatThread) checkSession(self, self.batchDoneEvent, { prefetched: true })
+    reportActivity(self, PROCESSING, self.batchDoneEvent)
   }
   self.batchSize = 0
   if (self.commitsSync) commitSync(self)

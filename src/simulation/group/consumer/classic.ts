@@ -3,6 +3,7 @@
 // Leaves out  the leader's work, which the coordinator does here; changes of the subscription.
 
 import { LATENCY } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { type GroupResponse, isRetriable } from '../messages.ts'
 import {
   ASSIGNMENT_COMPLETE,
@@ -26,20 +27,20 @@ export function joinClassic(self: Process, rule: number, task: ConsumerTask): vo
   const committing = behavior.asyncJoinCommit && self.joinPrepared === 'not' ? commitFirst(self, task) : undefined
   if (committing) {
     self.joinPrepared = 'committed'
-    self.join = { row: committing.row, at: committing.at, rule }
-    if (isEager(self) && !behavior.eagerReadsDuringCommit) stopReading(self, EAGER_REVOKE, committing.row)
+    self.join = { event: committing.event, at: committing.at, rule }
+    if (isEager(self) && !behavior.eagerReadsDuringCommit) stopReading(self, EAGER_REVOKE, committing.event)
     return
   }
-  self.unstableRow = sendRequest(self, 'JoinGroup', rule, prepareJoin(self, task))
+  self.unstableEvent = sendRequest(self, 'JoinGroup', rule, prepareJoin(self, task))
   self.state = 'PREPARING_REBALANCE'
   self.stopwatches?.heartbeat.stop()
   self.stopwatches?.autoCommit.stop()
-  if (!behavior.nonBlockingPoll && self.owned.length > 0) stopReading(self, POLL_BLOCKS, self.unstableRow)
+  if (!behavior.nonBlockingPoll && self.owned.length > 0) stopReading(self, POLL_BLOCKS, self.unstableEvent)
 }
 
 const isEager = ({ context }: Process): boolean => context.world.config.protocol === 'eager'
 
-function stopReading(self: Process, rule: number, cause: number): void {
+function stopReading(self: Process, rule: number, cause: EventIndex): void {
   self.standing = 'waiting'
   reportActivity(self, rule, cause)
 }
@@ -64,27 +65,27 @@ export function syncIfDue(self: Process): void {
 /** Handles the response to a JoinGroup or SyncGroup. */
 export function handleJoinResponse(self: Process, response: GroupResponse): void {
   const { error } = response
-  const { row, at } = writeResponse(self, response, error === 'INVALID_SESSION_TIMEOUT' ? SESSION_LIMITS : LATENCY)
+  const { event, at } = writeResponse(self, response, error === 'INVALID_SESSION_TIMEOUT' ? SESSION_LIMITS : LATENCY)
   if (error === 'NONE' || error === 'MEMBER_ID_REQUIRED') self.member = response.member
-  if (endsMembership(error)) dropMembership(self, error, row)
-  else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at, remains: false }
-  else if (isRetriable(error)) backOffJoin(self, response, row)
-  else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
+  if (endsMembership(error)) dropMembership(self, error, event)
+  else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { event, at, remains: false }
+  else if (isRetriable(error)) backOffJoin(self, response, event)
+  else if (error !== 'NONE') retryJoin(self, JOIN, event, 0)
   else if (response.request.api === 'JoinGroup') {
     self.generation = response.generation
     self.state = 'COMPLETING_REBALANCE'
-    self.sync = { row, at: at + (self.standing === 'joining' ? delayOf(self, 'first SyncGroup') : 0) }
+    self.sync = { event, at: at + (self.standing === 'joining' ? delayOf(self, 'first SyncGroup') : 0) }
   } else {
-    self.assignment = { row, at, partitions: response.assignment ?? NO_PARTITIONS }
+    self.assignment = { event, at, partitions: response.assignment ?? NO_PARTITIONS }
     becomeStable(self)
   }
 }
 
-function backOffJoin(self: Process, { request, error }: GroupResponse, row: number): void {
+function backOffJoin(self: Process, { request, error }: GroupResponse, event: EventIndex): void {
   const { config, behavior } = self.context.world
   const isRejected = request.api === 'JoinGroup' && error !== 'disconnected'
-  if (behavior.joinInterval) retryJoin(self, JOIN_INTERVAL, row, (isRejected ? 2 : 1) * behavior.joinInterval)
-  else retryJoin(self, JOIN_BACKOFF, row, config.retryBackoff)
+  if (behavior.joinInterval) retryJoin(self, JOIN_INTERVAL, event, (isRejected ? 2 : 1) * behavior.joinInterval)
+  else retryJoin(self, JOIN_BACKOFF, event, config.retryBackoff)
 }
 
 /** Applies an assignment. A cooperative member revokes, in Java without a commit, and joins again to pass the partitions on. */
@@ -95,5 +96,5 @@ export function completeJoin(self: Process, partitions: readonly number[], task:
   assign(self, partitions, ASSIGNMENT_COMPLETE, next)
   self.joinPrepared = 'not'
   restartAutoCommit(self)
-  if (next !== task) self.join = { row: next.row, at: next.at, rule: INCREMENTAL_REVOKE }
+  if (next !== task) self.join = { event: next.event, at: next.at, rule: INCREMENTAL_REVOKE }
 }

@@ -29,18 +29,18 @@ function takeOffsets(self: Process): number | number[] {
 }
 
 /** Outside a stable membership, a commit fails without a request. */
-function commit(self: Process, row = -1): GroupRequest | undefined {
+function commit(self: Process, event = -1): GroupRequest | undefined {
   if (self.owned.length === 0) return undefined
   if (self.state === 'STABLE') {
-    const request = requestOf(self, 'OffsetCommit', row, takeOffsets(self))
+    const request = requestOf(self, 'OffsetCommit', event, takeOffsets(self))
     self.commitsInFlight++
     self.context.send(request)
     return request
   }
-  if (self.unstableRow >= 0) {
+  if (self.unstableEvent >= 0) {
     const error = word(self.lost ? 'UNKNOWN_MEMBER_ID' : 'REBALANCE_IN_PROGRESS')
-    write(self, COMMIT_FAILED, self.lost ? NOT_A_MEMBER : JOIN, self.unstableRow, [error, Number(self.commitsSync)])
-    self.unstableRow = -1
+    write(self, COMMIT_FAILED, self.lost ? NOT_A_MEMBER : JOIN, self.unstableEvent, [error, Number(self.commitsSync)])
+    self.unstableEvent = -1
   }
   return undefined
 }
@@ -53,21 +53,21 @@ export function commitSync(self: Process): void {
 
 export function checkCommitTimeout(self: Process): void {
   if (!isInCommitSync(self) || self.context.now < self.commitDeadline) return
-  const cause = self.stalledBy?.row ?? self.context.troubleRows[self.host.index]
+  const cause = self.stalledBy?.event ?? self.context.troubleEvents[self.host.index]
   const rule = self.commitsOnClose ? CLOSING : COMMIT_TIMEOUT
-  const row = write(self, COMMIT_FAILED, rule, cause, [word('TimeoutException'), Number(self.commitsSync)])
-  self.stopwatches?.commit.expire(row)
+  const event = write(self, COMMIT_FAILED, rule, cause, [word('TimeoutException'), Number(self.commitsSync)])
+  self.stopwatches?.commit.expire(event)
   self.awaitedCommit = undefined
   self.stalledBy = undefined
-  reportActivity(self, rule, row)
+  reportActivity(self, rule, event)
 }
 
 /** Sends the auto-commit that a step of a rebalance waits for. Undefined if there is nothing to commit. */
 export function commitFirst(self: Process, task: ConsumerTask): ConsumerTask | undefined {
   if (self.commitsSync || self.state !== 'STABLE' || self.owned.length === 0) return undefined
-  const { row } = writeStep(self, REQUEST, COMMIT_FIRST, task, [word('OffsetCommit')])
-  self.awaitedCommit = commit(self, row)
-  return { row, at: Infinity }
+  const { event } = writeStep(self, REQUEST, COMMIT_FIRST, task, [word('OffsetCommit')])
+  self.awaitedCommit = commit(self, event)
+  return { event, at: Infinity }
 }
 
 /**
@@ -158,18 +158,18 @@ export function reportStall(self: Process): void {
     if (!stalledBy) return
     self.stalledBy = undefined
     const rule = stalledBy.fault === 'slow link' ? SLOW_COMMIT : LATENCY
-    reportActivity(self, rule, Math.max(stalledBy.row, host.moveRow, host.healedRow))
+    reportActivity(self, rule, Math.max(stalledBy.event, host.moveEvent, host.healedEvent))
   } else if (!stalledBy && !host.cutOff) {
-    if (isBlocked(self)) stall(self, { fault: 'move coordinator', row: host.moveRow }, INJECTED_FAULT)
-    else if (host.slowLinkRow >= 0 && roundTripOf(self) >= NOTABLE_MS)
-      stall(self, { fault: 'slow link', row: host.slowLinkRow }, SLOW_COMMIT)
+    if (isBlocked(self)) stall(self, { fault: 'move coordinator', event: host.moveEvent }, INJECTED_FAULT)
+    else if (host.slowLinkEvent >= 0 && roundTripOf(self) >= NOTABLE_MS)
+      stall(self, { fault: 'slow link', event: host.slowLinkEvent }, SLOW_COMMIT)
   }
 }
 
 function stall(self: Process, by: NonNullable<Process['stalledBy']>, rule: number): void {
   self.stalledBy = by
-  self.context.troubleRows[self.host.index] = by.row
-  reportActivity(self, rule, Math.max(by.row, self.host.healedRow))
+  self.context.troubleEvents[self.host.index] = by.event
+  reportActivity(self, rule, Math.max(by.event, self.host.healedEvent))
 }
 
 export function handleCommitResponse(self: Process, response: GroupResponse): void {
@@ -188,16 +188,16 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
   if (isAwaited && !self.commitsSync && !self.commitsOnClose) {
     const task = writeResponse(self, response, LATENCY)
     if (self.reconciliation) self.reconciliation = { ...self.reconciliation, ...task }
-    else self.join = { row: task.row, at: task.at, rule: JOIN }
+    else self.join = { event: task.event, at: task.at, rule: JOIN }
   }
   if (error === 'NONE') return noteCommitted(self, request)
   const rule = endsMembership(error) ? NOT_A_MEMBER : JOIN
-  const latest = Math.max(cause, self.host.healedRow, self.batchDoneRow)
-  const row = write(self, COMMIT_FAILED, rule, latest, [word(error), Number(self.commitsSync)])
+  const latest = Math.max(cause, self.host.healedEvent, self.batchDoneEvent)
+  const event = write(self, COMMIT_FAILED, rule, latest, [word(error), Number(self.commitsSync)])
   // In the consumer protocol, only heartbeats change the membership.
   if (!isClassic(self) || self.state !== 'STABLE' || request.generation !== self.generation) return
   if (endsMembership(error)) {
-    dropMembership(self, error, row)
-    self.unstableRow = -1
-  } else if (error === 'REBALANCE_IN_PROGRESS') self.join ??= { row, at: self.context.now, rule: JOIN }
+    dropMembership(self, error, event)
+    self.unstableEvent = -1
+  } else if (error === 'REBALANCE_IN_PROGRESS') self.join ??= { event, at: self.context.now, rule: JOIN }
 }

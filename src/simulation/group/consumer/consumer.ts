@@ -1,6 +1,7 @@
 // A consumer as the run drives it: its processes start and end, and faults act on them.
 
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Consumer, GroupContext, Membership } from '../context.ts'
 import { AT_START, JOIN } from '../trace/rules.ts'
 import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay, watchPollTimer } from './heartbeats.ts'
@@ -31,9 +32,9 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
     paused: false,
     pausedAt: 0,
     cutOff: false,
-    healedRow: -1,
-    moveRow: -1,
-    slowLinkRow: -1,
+    healedEvent: -1,
+    moveEvent: -1,
+    slowLinkEvent: -1,
     slowBatch: undefined,
   }
   const timer = context.timer(run)
@@ -46,7 +47,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
   /** Lets the other faults of this instant take effect first. */
   const wake = (): void => timer.set(context.now)
 
-  function crash(cause: number): void {
+  function crash(cause: EventIndex): void {
     self?.cluster?.stop()
     if (!self?.running) return
     if (self.batchSize > 0) abandonBatch(self, cause)
@@ -62,13 +63,13 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
       host.incarnation++
       self = createProcess(context, host)
       if (membership) startAsMember(self, membership, cause)
-      else self.join = { row: cause, at: context.now, rule: JOIN }
+      else self.join = { event: cause, at: context.now, rule: JOIN }
       self.cluster = connect?.(self, run)
       reportActivity(self, INJECTED_FAULT, cause)
       wake()
     },
     close(cause, { remains }) {
-      if (self) self.close = { row: cause, at: context.now, remains }
+      if (self) self.close = { event: cause, at: context.now, remains }
       wake()
     },
     setPaused(paused, cause) {
@@ -77,7 +78,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
       else self?.cluster?.resume()
       if (!self?.running) return
       if (!paused) {
-        host.healedRow = cause
+        host.healedEvent = cause
         checkSession(self, cause, { prefetched: true })
         checkPollTimer(self)
       } else if (!isBusy(self)) {
@@ -92,22 +93,22 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
       host.cutOff = cutOff
       if (!self?.running) return
       if (!cutOff) {
-        host.healedRow = cause
+        host.healedEvent = cause
         checkSession(self, cause, { prefetched: false })
       }
       reportActivity(self, INJECTED_FAULT, cause)
       wake()
     },
-    noteCoordinatorMove(row) {
-      host.moveRow = row
+    noteCoordinatorMove(event) {
+      host.moveEvent = event
       wake()
     },
-    noteSlowLink(row) {
-      host.slowLinkRow = row
+    noteSlowLink(event) {
+      host.slowLinkEvent = event
       wake()
     },
     slowNextBatch(takes, cause) {
-      host.slowBatch = { takes, row: cause }
+      host.slowBatch = { takes, event: cause }
     },
     receive(response) {
       if (!self?.running) return
@@ -133,13 +134,13 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
 }
 
 /** Puts a process into the stable group, at a seeded point of its heartbeat and auto-commit intervals. */
-function startAsMember(self: Process, { member, generation, owned }: Membership, row: number): void {
+function startAsMember(self: Process, { member, generation, owned }: Membership, event: EventIndex): void {
   const { now, world } = self.context
   const { heartbeatInterval, autoCommitInterval } = world.config
   self.member = member
   self.generation = generation
   becomeStable(self)
-  assign(self, owned, AT_START, { row, at: now })
+  assign(self, owned, AT_START, { event, at: now })
   self.heartbeatAt = now + drawUpTo(self, 'heartbeat phase', heartbeatInterval - 1)
   self.stopwatches?.heartbeat.backdate(self.heartbeatAt)
   if (autoCommitInterval === Infinity) return
@@ -156,7 +157,7 @@ function startAsMember(self: Process, { member, generation, owned }: Membership,
 }
 
 const isInLongBatch = (self: Process): boolean =>
-  self.running && self.longBatchRow >= 0 && self.batchEndsAt > self.context.now
+  self.running && self.longBatchEvent >= 0 && self.batchEndsAt > self.context.now
 
 function isSteady(self: Process): boolean {
   const { context, host, owned } = self
@@ -168,7 +169,7 @@ function isSteady(self: Process): boolean {
   const hangs = isInLongBatch(self)
   if (hangs || host.paused)
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer
-  if (self.longBatchRow >= 0) return false
+  if (self.longBatchEvent >= 0) return false
   // Each commitSync() that times out is followed by a poll.
   if (isInCommitSync(self) && self.commitDeadline < Infinity && isBlocked(self)) return false
   if (isBlocked(self)) return context.now - self.confirmedAt > longestTimer

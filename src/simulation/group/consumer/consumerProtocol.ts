@@ -9,7 +9,7 @@
 //   revoke   It gives up partition 1. A rebalance listener has to be called for that, which only poll() can do.
 //   assign   It takes over the new assignment, and acknowledges it with a heartbeat. A listener needs another poll.
 //
-// A task has the event (`row`) that asks for a step, and the time from which it is due (`at`). Each step records its
+// A task has the `event` that asks for a step, and the time from which it is due (`at`). Each step records its
 // own event, and passes that on as the task of the next step.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
@@ -57,7 +57,7 @@ function handleResponseToJoin(self: Process, response: GroupResponse): void {
     becomeStable(self)
     return
   }
-  const responseEvent = writeResponse(self, response, LATENCY).row
+  const responseEvent = writeResponse(self, response, LATENCY).event
   const backoffMs = Math.max(1, self.context.world.config.retryBackoff)
   retryJoin(self, JOIN_BACKOFF, responseEvent, backoffMs)
 }
@@ -83,10 +83,10 @@ function acceptAssignment(self: Process, response: GroupResponse): void {
 
   // A periodic heartbeat has no event. News that it brings has waited for the interval, and other news only for the
   // network.
-  const wasPeriodicHeartbeat = request.row === NO_EVENT
-  const { row, at } = writeResponse(self, response, wasPeriodicHeartbeat ? HEARTBEAT_INTERVAL : LATENCY)
+  const wasPeriodicHeartbeat = request.event === NO_EVENT
+  const { event, at } = writeResponse(self, response, wasPeriodicHeartbeat ? HEARTBEAT_INTERVAL : LATENCY)
   // `delayOf` is 0, except when a recording of a real consumer is replayed.
-  self.assignment = { row, at: at + delayOf(self, 'handover'), partitions }
+  self.assignment = { event, at: at + delayOf(self, 'handover'), partitions }
 }
 
 /**
@@ -137,7 +137,7 @@ function startReconciliation(self: Process, assignment: NonNullable<Process['ass
   self.readTo = -1
 
   const task = commitTask ?? assignment
-  reportActivity(self, INCREMENTAL_REVOKE, task.row)
+  reportActivity(self, INCREMENTAL_REVOKE, task.event)
   self.reconciliation = { ...task, step: 'commit', partitions, former }
   if (!commitTask) continueAfterCommit(self, self.reconciliation)
 }

@@ -1,5 +1,5 @@
 // Does the routine polls of a consumer in one step, up to the first instant at which anything else can affect it. A
-// routine poll returns the records of 1 arrival and writes no row, so the trace is the same as with single polls.
+// routine poll returns the records of 1 arrival and writes no event, so the trace is the same as with single polls.
 
 import type { SimpleNetwork } from '../context.ts'
 import { nextAutoCommitAt } from './commits.ts'

@@ -106,7 +106,7 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
   if (self.state !== 'STABLE' || isOfEarlierGeneration) return
 
   if (endsMembership(error)) {
-    const responseEvent = writeResponse(self, response, HEARTBEAT_INTERVAL).row
+    const responseEvent = writeResponse(self, response, HEARTBEAT_INTERVAL).event
     dropMembership(self, error, responseEvent)
     return
   }
@@ -133,7 +133,7 @@ function confirmMembership(self: Process, heartbeat: GroupRequest): void {
   const expiry = self.unconfirmedExpiry
   if (expiry?.probe !== heartbeat) return
   self.unconfirmedExpiry = undefined
-  reportActivity(self, LATENCY, expiry.row)
+  reportActivity(self, LATENCY, expiry.event)
 }
 
 // The poll timer.
@@ -179,20 +179,20 @@ export function watchPollTimer(self: Process): void {
 
 /** Makes the consumer leave its group if the poll timer has expired. */
 export function checkPollTimer(self: Process): void {
-  const { now, troubleRows, world } = self.context
+  const { now, troubleEvents, world } = self.context
   if (now < pollDeadline(self)) return
 
   const { maxPollInterval } = world.config
-  const cause = self.longBatchRow === NO_EVENT ? troubleRows[self.host.index] : self.longBatchRow
+  const cause = self.longBatchEvent === NO_EVENT ? troubleEvents[self.host.index] : self.longBatchEvent
   // The batch itself can be short enough, if the poll before it did not restart the timer.
   const isDueToSkippedPoll = self.pollTimerLead > 0 && self.batchEndsAt - self.polledAt <= maxPollInterval
   const rule = isDueToSkippedPoll ? SKIPPED_POLL_EVENT : MAX_POLL_INTERVAL
   const elapsedMs = now - self.polledAt + self.pollTimerLead
   const timeoutEvent = write(self, POLL_TIMEOUT, rule, cause, [elapsedMs])
   self.stopwatches?.poll.expireAfter(maxPollInterval, elapsedMs, timeoutEvent)
-  troubleRows[self.host.index] = timeoutEvent
+  troubleEvents[self.host.index] = timeoutEvent
 
-  leave(self, MAX_POLL_INTERVAL, { row: timeoutEvent, at: now })
+  leave(self, MAX_POLL_INTERVAL, { event: timeoutEvent, at: now })
   dropMembership(self, 'UNKNOWN_MEMBER_ID', timeoutEvent)
 }
 
@@ -216,7 +216,7 @@ export function checkSession(
   // one, so it returns the waiting records at `backlogAt`, before the consumer knows whether it is still a member.
   const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator
   const backlogAt = reconnects ? now + Math.max(1, roundTripOf(self)) : Infinity
-  self.unconfirmedExpiry = { row: resumeEvent, prefetched: prefetched || reconnects, backlogAt }
+  self.unconfirmedExpiry = { event: resumeEvent, prefetched: prefetched || reconnects, backlogAt }
   self.heartbeatAt = now
   self.heartbeatDelay = 0
   if (hasClassicHeartbeatThread(self)) {
@@ -246,5 +246,5 @@ export function checkCoordinator(self: Process): void {
   if (lacksCoordinator === self.lacksCoordinator) return
   self.lacksCoordinator = lacksCoordinator
   if (lacksCoordinator) context.stopwatches?.expireOwnSession(host.index, context.now - self.confirmedAt, NO_EVENT)
-  reportActivity(self, NO_COORDINATOR, host.moveRow)
+  reportActivity(self, NO_COORDINATOR, host.moveEvent)
 }

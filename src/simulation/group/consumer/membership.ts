@@ -2,6 +2,7 @@
 // Kafka       ConsumerCoordinator.onJoinPrepare, ConsumerRebalanceListener, KIP-429.
 // Leaves out  the time that the listener takes.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH } from '../messages.ts'
 import { without } from '../partitions.ts'
@@ -24,11 +25,11 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
   // SubscriptionState.assignFromSubscribed restores the order of the partitions. Only kept ones have buffered records.
   if (added.length === partitions.length) self.rotation = 0
   self.owned = partitions
-  self.assignedRow = next.row
+  self.assignedEvent = next.event
   self.standing = 'polling'
   self.largestBacklog = 0
   self.readTo = -1
-  reportActivity(self, rule, next.row)
+  reportActivity(self, rule, next.event)
   return next
 }
 
@@ -39,7 +40,7 @@ export function revokeOthers(self: Process, partitions: readonly number[], task:
   const next = writeStep(self, REVOKED, INCREMENTAL_REVOKE, task, revoked)
   self.owned = without(self.owned, revoked)
   self.revoking = NO_PARTITIONS
-  reportActivity(self, INCREMENTAL_REVOKE, next.row)
+  reportActivity(self, INCREMENTAL_REVOKE, next.event)
   return next
 }
 
@@ -53,7 +54,7 @@ export function releaseAll(self: Process, reason: number, task: ConsumerTask): C
   if (lostCallback && owned.length === 0) return task
   const rule = lost ? NOT_A_MEMBER : reason
   const next = writeStep(self, lost && lostCallback ? LOST : REVOKED, rule, task, owned)
-  reportActivity(self, rule, next.row)
+  reportActivity(self, rule, next.event)
   return next
 }
 
@@ -70,9 +71,9 @@ export const endsMembership = (error: GroupError): boolean =>
   error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION'
 
 /** Forgets the membership and its requests. The next poll joins again, with the same ID after ILLEGAL_GENERATION. */
-export function dropMembership(self: Process, error: GroupError, row: number): void {
-  if (isInCommitSync(self)) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), Number(self.commitsSync)])
-  self.context.stopwatches?.stopAll(self.host.index, row)
+export function dropMembership(self: Process, error: GroupError, event: EventIndex): void {
+  if (isInCommitSync(self)) write(self, COMMIT_FAILED, NOT_A_MEMBER, event, [word(error), Number(self.commitsSync)])
+  self.context.stopwatches?.stopAll(self.host.index, event)
   self.host.incarnation++
   self.commitsInFlight = 0
   self.awaitedCommit = undefined
@@ -83,18 +84,18 @@ export function dropMembership(self: Process, error: GroupError, row: number): v
   self.state = 'UNJOINED'
   self.standing = 'joining'
   self.lost = self.owned.length > 0
-  self.unstableRow = row
+  self.unstableEvent = event
   self.unconfirmedExpiry = undefined
   self.sync = undefined
   self.assignment = undefined
   self.reconciliation = undefined
-  self.join = { row, at: self.context.now, rule: JOIN }
-  reportActivity(self, NOT_A_MEMBER, row)
+  self.join = { event, at: self.context.now, rule: JOIN }
+  reportActivity(self, NOT_A_MEMBER, event)
 }
 
 /** Repeats a failed join in the first poll after `delay` ms. */
-export function retryJoin(self: Process, rule: number, row: number, delay: number): void {
+export function retryJoin(self: Process, rule: number, event: EventIndex, delay: number): void {
   self.state = 'UNJOINED'
-  self.join = { row, at: self.context.now + delay, rule }
-  if (delay > 0) self.stopwatches?.joinBackoff.start(delay, 0, row)
+  self.join = { event, at: self.context.now + delay, rule }
+  if (delay > 0) self.stopwatches?.joinBackoff.start(delay, 0, event)
 }

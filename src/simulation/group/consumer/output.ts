@@ -38,10 +38,10 @@ export function writeStep(
   const { now } = self.context
   const isLate = task.at < now
   // Of two events, the later one has the higher index.
-  const cause = isLate ? Math.max(task.row, self.host.healedRow) : task.row
+  const cause = isLate ? Math.max(task.event, self.host.healedEvent) : task.event
   const waitedForBatch = isLate && self.batchEndsAt > task.at
   const event = write(self, kind, waitedForBatch ? PROCESSING : rule, cause, fields)
-  return { row: event, at: now }
+  return { event: event, at: now }
 }
 
 /** Records that the consumer handles a response. Returns the task for what follows from it. */
@@ -49,15 +49,15 @@ export function writeResponse(self: Process, response: GroupResponse, rule: numb
   const { request, error } = response
   // The cause is the latest of three events: what the coordinator reports, the request, and the end of a pause or cut
   // link, for which older news had to wait.
-  const cause = Math.max(response.cause, request.row, self.host.healedRow)
+  const cause = Math.max(response.cause, request.event, self.host.healedEvent)
   // The news has waited for a batch if the response lay in the inbox during one (`inboxWaited`). Without a heartbeat
   // thread, it also has if it is older than the end of the last long batch, because the consumer could not ask.
-  const wasMissedInBatch = !self.context.world.behavior.heartbeatThread && cause < self.batchDoneRow
+  const wasMissedInBatch = !self.context.world.behavior.heartbeatThread && cause < self.batchDoneEvent
   const waitedForBatch = self.inboxWaited || wasMissedInBatch
   const event = write(self, RESPONSE, waitedForBatch ? PROCESSING : rule, cause, [word(request.api), word(error)])
   // The timeline merges routine heartbeat intervals, but keeps the one that has brought this news.
   if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(event)
-  return { row: event, at: self.context.now }
+  return { event: event, at: self.context.now }
 }
 
 /** Records what the consumer does, and which partitions it reads, if either has changed. */
@@ -81,7 +81,7 @@ function findActivity(self: Process): ConsumerActivity {
   if (self.host.paused) return 'paused'
   // `stalledBy` is the fault that makes commitSync() take long.
   if (self.stalledBy) return 'committing'
-  if (self.longBatchRow !== NO_EVENT) return 'processing'
+  if (self.longBatchEvent !== NO_EVENT) return 'processing'
   // Otherwise it is joining, waiting or polling.
   return self.standing
 }
@@ -92,7 +92,7 @@ function areSamePartitions(first: readonly number[], second: readonly number[]):
 
 /** Sends a request as a step of a task, and returns its event. */
 export function sendRequest(self: Process, api: GroupApi, rule: number, task: ConsumerTask): EventIndex {
-  const requestEvent = writeStep(self, REQUEST, rule, task, [word(api)]).row
+  const requestEvent = writeStep(self, REQUEST, rule, task, [word(api)]).event
   self.context.send(requestOf(self, api, requestEvent))
   return requestEvent
 }
@@ -107,7 +107,7 @@ export function requestOf(
   const { host, member, generation } = self
   const owned = api === 'ConsumerGroupHeartbeat' ? listHeldPartitions(self) : self.owned
   // `incarnation` changes with each restart or lost membership, so that responses to older requests can be ignored.
-  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row: event, offsets }
+  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, event: event, offsets }
 }
 
 /**

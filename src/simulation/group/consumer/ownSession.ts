@@ -15,16 +15,16 @@ export function ownSessionDeadline({ context, state, confirmedAt, pollCheckDelay
 }
 
 export function checkOwnSession(self: Process): void {
-  const { now, troubleRows, stopwatches } = self.context
+  const { now, troubleEvents, stopwatches } = self.context
   if (now < ownSessionDeadline(self)) return
   const { index } = self.host
   const since = now - self.confirmedAt
-  const cause = self.cluster?.silenceRow() ?? troubleRows[index]
-  const row = write(self, SESSION_LOST, OWN_SESSION_TIMEOUT, cause, [since])
-  stopwatches?.expireOwnSession(index, since, row)
-  troubleRows[index] = row
+  const cause = self.cluster?.silenceEvent() ?? troubleEvents[index]
+  const event = write(self, SESSION_LOST, OWN_SESSION_TIMEOUT, cause, [since])
+  stopwatches?.expireOwnSession(index, since, event)
+  troubleEvents[index] = event
   self.abandonedMember = self.member
-  dropMembership(self, 'UNKNOWN_MEMBER_ID', row)
+  dropMembership(self, 'UNKNOWN_MEMBER_ID', event)
   // It attempts no auto-commit for lost partitions, so none fails.
-  if (!self.commitsSync) self.unstableRow = -1
+  if (!self.commitsSync) self.unstableEvent = -1
 }

@@ -221,8 +221,8 @@ function close(self: Process, closeTask: Closing): void {
   if (!remainsInGroup) leave(self, CLOSING, nextTask)
   self.running = false
 
-  const closedEvent = writeStep(self, CLOSED, remainsInGroup ? REMAIN_IN_GROUP : CLOSING, nextTask).row
-  self.context.troubleRows[self.host.index] = closedEvent
+  const closedEvent = writeStep(self, CLOSED, remainsInGroup ? REMAIN_IN_GROUP : CLOSING, nextTask).event
+  self.context.troubleEvents[self.host.index] = closedEvent
   self.context.stopwatches?.stopAll(self.host.index, closedEvent)
   reportActivity(self, CLOSING, closedEvent)
 }

@@ -1,5 +1,6 @@
 // The state of one consumer process, from its start to its crash or close. Times are in ms.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { GroupContext } from '../context.ts'
 import { type GroupRequest, type GroupResponse, JOIN_EPOCH, NO_MEMBER } from '../messages.ts'
 import { without } from '../partitions.ts'
@@ -9,7 +10,7 @@ import type { ConsumerActivity } from '../trace/events.ts'
 
 export const NO_PARTITIONS: readonly number[] = []
 
-/** A shorter batch, or a shorter commitSync() on a slow link, gets no row. */
+/** A shorter batch, or a shorter commitSync() on a slow link, gets no event. */
 export const NOTABLE_MS = 1000
 
 /** What outlasts a restart. */
@@ -21,17 +22,17 @@ export type ConsumerHost = {
   pausedAt: number
   cutOff: boolean
   /** The end of the latest pause or cut link, or -1. */
-  healedRow: number
+  healedEvent: EventIndex
   /** The start or end of the coordinator's latest move, or -1. */
-  moveRow: number
+  moveEvent: EventIndex
   /** The latest change of its link while that is slow, otherwise -1. */
-  slowLinkRow: number
+  slowLinkEvent: EventIndex
   /** A fault that waits to slow down the next batch. */
-  slowBatch: { readonly takes: number; readonly row: number } | undefined
+  slowBatch: { readonly takes: number; readonly event: EventIndex } | undefined
 }
 
-/** Work for the first poll at or after `at`, and the row that asks for it. */
-export type ConsumerTask = { readonly row: number; readonly at: number }
+/** Work for the first poll at or after `at`, and the event that asks for it. */
+export type ConsumerTask = { readonly event: EventIndex; readonly at: number }
 
 export type Closing = ConsumerTask & { readonly remains: boolean }
 
@@ -45,7 +46,7 @@ export type Reconciliation = ConsumerTask & {
 
 /** A session has expired by the consumer's own clock. The response to `probe` tells whether it is still a member. */
 type UnconfirmedExpiry = {
-  readonly row: number
+  readonly event: EventIndex
   /** The response to its last fetch is waiting. It has 1 record per partition. */
   prefetched: boolean
   /** When a new fetch returns the backlog. Infinity if the response to `probe` comes first. */
@@ -65,8 +66,8 @@ export type ClusterClient = {
   pollsAtOnce(): number
   /** In ms, with jitter. */
   retryBackoff(failures: number): number
-  /** The row that explains why the coordinator does not respond. */
-  silenceRow(): number
+  /** The event that explains why the coordinator does not respond. */
+  silenceEvent(): EventIndex
   resume(): void
   /** The process ends without a close(). */
   stop(): void
@@ -85,7 +86,7 @@ export type Process = {
   readonly inbox: Queue<GroupResponse>
   /** They had to wait for the end of a batch. */
   inboxWaited: boolean
-  /** The latest ACTIVITY and READING rows show these. */
+  /** The latest ACTIVITY and READING events show these. */
   activity: ConsumerActivity
   reading: readonly number[]
 
@@ -104,8 +105,8 @@ export type Process = {
   revoking: readonly number[]
   /** A repeated attempt to join does not commit or revoke again. */
   joinPrepared: 'not' | 'committed' | 'fully'
-  /** The latest ASSIGNED row, or -1. */
-  assignedRow: number
+  /** The latest ASSIGNED event, or -1. */
+  assignedEvent: EventIndex
   /** `join`, `sync`, `assignment`, `reconciliation` and `close` are pending work, each due from its `at` on. */
   join: (ConsumerTask & { readonly rule: number }) | undefined
   sync: ConsumerTask | undefined
@@ -145,10 +146,10 @@ export type Process = {
   batchEndsAt: number
   /** The fraction of a ms by which the latest batch was rounded up. */
   spareTime: number
-  /** The LONG_BATCH row of the current batch, or -1. */
-  longBatchRow: number
-  /** The latest BATCH_DONE row, or -1. */
-  batchDoneRow: number
+  /** The LONG_BATCH event of the current batch, or -1. */
+  longBatchEvent: EventIndex
+  /** The latest BATCH_DONE event, or -1. */
+  batchDoneEvent: EventIndex
   /** The partitions of the current batch. The consumer protocol can change `owned` during a batch. */
   batchPartitions: readonly number[]
   /** By partition: the first offset of the current batch, the offset after its last one, and the next offset to read. */
@@ -176,9 +177,9 @@ export type Process = {
   /** When commitSync() throws. */
   commitDeadline: number
   /** Why commitSync() takes long. The application reads nothing meanwhile. */
-  stalledBy: { readonly fault: 'move coordinator' | 'slow link'; readonly row: number } | undefined
-  /** The row that explains why commits fail without a request, or -1 if that was reported for this rebalance. */
-  unstableRow: number
+  stalledBy: { readonly fault: 'move coordinator' | 'slow link'; readonly event: EventIndex } | undefined
+  /** The event that explains why commits fail without a request, or -1 if that was reported for this rebalance. */
+  unstableEvent: EventIndex
 }
 
 /** A process that has not joined its group yet. */
@@ -206,7 +207,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     lost: false,
     revoking: NO_PARTITIONS,
     joinPrepared: 'not',
-    assignedRow: -1,
+    assignedEvent: -1,
     join: undefined,
     sync: undefined,
     assignment: undefined,
@@ -229,8 +230,8 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     batchSize: 0,
     batchEndsAt: now,
     spareTime: 0,
-    longBatchRow: -1,
-    batchDoneRow: -1,
+    longBatchEvent: -1,
+    batchDoneEvent: -1,
     batchPartitions: NO_PARTITIONS,
     batchStart: Array(world.partitions).fill(0),
     batchEnd: Array(world.partitions).fill(0),
@@ -247,7 +248,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     awaitedCommit: undefined,
     commitDeadline: Infinity,
     stalledBy: undefined,
-    unstableRow: -1,
+    unstableEvent: -1,
   }
 }
 

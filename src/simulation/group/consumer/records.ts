@@ -2,6 +2,7 @@
 // Kafka       max.poll.records (KIP-41).
 // Leaves out  the size limits of fetches. Only a cluster's client has fetch requests.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../input/world.ts'
 import { REPEATED } from '../trace/events.ts'
 import { PREFETCHED, SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../trace/rules.ts'
@@ -111,10 +112,13 @@ function markDelivered(self: Process): void {
   }
   if (!partitions) return
   const rule = self.commitsSync ? SINCE_SYNC_COMMIT : SINCE_AUTO_COMMIT
-  write(self, REPEATED, self.unconfirmedExpiry ? PREFETCHED : rule, self.unconfirmedExpiry?.row ?? self.assignedRow, [
-    records,
-    ...partitions,
-  ])
+  write(
+    self,
+    REPEATED,
+    self.unconfirmedExpiry ? PREFETCHED : rule,
+    self.unconfirmedExpiry?.event ?? self.assignedEvent,
+    [records, ...partitions],
+  )
 }
 
 function raise(offsets: Float64Array, partition: number, to: number): void {
@@ -156,8 +160,8 @@ export const doneInBatch = (self: Process): number =>
     0,
   )
 
-/** Ends a batch by the crash in the row `cause`. The records that the application has not reached are new to the next owner. */
-export function abandonBatch(self: Process, cause: number): void {
+/** Ends a batch by the crash in the event `cause`. The records that the application has not reached are new to the next owner. */
+export function abandonBatch(self: Process, cause: EventIndex): void {
   const { delivered, repeated, processed } = self.context.offsets
   for (const partition of self.batchPartitions) {
     raise(processed, partition, reachedOffset(self, partition))

@@ -5,6 +5,7 @@
 // in either order: the crash, and the start of a new owner after it. If the commit never arrived, the new owner starts
 // at or before the record, and nothing is skipped. A hang without an end counts like a crash.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { GroupContext, UnfinishedRecord } from '../context.ts'
 import { FIRST_CONSUMER_SUBJECT, RECORD_SKIPPED } from '../trace/events.ts'
 import { STORED_AT_POLL } from '../trace/rules.ts'
@@ -13,7 +14,7 @@ import type { Process } from './process.ts'
 /** The committed record that a running consumer has not finished. It has at most one. */
 export function unfinishedRecordOf({ context, host }: Process): UnfinishedRecord | undefined {
   for (const record of context.offsets.unfinished)
-    if (record.consumer === host.index && record.crashRow === undefined) return record
+    if (record.consumer === host.index && record.crashEvent === undefined) return record
   return undefined
 }
 
@@ -21,8 +22,8 @@ export function unfinishedRecordOf({ context, host }: Process): UnfinishedRecord
 export function noteEarlyCommit(self: Process, partition: number, offset: number): void {
   const { unfinished, processed } = self.context.offsets
   noteFinished(self)
-  const hangRow = self.batchEndsAt === Infinity ? self.longBatchRow : undefined
-  if (offset >= processed[partition]) unfinished.add({ consumer: self.host.index, partition, offset, hangRow })
+  const hangEvent = self.batchEndsAt === Infinity ? self.longBatchEvent : undefined
+  if (offset >= processed[partition]) unfinished.add({ consumer: self.host.index, partition, offset, hangEvent })
 }
 
 /** A consumer has finished the record of its last commit. */
@@ -32,8 +33,8 @@ export function noteFinished(self: Process): void {
   if (record) unfinished.delete(record)
 }
 
-export function noteCrash(context: GroupContext, record: UnfinishedRecord, row: number): void {
-  record.crashRow = row
+export function noteCrash(context: GroupContext, record: UnfinishedRecord, event: EventIndex): void {
+  record.crashEvent = event
   reportIfSkipped(context, record)
 }
 
@@ -48,8 +49,8 @@ export function noteNewOwner(context: GroupContext, partition: number, from: num
 }
 
 function reportIfSkipped(context: GroupContext, record: UnfinishedRecord): void {
-  const { consumer, partition, crashRow, hangRow, isPassed } = record
-  const cause = crashRow ?? hangRow
+  const { consumer, partition, crashEvent, hangEvent, isPassed } = record
+  const cause = crashEvent ?? hangEvent
   if (cause === undefined || !isPassed) return
   context.offsets.unfinished.delete(record)
   context.write(FIRST_CONSUMER_SUBJECT + consumer, RECORD_SKIPPED, STORED_AT_POLL, cause, [partition])

@@ -4,6 +4,7 @@
 
 import { NEVER } from '../../../base/core/time.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Coordinator, CoordinatorContext, GroupTimer, Membership } from '../context.ts'
 import type { GroupConfig } from '../input/world.ts'
 import { type GroupError, type GroupRequest, NO_MEMBER } from '../messages.ts'
@@ -35,7 +36,7 @@ const NEW_MEMBER_TIMEOUT_MS = 300_000
 
 export class ClassicCoordinator implements Coordinator {
   private state: GroupState = 'Empty'
-  private stateRow = -1
+  private stateEvent = -1
   private isLoading = false
   private generation = 0
   private leader: ClassicMember | undefined
@@ -53,14 +54,14 @@ export class ClassicCoordinator implements Coordinator {
     this.members = new Members<ClassicMember>(
       context,
       (member) => ({ waiting: undefined, owned: [], owesSync: false, ...member }),
-      (_, row) => this.rebalance(row),
+      (_, event) => this.rebalance(event),
     )
     this.rebalanceTimer = context.timer(() =>
       this.state === 'PreparingRebalance' ? this.expireJoin() : this.expireSync(),
     )
   }
 
-  start(consumers: readonly number[], cause: number): readonly Membership[] {
+  start(consumers: readonly number[], cause: EventIndex): readonly Membership[] {
     const members = consumers.map((consumer) => this.members.create(consumer))
     this.leader = members[0]
     this.generation = this.leader ? 1 : 0
@@ -81,7 +82,7 @@ export class ClassicCoordinator implements Coordinator {
     else this.heartbeat(member, request)
   }
 
-  setLoading(loading: boolean, cause: number): void {
+  setLoading(loading: boolean, cause: EventIndex): void {
     const { members } = this
     this.isLoading = loading
     if (loading) {
@@ -98,7 +99,7 @@ export class ClassicCoordinator implements Coordinator {
     this.enter(wasRebalancing ? 'PreparingRebalance' : this.state, INJECTED_FAULT, cause)
     for (const member of members.all) member.owesSync = false
     this.respondToWaiting('NOT_COORDINATOR')
-    members.restartAllSessions('Heartbeat', this.stateRow)
+    members.restartAllSessions('Heartbeat', this.stateEvent)
     if (wasRebalancing) this.restartRebalanceTimer()
   }
 
@@ -122,7 +123,7 @@ export class ClassicCoordinator implements Coordinator {
 
   private join(known: ClassicMember | undefined, request: GroupRequest): void {
     const { consumers, behavior, rejectsSession } = this.context.world
-    if (rejectsSession) return this.respond(NO_MEMBER, request, 'INVALID_SESSION_TIMEOUT', request.row)
+    if (rejectsSession) return this.respond(NO_MEMBER, request, 'INVALID_SESSION_TIMEOUT', request.event)
     if (known) return this.rejoin(known, request)
     if (this.pendingIds.delete(request.member)) return this.addMember(request, request.member)
     if (request.member !== NO_MEMBER) return this.members.rejectUnknown(request)
@@ -138,64 +139,64 @@ export class ClassicCoordinator implements Coordinator {
     this.pendingIds.add(id)
     const expiry = this.context.timer(() => {
       if (!this.pendingIds.delete(id)) return
-      const before = this.stateRow
-      this.completeJoinIfReady(SESSION_TIMEOUT, request.row)
-      const row = this.stateRow > before ? this.stateRow : -1
+      const before = this.stateEvent
+      this.completeJoinIfReady(SESSION_TIMEOUT, request.event)
+      const event = this.stateEvent > before ? this.stateEvent : -1
       const timer = stopwatches?.about(request.consumer, 'session', 'a JoinGroup with the new ID')
-      if (timer) stopwatches?.log.addExpired(timer, this.config.sessionTimeout, this.context.now - now, row)
+      if (timer) stopwatches?.log.addExpired(timer, this.config.sessionTimeout, this.context.now - now, event)
     })
     expiry.set(this.context.now + this.config.sessionTimeout)
-    this.respond(id, request, 'MEMBER_ID_REQUIRED', request.row)
+    this.respond(id, request, 'MEMBER_ID_REQUIRED', request.event)
   }
 
   private addMember(request: GroupRequest, id?: number): void {
-    const { member, row } = this.members.add(request, id)
+    const { member, event } = this.members.add(request, id)
     if (this.initialDelay) this.initialDelay.hasNewMember = true
-    this.awaitJoin(member, request, row)
+    this.awaitJoin(member, request, event)
     if (!this.context.world.behavior.newMemberTimeout || !member.waiting) return
     const { stopwatches, now } = this.context
     const expiry = this.context.timer(() => {
       if (member.waiting !== request || this.isLoading || !this.members.get(member.id)) return
-      const removedRow = this.members.remove(member, NEW_MEMBER_TIMEOUT, row)
+      const removedEvent = this.members.remove(member, NEW_MEMBER_TIMEOUT, event)
       stopwatches?.log.addExpired(
         stopwatches.about(member.consumer, 'new-member', 'the rebalance'),
         NEW_MEMBER_TIMEOUT_MS,
         this.context.now - now,
-        removedRow,
+        removedEvent,
       )
-      this.respond(NO_MEMBER, request, 'UNKNOWN_MEMBER_ID', removedRow)
-      this.rebalance(removedRow)
+      this.respond(NO_MEMBER, request, 'UNKNOWN_MEMBER_ID', removedEvent)
+      this.rebalance(removedEvent)
     })
     expiry.set(this.context.now + NEW_MEMBER_TIMEOUT_MS)
   }
 
   private replaceMember(member: ClassicMember, request: GroupRequest): void {
-    const row = this.members.replace(member, request)
+    const event = this.members.replace(member, request)
     // Between 2 cooperative rebalances, this join takes the place of the one that the former process had to send.
     const assigned = this.members.all.reduce((sum, { assignment }) => sum + assignment.length, 0)
     if (this.state === 'Stable' && assigned === this.context.world.partitions)
-      this.confirmGeneration(member, request, row)
-    else this.awaitJoin(member, request, row)
+      this.confirmGeneration(member, request, event)
+    else this.awaitJoin(member, request, event)
   }
 
   /** The subscription of a cooperative member includes what it owns, so its JoinGroup counts as a change. */
   private rejoin(member: ClassicMember, request: GroupRequest): void {
     const isChange = this.config.protocol === 'cooperative' || (this.state === 'Stable' && member === this.leader)
-    if (isChange || this.state === 'PreparingRebalance') this.awaitJoin(member, request, request.row)
-    else this.confirmGeneration(member, request, request.row)
+    if (isChange || this.state === 'PreparingRebalance') this.awaitJoin(member, request, request.event)
+    else this.confirmGeneration(member, request, request.event)
   }
 
-  private confirmGeneration(member: ClassicMember, request: GroupRequest, cause: number): void {
+  private confirmGeneration(member: ClassicMember, request: GroupRequest, cause: EventIndex): void {
     this.members.restartSession(member, 'JoinGroup')
     this.respond(member.id, request, 'NONE', cause)
   }
 
-  private awaitJoin(member: ClassicMember, request: GroupRequest, cause: number): void {
-    const row = this.prepareRebalance(cause)
+  private awaitJoin(member: ClassicMember, request: GroupRequest, cause: EventIndex): void {
+    const event = this.prepareRebalance(cause)
     member.owned = request.owned
     member.waiting = request
     this.members.suspendSession(member, 'JoinGroup')
-    this.completeJoinIfReady(ALL_JOINED, row)
+    this.completeJoinIfReady(ALL_JOINED, event)
   }
 
   private sync(member: ClassicMember, request: GroupRequest): void {
@@ -204,10 +205,10 @@ export class ClassicCoordinator implements Coordinator {
     member.waiting = request
     if (this.context.stopwatches && !this.members.all.some(({ owesSync }) => owesSync))
       this.context.stopwatches.rebalance.stop()
-    if (this.state === 'Stable') return this.respondToWaiting('NONE', Math.max(request.row, this.stateRow))
+    if (this.state === 'Stable') return this.respondToWaiting('NONE', Math.max(request.event, this.stateEvent))
     if (member !== this.leader) return this.members.suspendSession(member, 'SyncGroup')
     this.assign()
-    this.enter('Stable', ASSIGNMENT_COMPLETE, request.row)
+    this.enter('Stable', ASSIGNMENT_COMPLETE, request.event)
     this.respondToWaiting('NONE')
   }
 
@@ -224,8 +225,8 @@ export class ClassicCoordinator implements Coordinator {
   }
 
   private leave(member: ClassicMember | undefined, request: GroupRequest): void {
-    if (member) this.rebalance(this.members.remove(member, LEFT_GROUP, request.row))
-    else if (this.pendingIds.delete(request.member)) this.completeJoinIfReady(ALL_JOINED, request.row)
+    if (member) this.rebalance(this.members.remove(member, LEFT_GROUP, request.event))
+    else if (this.pendingIds.delete(request.member)) this.completeJoinIfReady(ALL_JOINED, request.event)
   }
 
   // Rebalances.
@@ -234,12 +235,12 @@ export class ClassicCoordinator implements Coordinator {
     return this.state === 'PreparingRebalance' || this.state === 'CompletingRebalance'
   }
 
-  private rebalance(cause: number): void {
+  private rebalance(cause: EventIndex): void {
     this.completeJoinIfReady(ALL_JOINED, this.prepareRebalance(cause))
   }
 
-  /** Returns the new STATE row, or `cause` if the group is already preparing a rebalance. */
-  private prepareRebalance(cause: number): number {
+  /** Returns the new STATE event, or `cause` if the group is already preparing a rebalance. */
+  private prepareRebalance(cause: EventIndex): number {
     if (this.state === 'PreparingRebalance') return cause
     const { now } = this.context
     const { initialRebalanceDelay, maxPollInterval } = this.config
@@ -247,19 +248,19 @@ export class ClassicCoordinator implements Coordinator {
       this.initialDelay = { latestEnd: now + maxPollInterval, hasNewMember: false }
     this.rebalanceTimer.set(now + (this.initialDelay ? initialRebalanceDelay : maxPollInterval))
     this.enter('PreparingRebalance', MEMBERS_CHANGED, cause)
-    if (this.initialDelay) this.context.stopwatches?.initialDelay.start(initialRebalanceDelay, 0, this.stateRow)
-    else this.context.stopwatches?.rebalance.start(maxPollInterval, 0, this.stateRow)
+    if (this.initialDelay) this.context.stopwatches?.initialDelay.start(initialRebalanceDelay, 0, this.stateEvent)
+    else this.context.stopwatches?.rebalance.start(maxPollInterval, 0, this.stateEvent)
     this.respondToWaiting('REBALANCE_IN_PROGRESS')
-    return this.stateRow
+    return this.stateEvent
   }
 
-  private completeJoinIfReady(rule: number, cause: number): void {
+  private completeJoinIfReady(rule: number, cause: EventIndex): void {
     if (this.state !== 'PreparingRebalance' || this.initialDelay || this.pendingIds.size > 0) return
     if (this.members.all.every(({ waiting }) => waiting)) this.completeJoin(rule, cause)
   }
 
   private expireJoin(): void {
-    const { initialDelay, members, stateRow } = this
+    const { initialDelay, members, stateEvent } = this
     const { now } = this.context
     if (initialDelay?.hasNewMember && now < initialDelay.latestEnd) {
       initialDelay.hasNewMember = false
@@ -272,17 +273,17 @@ export class ClassicCoordinator implements Coordinator {
     this.initialDelay = undefined
     for (const member of members.all) if (!member.waiting && member.instance === undefined) this.removeLate(member)
     if (members.all.length > 0 && !members.all.some(({ waiting }) => waiting)) this.restartRebalanceTimer()
-    else this.completeJoin(initialDelay ? INITIAL_DELAY : REBALANCE_TIMEOUT, stateRow)
+    else this.completeJoin(initialDelay ? INITIAL_DELAY : REBALANCE_TIMEOUT, stateEvent)
   }
 
   /** A static member that has not joined is part of the new generation too. */
-  private completeJoin(rule: number, cause: number): void {
+  private completeJoin(rule: number, cause: EventIndex): void {
     const joined = this.members.all.filter(({ waiting }) => waiting)
     this.leader = joined.find((member) => member === this.leader) ?? joined[0]
     this.generation++
     this.enter(this.leader ? 'CompletingRebalance' : 'Empty', rule, cause)
-    this.context.stopwatches?.initialDelay.expire(this.stateRow)
-    this.context.stopwatches?.rebalance.expire(this.stateRow)
+    this.context.stopwatches?.initialDelay.expire(this.stateEvent)
+    this.context.stopwatches?.rebalance.expire(this.stateEvent)
     for (const member of this.members.all) {
       member.owesSync = true
       if (member.waiting) continue
@@ -296,15 +297,15 @@ export class ClassicCoordinator implements Coordinator {
   private expireSync(): void {
     if (!this.context.world.behavior.syncTimeout) return
     const late = this.members.all.filter(({ owesSync }) => owesSync)
-    const lastRow = late.map((member) => this.removeLate(member)).at(-1)
-    if (lastRow !== undefined) this.rebalance(lastRow)
+    const lastEvent = late.map((member) => this.removeLate(member)).at(-1)
+    if (lastEvent !== undefined) this.rebalance(lastEvent)
   }
 
-  /** Returns the REMOVED row. */
+  /** Returns the REMOVED event. */
   private removeLate(member: ClassicMember): number {
-    const row = this.members.remove(member, REBALANCE_TIMEOUT, this.stateRow)
-    this.context.stopwatches?.rebalance.expire(row)
-    return row
+    const event = this.members.remove(member, REBALANCE_TIMEOUT, this.stateEvent)
+    this.context.stopwatches?.rebalance.expire(event)
+    return event
   }
 
   private restartRebalanceTimer(): void {
@@ -326,14 +327,14 @@ export class ClassicCoordinator implements Coordinator {
     for (const [n, member] of members.entries()) member.assignment = assignments[n] ?? []
   }
 
-  private enter(state: GroupState, rule: number, cause: number): void {
+  private enter(state: GroupState, rule: number, cause: EventIndex): void {
     this.state = state
-    this.stateRow = this.members.writeState(state, this.generation, rule, cause)
+    this.stateEvent = this.members.writeState(state, this.generation, rule, cause)
   }
 
   // Responses.
 
-  private respondToWaiting(error: GroupError, cause = this.stateRow): void {
+  private respondToWaiting(error: GroupError, cause = this.stateEvent): void {
     for (const member of this.members.all) {
       const { id, waiting: request, assignment } = member
       if (!request) continue
@@ -345,7 +346,7 @@ export class ClassicCoordinator implements Coordinator {
     }
   }
 
-  private respond(member: number, request: GroupRequest, error: GroupError, cause = this.stateRow): void {
+  private respond(member: number, request: GroupRequest, error: GroupError, cause = this.stateEvent): void {
     this.context.respond({ request, error, member, generation: this.generation, cause })
   }
 }

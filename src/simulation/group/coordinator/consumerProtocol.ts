@@ -7,6 +7,7 @@
 import { NEVER } from '../../../base/core/time.ts'
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Coordinator, CoordinatorContext, GroupTimer, Membership } from '../context.ts'
 import { type GroupRequest, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from '../messages.ts'
 import { union, without } from '../partitions.ts'
@@ -32,9 +33,9 @@ type ReconcilingMember = Member & {
   /** Of the request with which it joined, or -1. */
   incarnation: number
   target: readonly number[]
-  /** The partitions that it was told to give up and has not confirmed, and the TARGET row that moved them. */
+  /** The partitions that it was told to give up and has not confirmed, and the TARGET event that moved them. */
   revoking: readonly number[]
-  revokingRow: number
+  revokingEvent: EventIndex
   readonly rebalanceTimer: GroupTimer
   readonly rebalanceStopwatch: Stopwatch | undefined
   /** A static member has left and keeps its assignment until its session expires. */
@@ -46,11 +47,11 @@ type ReconcilingMember = Member & {
 export class ConsumerProtocolCoordinator implements Coordinator {
   private state: GroupState = 'Empty'
   private epoch = 0
-  private targetRow = -1
+  private targetEvent = -1
   private nextTargetAt = 0
   /** The first change of members that the target assignment does not reflect yet. */
-  private change: { readonly row: number; readonly at: number } | undefined
-  /** The partitions that no member holds, each with the row that freed it. */
+  private change: { readonly event: EventIndex; readonly at: number } | undefined
+  /** The partitions that no member holds, each with the event that freed it. */
   private readonly free = new Map<number, number>()
   private readonly members: Members<ReconcilingMember>
 
@@ -58,7 +59,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     this.members = new Members(
       context,
       (member) => this.extend(member),
-      (member, row) => this.afterRemoval(member, row),
+      (member, event) => this.afterRemoval(member, event),
     )
   }
 
@@ -69,8 +70,8 @@ export class ConsumerProtocolCoordinator implements Coordinator {
       incarnation: -1,
       target: [],
       revoking: [],
-      revokingRow: -1,
-      rebalanceTimer: this.context.timer(() => this.remove(member, REBALANCE_TIMEOUT, member.revokingRow)),
+      revokingEvent: -1,
+      rebalanceTimer: this.context.timer(() => this.remove(member, REBALANCE_TIMEOUT, member.revokingEvent)),
       rebalanceStopwatch: stopwatches?.log.watch(stopwatches.about(base.consumer, 'rebalance', 'revoked partitions')),
       hasLeft: false,
       successor: undefined,
@@ -79,7 +80,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     return member
   }
 
-  start(consumers: readonly number[], cause: number): readonly Membership[] {
+  start(consumers: readonly number[], cause: EventIndex): readonly Membership[] {
     for (let partition = 0; partition < this.context.world.partitions; partition++) this.free.set(partition, cause)
     const members = consumers.map((consumer) => this.members.create(consumer))
     if (members.length > 0) this.computeTarget()
@@ -104,13 +105,13 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     if (former) former.successor = undefined
   }
 
-  setLoading(loading: boolean, cause: number): void {
+  setLoading(loading: boolean, cause: EventIndex): void {
     const { members, context } = this
-    const row = this.enter(loading ? 'Loading' : this.currentState(), INJECTED_FAULT, cause)
+    const event = this.enter(loading ? 'Loading' : this.currentState(), INJECTED_FAULT, cause)
     const timeout = loading ? NEVER : context.world.config.maxPollInterval
     for (const member of members.all) if (member.revoking.length > 0) this.setRebalanceTimer(member, timeout)
     if (loading) for (const member of members.all) members.suspendSession(member, API)
-    else members.restartAllSessions(API, row)
+    else members.restartAllSessions(API, event)
   }
 
   isSteady(): boolean {
@@ -137,65 +138,65 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     const same = this.members.all.find(
       ({ consumer, incarnation }) => consumer === request.consumer && incarnation === request.incarnation,
     )
-    if (same) this.heartbeat(same, request, request.row)
+    if (same) this.heartbeat(same, request, request.event)
     else if (former?.hasLeft) {
       former.hasLeft = false
       this.heartbeat(former, request, this.members.replace(former, request))
     } else if (former) former.successor = request
     else {
-      const { member, row } = this.members.add(request)
-      this.noteChange(row)
-      this.heartbeat(member, request, row)
+      const { member, event } = this.members.add(request)
+      this.noteChange(event)
+      this.heartbeat(member, request, event)
     }
   }
 
   private leave(member: ReconcilingMember | undefined, request: GroupRequest): void {
     if (!member) return
-    if (request.generation === LEAVE_EPOCH) return this.remove(member, LEFT_GROUP, request.row)
+    if (request.generation === LEAVE_EPOCH) return this.remove(member, LEFT_GROUP, request.event)
     member.hasLeft = true
-    this.completeRevocation(member, request.row)
+    this.completeRevocation(member, request.event)
   }
 
-  /** `addedRow` is the ADDED row if the member joins with this heartbeat. */
-  private heartbeat(member: ReconcilingMember, request: GroupRequest, addedRow = -1): void {
+  /** `addedEvent` is the ADDED event if the member joins with this heartbeat. */
+  private heartbeat(member: ReconcilingMember, request: GroupRequest, addedEvent = -1): void {
     const before = member.assignment
-    let cause = addedRow
-    if (addedRow >= 0) member.incarnation = request.incarnation
+    let cause = addedEvent
+    if (addedEvent >= 0) member.incarnation = request.incarnation
     this.members.restartSession(member, API)
     if (this.state === 'Reconciling') {
       this.updateTargetIfDue(member)
       if (!member.revoking.some((partition) => request.owned.includes(partition))) {
-        this.completeRevocation(member, request.row)
+        this.completeRevocation(member, request.event)
         cause = Math.max(cause, this.reconcile(member))
       }
-      this.updateState(ASSIGNMENT_COMPLETE, Math.max(cause, request.row))
+      this.updateState(ASSIGNMENT_COMPLETE, Math.max(cause, request.event))
     }
     const { id, epoch, assignment } = member
     const response = { request, error: 'NONE' as const, member: id, generation: epoch, cause }
     this.context.respond(
-      addedRow >= 0 || request.isFull || assignment !== before ? { ...response, assignment } : response,
+      addedEvent >= 0 || request.isFull || assignment !== before ? { ...response, assignment } : response,
     )
   }
 
   // Members.
 
-  private remove(member: ReconcilingMember, rule: number, cause: number): void {
-    const row = this.members.remove(member, rule, cause)
-    if (rule === REBALANCE_TIMEOUT) member.rebalanceStopwatch?.expire(row)
-    this.afterRemoval(member, row)
+  private remove(member: ReconcilingMember, rule: number, cause: EventIndex): void {
+    const event = this.members.remove(member, rule, cause)
+    if (rule === REBALANCE_TIMEOUT) member.rebalanceStopwatch?.expire(event)
+    this.afterRemoval(member, event)
   }
 
-  private afterRemoval(member: ReconcilingMember, row: number): void {
-    this.completeRevocation(member, row)
-    for (const partition of member.assignment) this.free.set(partition, row)
-    this.noteChange(row)
-    if (member.successor) this.join({ ...member.successor, row })
+  private afterRemoval(member: ReconcilingMember, event: EventIndex): void {
+    this.completeRevocation(member, event)
+    for (const partition of member.assignment) this.free.set(partition, event)
+    this.noteChange(event)
+    if (member.successor) this.join({ ...member.successor, event })
   }
 
-  private noteChange(row: number): void {
+  private noteChange(event: EventIndex): void {
     if (this.members.all.length === 0) this.change = undefined
-    else this.change ??= { row, at: this.context.now }
-    this.updateState(MEMBERS_CHANGED, row)
+    else this.change ??= { event, at: this.context.now }
+    this.updateState(MEMBERS_CHANGED, event)
   }
 
   // Assignments.
@@ -207,8 +208,9 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     const undelayedRule = change.at < context.now ? HEARTBEAT_INTERVAL : MEMBERS_CHANGED
     const rule = change.at < this.nextTargetAt ? ASSIGNMENT_INTERVAL : undelayedRule
     const moved = this.computeTarget()
-    this.targetRow = context.write(COORDINATOR_SUBJECT, TARGET, rule, change.row, [this.epoch, moved])
-    if (rule === HEARTBEAT_INTERVAL) context.stopwatches?.consumers[sender.consumer].heartbeat.keepLast(this.targetRow)
+    this.targetEvent = context.write(COORDINATOR_SUBJECT, TARGET, rule, change.event, [this.epoch, moved])
+    if (rule === HEARTBEAT_INTERVAL)
+      context.stopwatches?.consumers[sender.consumer].heartbeat.keepLast(this.targetEvent)
     this.change = undefined
     if (context.world.behavior.batchedAssignment) this.nextTargetAt = context.now + ASSIGNMENT_INTERVAL_MS
   }
@@ -228,26 +230,26 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     return moved
   }
 
-  /** A member first revokes, and only then gets the new epoch and free partitions. Returns the row that led to it. */
+  /** A member first revokes, and only then gets the new epoch and free partitions. Returns the event that led to it. */
   private reconcile(member: ReconcilingMember): number {
-    const { context, free, targetRow } = this
+    const { context, free, targetEvent } = this
     member.revoking = without(member.assignment, member.target)
     if (member.revoking.length > 0) {
       member.assignment = without(member.assignment, member.revoking)
-      member.revokingRow = targetRow
+      member.revokingEvent = targetEvent
       this.setRebalanceTimer(member, context.world.config.maxPollInterval)
-      return targetRow
+      return targetEvent
     }
     member.epoch = this.epoch
     const added = member.target.filter((partition) => free.has(partition))
-    const cause = Math.max(targetRow, ...added.map((partition) => free.get(partition) as number))
+    const cause = Math.max(targetEvent, ...added.map((partition) => free.get(partition) as number))
     for (const partition of added) free.delete(partition)
     if (added.length > 0) member.assignment = union(member.assignment, added)
     return cause
   }
 
-  private completeRevocation(member: ReconcilingMember, row: number): void {
-    for (const partition of member.revoking) this.free.set(partition, row)
+  private completeRevocation(member: ReconcilingMember, event: EventIndex): void {
+    for (const partition of member.revoking) this.free.set(partition, event)
     member.revoking = []
     this.setRebalanceTimer(member, NEVER)
   }
@@ -266,12 +268,12 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     return this.change || this.free.size > 0 || all.some(({ epoch }) => epoch !== this.epoch) ? 'Reconciling' : 'Stable'
   }
 
-  private updateState(rule: number, cause: number): void {
+  private updateState(rule: number, cause: EventIndex): void {
     const state = this.currentState()
     if (state !== this.state) this.enter(state, rule, cause)
   }
 
-  private enter(state: GroupState, rule: number, cause: number): number {
+  private enter(state: GroupState, rule: number, cause: EventIndex): number {
     this.state = state
     return this.members.writeState(state, this.epoch, rule, cause)
   }

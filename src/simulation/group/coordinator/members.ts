@@ -4,6 +4,7 @@
 
 import { FOREVER, NEVER } from '../../../base/core/time.ts'
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { CoordinatorContext, GroupTimer } from '../context.ts'
 import { committedOffsetOf, type GroupApi, type GroupRequest, NO_MEMBER } from '../messages.ts'
@@ -39,18 +40,18 @@ export class Members<M extends Member> {
   /** In the order of their ranks. The array is replaced, so a loop over it may remove members. */
   all: readonly M[] = []
   private readonly byId = new Map<number, M>()
-  private readonly removedRows = new Map<number, number>()
+  private readonly removedEvents = new Map<number, number>()
   private lastId = NO_MEMBER
-  private loadedRow = -1
+  private loadedEvent = -1
 
   /**
    * @param extend adds the protocol's own fields to a new member
-   * @param expired called with the REMOVED row after a session timeout
+   * @param expired called with the REMOVED event after a session timeout
    */
   constructor(
     private readonly context: CoordinatorContext,
     private readonly extend: (member: Member) => M,
-    private readonly expired: (member: M, row: number) => void,
+    private readonly expired: (member: M, event: EventIndex) => void,
   ) {}
 
   get(id: number): M | undefined {
@@ -75,7 +76,7 @@ export class Members<M extends Member> {
     return ++this.lastId
   }
 
-  /** Adds a member without writing a row. Its session timer does not run yet. */
+  /** Adds a member without writing an event. Its session timer does not run yet. */
   create(consumer: number, id = this.nextId()): M {
     const { context } = this
     const member: M = this.extend({
@@ -93,36 +94,36 @@ export class Members<M extends Member> {
     return member
   }
 
-  /** Adds the sender of a request. Returns it with its ADDED row. */
-  add(request: GroupRequest, id?: number): { readonly member: M; readonly row: number } {
+  /** Adds the sender of a request. Returns it with its ADDED event. */
+  add(request: GroupRequest, id?: number): { readonly member: M; readonly event: EventIndex } {
     const member = this.create(request.consumer, id)
-    return { member, row: this.context.write(subjectOf(member), ADDED, NEW_MEMBER, request.row) }
+    return { member, event: this.context.write(subjectOf(member), ADDED, NEW_MEMBER, request.event) }
   }
 
-  /** Gives a static member's place to the sender of a request, under a new ID (KIP-345). Returns the ADDED row. */
+  /** Gives a static member's place to the sender of a request, under a new ID (KIP-345). Returns the ADDED event. */
   replace(member: M, request: GroupRequest): number {
     this.byId.delete(member.id)
     member.id = this.nextId()
     member.consumer = request.consumer
     this.byId.set(member.id, member)
-    return this.context.write(subjectOf(member), ADDED, STATIC_RETURN, request.row)
+    return this.context.write(subjectOf(member), ADDED, STATIC_RETURN, request.event)
   }
 
-  /** Returns the REMOVED row. */
-  remove(member: M, rule: number, cause: number): number {
+  /** Returns the REMOVED event. */
+  remove(member: M, rule: number, cause: EventIndex): number {
     const { context } = this
-    const row = context.write(subjectOf(member), REMOVED, rule, cause, [context.now - member.sessionStartedAt])
+    const event = context.write(subjectOf(member), REMOVED, rule, cause, [context.now - member.sessionStartedAt])
     member.session.set(NEVER)
-    if (rule === SESSION_TIMEOUT) member.sessionStopwatch?.expire(row)
-    else member.sessionStopwatch?.stop(row)
+    if (rule === SESSION_TIMEOUT) member.sessionStopwatch?.expire(event)
+    else member.sessionStopwatch?.stop(event)
     this.all = this.all.filter((other) => other !== member)
     this.byId.delete(member.id)
-    this.removedRows.set(member.id, row)
-    return row
+    this.removedEvents.set(member.id, event)
+    return event
   }
 
   private expire(member: M): void {
-    const cause = Math.max(this.context.troubleRows[member.consumer], this.loadedRow)
+    const cause = Math.max(this.context.troubleEvents[member.consumer], this.loadedEvent)
     this.expired(member, this.remove(member, SESSION_TIMEOUT, cause))
   }
 
@@ -135,8 +136,8 @@ export class Members<M extends Member> {
   }
 
   /** A coordinator that has loaded the group gives every member a full session timeout. */
-  restartAllSessions(api: GroupApi, loadedRow: number): void {
-    this.loadedRow = loadedRow
+  restartAllSessions(api: GroupApi, loadedEvent: EventIndex): void {
+    this.loadedEvent = loadedEvent
     for (const member of this.all) this.restartSession(member, api)
   }
 
@@ -144,12 +145,12 @@ export class Members<M extends Member> {
     const { context } = this
     member.sessionStartedAt = context.now
     member.session.set(context.now + timeout)
-    const row = api === 'OffsetCommit' ? -1 : context.routine(subjectOf(member), SESSION, rule, word(api), timeout)
-    member.sessionStopwatch?.start(timeout, 0, row)
+    const event = api === 'OffsetCommit' ? -1 : context.routine(subjectOf(member), SESSION, rule, word(api), timeout)
+    member.sessionStopwatch?.start(timeout, 0, event)
   }
 
   rejectUnknown(request: GroupRequest): void {
-    const cause = this.removedRows.get(request.member) ?? request.row
+    const cause = this.removedEvents.get(request.member) ?? request.event
     this.context.respond({
       request,
       error: 'UNKNOWN_MEMBER_ID',
@@ -170,8 +171,8 @@ export class Members<M extends Member> {
     this.context.respond({ request, error: 'NONE', member, generation, cause: -1 })
   }
 
-  /** Returns the STATE row. */
-  writeState(state: GroupState, generation: number, rule: number, cause: number): number {
+  /** Returns the STATE event. */
+  writeState(state: GroupState, generation: number, rule: number, cause: EventIndex): number {
     return this.context.write(COORDINATOR_SUBJECT, STATE, rule, cause, [word(state), generation, this.all.length])
   }
 }

@@ -58,7 +58,7 @@ export type GroupWorld = {
   readonly joinedPolls?: number
   readonly seed: number
   readonly until: number
-  readonly rowLimit: number
+  readonly eventLimit: number
   /** One way. */
   readonly latency: number
   readonly hasListener: boolean

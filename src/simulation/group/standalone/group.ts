@@ -6,7 +6,7 @@ import { instant } from '../../../base/core/time.ts'
 import { FAULT, HEALED, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { PeriodLog } from '../../../base/core/trace/periodLog.ts'
 import { LIMIT_REACHED, NO_RULE } from '../../../base/core/trace/rules.ts'
-import { RUN_SUBJECT, type Subject } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, RUN_SUBJECT, type Subject } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { TraceWriter } from '../../../base/core/trace/writer.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../../base/scenario/limits.ts'
@@ -41,18 +41,22 @@ import { GroupChannel, type GroupConnection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
 import { endWhenSteady } from './steady.ts'
 
-const RUN_ROW = 0
+const RUN_EVENT = 0
 const LAG_SAMPLES = 200
 /** The share of the row limit that routine rows may use. */
 const ROUTINE_SHARE = 0.2
 /** Polls and commits write no rows, so a run also has a limit of steps: at most this many per allowed row. */
-const ENTRIES_PER_ROW = 25
+const ENTRIES_PER_EVENT = 25
 /** The steps that take a few seconds. A poll visits each partition of its consumer, so many partitions allow fewer. */
 const MAX_STEPS = 4_000_000
 const MAX_PARTITION_VISITS = 100_000_000
 
-const stepLimitOf = ({ rowLimit, partitions, consumers }: GroupWorld): number =>
-  Math.min(ENTRIES_PER_ROW * rowLimit, MAX_STEPS, Math.floor((MAX_PARTITION_VISITS * consumers.length) / partitions))
+const stepLimitOf = ({ eventLimit, partitions, consumers }: GroupWorld): number =>
+  Math.min(
+    ENTRIES_PER_EVENT * eventLimit,
+    MAX_STEPS,
+    Math.floor((MAX_PARTITION_VISITS * consumers.length) / partitions),
+  )
 
 const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
   { kind: 'run', name: 'run' },
@@ -73,7 +77,7 @@ class Group implements GroupContext, SimpleNetwork {
   readonly stopwatches: GroupStopwatches | undefined
   readonly progress: ProgressLog | undefined
   readonly offsets: Offsets
-  readonly troubleRows: Int32Array
+  readonly troubleEvents: Int32Array
   readonly connections: readonly GroupConnection[]
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
@@ -83,7 +87,7 @@ class Group implements GroupContext, SimpleNetwork {
   readonly draw: GroupContext['draw']
   /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
   private settledUntil = 0
-  private routineRows = 0
+  private routineEventCount = 0
 
   /** The records that would have arrived in skipped time, and those of them that nobody would have read. */
   private readonly skipped = { received: 0, lag: 0 }
@@ -98,7 +102,7 @@ class Group implements GroupContext, SimpleNetwork {
     private readonly options: Options,
   ) {
     this.clock = new GroupClock(instant(world.until), MAX_EVENTS_PER_INSTANT)
-    this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
+    this.writer = new TraceWriter('groups', subjectsOf(world), world.eventLimit, () => this.end('rows'))
     const names = this.writer.subjects.slice(FIRST_CONSUMER_SUBJECT).map(({ name }) => name)
     this.stopwatches = options.isOnlyMeasured
       ? undefined
@@ -109,7 +113,7 @@ class Group implements GroupContext, SimpleNetwork {
       : new ProgressLog((at) => logEndAt(world, at), this.clock, this.offsets.processed)
     this.lastFault = { at: 0, lag: this.received() }
     this.series = { lag: [0, this.received()], commits: [], progress: this.progress?.series ?? [] }
-    this.troubleRows = new Int32Array(world.consumers.length).fill(RUN_ROW)
+    this.troubleEvents = new Int32Array(world.consumers.length).fill(RUN_EVENT)
     this.draw = seededDraws(world)
     this.connections = world.consumers.map((_, index) => ({
       requests: new GroupChannel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
@@ -124,8 +128,8 @@ class Group implements GroupContext, SimpleNetwork {
     this.write(RUN_SUBJECT, RUN, NO_RULE, -1)
     this.endTimer = this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER)
     this.endTimer.set(this.world.until)
-    startGroup(this, RUN_ROW)
-    skipSteadyTime(this, RUN_ROW)
+    startGroup(this, RUN_EVENT)
+    skipSteadyTime(this, RUN_EVENT)
     if (this.options.endsEarly) endWhenSteady(this, () => this.end('until'))
   }
 
@@ -155,26 +159,26 @@ class Group implements GroupContext, SimpleNetwork {
     subject: number,
     kind: number,
     rule: number,
-    cause: number,
+    cause: EventIndex,
     fields: readonly number[] = [],
     armedBy = -1,
   ): number {
-    const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
+    const event = this.writer.startEvent(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
     for (const field of fields) this.writer.field(field)
     if (kind === FAULT || kind === HEALED) this.lastFault = { at: this.now, lag: this.lag() }
     if (kind === REPEATED)
-      this.series.commits.push(row, this.clock.scenarioTime - this.now + this.offsets.committedAt[fields[1]])
+      this.series.commits.push(event, this.clock.scenarioTime - this.now + this.offsets.committedAt[fields[1]])
     this.sampleLag(kind === READING || kind === SKIPPED)
     this.changedAt = this.now
     this.settledUntil = 0
-    return row
+    return event
   }
 
   routine(subject: number, kind: number, rule: number, first: number, second: number): number {
-    if (this.routineRows++ >= ROUTINE_SHARE * this.world.rowLimit) return -1
-    const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, RUN_ROW, -1)
+    if (this.routineEventCount++ >= ROUTINE_SHARE * this.world.eventLimit) return -1
+    const event = this.writer.startEvent(this.clock.scenarioTime, subject, kind, rule, RUN_EVENT, -1)
     this.writer.twoFields(first, second)
-    return row
+    return event
   }
 
   /** Samples at intervals, and at most once per instant when the readers change. */
@@ -285,7 +289,11 @@ class Group implements GroupContext, SimpleNetwork {
     }
     this.sampleLag(true)
     const reason = this.ended ?? 'rows'
-    const limits = { rows: this.world.rowLimit, steps: this.clock.entries, 'events an instant': MAX_EVENTS_PER_INSTANT }
+    const limits = {
+      rows: this.world.eventLimit,
+      steps: this.clock.entries,
+      'events an instant': MAX_EVENTS_PER_INSTANT,
+    }
     if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limits[reason]])
     const until = reason === 'until' ? this.clock.until : this.clock.scenarioTime
     const series: GroupSeries = {

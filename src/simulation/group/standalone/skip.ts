@@ -1,6 +1,7 @@
 // Skips the time in which a group only repeats its polls, heartbeats and commits, so that a day runs as fast as its
 // faults. The phases of the timers after a skip are as valid as those of another seed.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { arrivalIntervalOf } from '../consumer/records.ts'
 import type { Consumer, Coordinator, GroupContext } from '../context.ts'
 import type { GroupWorld } from '../input/world.ts'
@@ -36,7 +37,7 @@ function isSteady(group: SkippableGroup): boolean {
 }
 
 /** Checks periodically whether the group is steady, and then skips to shortly before the next fault or the end. */
-export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
+export function skipSteadyTime(group: SkippableGroup, runEvent: EventIndex): void {
   const { clock, world } = group
   const { heartbeatInterval, autoCommitInterval, sessionTimeout, retryBackoff } = world.config
   // If the jitter of a heartbeat can exceed the session timeout, a member can be removed at any time.
@@ -55,7 +56,7 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
     if (clock.now - group.changedAt < quietTime || !isSteady(group)) return
     const length = Math.floor((timeToNextChange(group) - margin) / heartbeatInterval) * heartbeatInterval
     if (length < SHORTEST_SKIP) return
-    group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])
+    group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runEvent, [length])
     group.countSkipped(length)
     group.stopwatches?.log.skip(length)
     clock.skip(length)

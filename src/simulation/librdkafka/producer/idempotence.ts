@@ -3,6 +3,7 @@
 // Leaves out  transactions, enable.gapless.guarantee.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { ProducerWorld } from '../../client/input/world.ts'
 import { HELD_BY_RECORDS_IN_FLIGHT, HELD_UNTIL_DRAINED } from '../../client/trace/producerRules.ts'
 import type { Batch } from '../../producer/batch.ts'
@@ -16,38 +17,42 @@ type PartitionState = {
   /** The records in flight, and the broker that the latest of them went to. */
   inFlight: number
   node: number | undefined
-  /** The row of an error after which the partition waits for its requests in flight, or -1. */
-  drainRow: number
+  /** The event of an error after which the partition waits for its requests in flight, or -1. */
+  drainEvent: EventIndex
 }
 
 export class Idempotence {
   private epoch = 0
   private inFlight = 0
-  /** The row of a gap in the sequence, or -1. No partition sends until the epoch is bumped. */
-  private gapRow = -1
+  /** The event of a gap in the sequence, or -1. No partition sends until the epoch is bumped. */
+  private gapEvent = -1
   private readonly partitions: PartitionState[]
 
   constructor(private readonly producer: ProducerWorld) {
-    this.partitions = arrayOf(producer.partitions, () => ({ next: 0, inFlight: 0, node: undefined, drainRow: -1 }))
+    this.partitions = arrayOf(producer.partitions, () => ({ next: 0, inFlight: 0, node: undefined, drainEvent: -1 }))
   }
 
   /** Bumps the epoch after a gap, once no partition has a request in flight. Each of `queued` is then numbered anew. */
   maybeBumpEpoch(queued: Iterable<Batch>): void {
-    if (this.gapRow < 0 || this.inFlight > 0) return
-    this.gapRow = -1
+    if (this.gapEvent < 0 || this.inFlight > 0) return
+    this.gapEvent = -1
     this.epoch++
     for (const state of this.partitions) state.next = 0
     for (const batch of queued) batch.sequence = undefined
   }
 
   /** The rule that keeps a partition's first batch from going to `leader`, and its cause. */
-  obstacleOf({ partition, row }: Batch, leader: number): { readonly why: number; readonly cause: number } | undefined {
-    const { inFlight, node, drainRow } = this.partitions[partition]
-    if (this.gapRow >= 0) return { why: HELD_UNTIL_DRAINED, cause: this.gapRow }
+  obstacleOf(
+    { partition, event }: Batch,
+    leader: number,
+  ): { readonly why: number; readonly cause: EventIndex } | undefined {
+    const { inFlight, node, drainEvent } = this.partitions[partition]
+    if (this.gapEvent >= 0) return { why: HELD_UNTIL_DRAINED, cause: this.gapEvent }
     if (inFlight === 0) return undefined
-    if (drainRow >= 0 || node !== leader) return { why: HELD_UNTIL_DRAINED, cause: drainRow < 0 ? row : drainRow }
+    if (drainEvent >= 0 || node !== leader)
+      return { why: HELD_UNTIL_DRAINED, cause: drainEvent < 0 ? event : drainEvent }
     const most = MAX_IN_FLIGHT * (this.producer.foldedPartitions?.[partition] ?? 1)
-    return inFlight < most ? undefined : { why: HELD_BY_RECORDS_IN_FLIGHT, cause: row }
+    return inFlight < most ? undefined : { why: HELD_BY_RECORDS_IN_FLIGHT, cause: event }
   }
 
   /** `isFirst` says whether the batch is the first of its partition in the request. */
@@ -59,16 +64,16 @@ export class Idempotence {
     this.inFlight += batch.size
   }
 
-  /** The request of a batch has ended. `errorRow` is -1 if the batch has succeeded. */
-  returned({ partition, size }: Batch, errorRow: number): void {
+  /** The request of a batch has ended. `errorEvent` is -1 if the batch has succeeded. */
+  returned({ partition, size }: Batch, errorEvent: EventIndex): void {
     const state = this.partitions[partition]
     state.inFlight -= size
     this.inFlight -= size
-    if (state.inFlight === 0) state.drainRow = -1
-    else if (state.drainRow < 0) state.drainRow = errorRow
+    if (state.inFlight === 0) state.drainEvent = -1
+    else if (state.drainEvent < 0) state.drainEvent = errorEvent
   }
 
-  noteGap(row: number): void {
-    if (this.gapRow < 0) this.gapRow = row
+  noteGap(event: EventIndex): void {
+    if (this.gapEvent < 0) this.gapEvent = event
   }
 }

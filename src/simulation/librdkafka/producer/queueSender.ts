@@ -4,6 +4,7 @@
 // Leaves out  that each partition has its own requests. One request has all ready partitions of its broker.
 
 import { FOREVER, type Instant, ms, NEVER, remaining } from '../../../base/core/time.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { ProducerWorld } from '../../client/input/world.ts'
 import { NetworkClient } from '../../client/networkClient.ts'
@@ -29,16 +30,16 @@ const IDLE: PollWait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
 
 export class QueueSender implements RecordSender {
   readonly blockedFor = []
-  /** The row of the metadata response since which the topic counts as unknown, or -1. */
-  unknownTopicRow = -1
+  /** The event of the metadata response since which the topic counts as unknown, or -1. */
+  unknownTopicEvent = -1
   private readonly inFlight = new Map<number, readonly Batch[]>()
   private readonly idempotence: Idempotence | undefined
   /** Defined until a new idempotent producer has its ID. */
   private idTimer: ProducerIdTimer | undefined
   private readonly probes: ConnectionProbes
   private nextScanAt = NEVER
-  /** By partition, the state row of its leader's connection at its last scan. A change causes another scan. */
-  private readonly scannedStateRows: number[] = []
+  /** By partition, the state event of its leader's connection at its last scan. A change causes another scan. */
+  private readonly scannedStateEvents: EventIndex[] = []
   /** When the topic was added, or last changed from missing to existing, in ms. PROPAGATION_MS counts from then. */
   private topicStateAt: number
   private topicExists: boolean
@@ -82,25 +83,25 @@ export class QueueSender implements RecordSender {
     return this.shortestWait
   }
 
-  metadataArrived(cause: number): void {
+  metadataArrived(cause: EventIndex): void {
     const { now } = this.client.engine
     const { isMissing, current } = this.topic
     this.idTimer?.metadataArrived(cause)
     if (current && !this.topicExists) {
       this.topicExists = true
       this.topicStateAt = now
-      this.unknownTopicRow = -1
+      this.unknownTopicEvent = -1
     }
     if (!isMissing || now < this.topicStateAt + PROPAGATION_MS) return
     this.topicExists = false
-    if (this.unknownTopicRow < 0) this.unknownTopicRow = cause
+    if (this.unknownTopicEvent < 0) this.unknownTopicEvent = cause
     const queued = [...this.queues.incomplete].filter(({ state }) => state !== 'IN_FLIGHT')
     this.queues.clear()
     for (const batch of queued)
       this.finish(batch, 'failed', 'UNKNOWN_TOPIC_OR_PARTITION', producing.TOPIC_UNKNOWN, cause)
   }
 
-  completed(completion: Completion, cause: number): void {
+  completed(completion: Completion, cause: EventIndex): void {
     const batches = this.inFlight.get(completion.request)
     if (batches === undefined) {
       if (this.idTimer?.completed(completion, cause)) this.idTimer = undefined
@@ -122,7 +123,7 @@ export class QueueSender implements RecordSender {
   }
 
   /** rd_kafka_purge. */
-  abort(cause: number): void {
+  abort(cause: EventIndex): void {
     this.queues.clear()
     for (const batch of [...this.queues.incomplete]) {
       const error = batch.state === 'IN_FLIGHT' ? '_PURGE_INFLIGHT' : '_PURGE_QUEUE'
@@ -141,25 +142,25 @@ export class QueueSender implements RecordSender {
     const [first] = this.queues.incomplete
     this.topic.added = true
     this.topicStateAt = this.client.engine.now
-    this.client.askForUpdate(false, rule.UPDATE_REQUESTED, first.row)
+    this.client.askForUpdate(false, rule.UPDATE_REQUESTED, first.event)
   }
 
   /** Fails the expired records of the queues. Those in flight end with their request. */
   private scan(): void {
-    const { client, queues, scannedStateRows } = this
+    const { client, queues, scannedStateEvents } = this
     const isDue = client.engine.now >= this.nextScanAt
     for (const partition of [...queues.busy.list]) {
       const leader = this.topic.leader(partition)
-      const stateRow = leader === undefined ? -1 : client.connection(leader).row
-      if (!isDue && scannedStateRows[partition] === stateRow) continue
-      scannedStateRows[partition] = stateRow
+      const stateEvent = leader === undefined ? -1 : client.connection(leader).event
+      if (!isDue && scannedStateEvents[partition] === stateEvent) continue
+      scannedStateEvents[partition] = stateEvent
       const expired = queues.takeExpired(partition)
       expired.forEach((batch, nth) => {
         const { heldBy } = batch
-        this.finish(batch, 'failed', '_MSG_TIMED_OUT', producing.BATCH_EXPIRED, batch.row, batch.openedRow)
-        this.idempotence?.noteGap(batch.row)
+        this.finish(batch, 'failed', '_MSG_TIMED_OUT', producing.BATCH_EXPIRED, batch.event, batch.openedEvent)
+        this.idempotence?.noteGap(batch.event)
         const next = expired.at(nth + 1)
-        if (next && heldBy) queues.hold(next, heldBy.why, batch.row, heldBy.node)
+        if (next && heldBy) queues.hold(next, heldBy.why, batch.event, heldBy.node)
       })
     }
   }
@@ -172,43 +173,43 @@ export class QueueSender implements RecordSender {
       const at = first ? scanFrom(Math.max(queues.deadlineOf(first), this.client.engine.now + 1)) : NEVER
       if (!first || at >= this.nextScanAt) continue
       this.nextScanAt = at
-      this.wakeAt(at, producing.WAIT_DELIVERY, first.openedRow)
+      this.wakeAt(at, producing.WAIT_DELIVERY, first.openedEvent)
     }
   }
 
   /** Whether a partition's first batch can be sent now. If not, it records what holds the batch back. */
   private canSend(first: Batch, leader: number | undefined): boolean {
     const { client, queues } = this
-    const hold = (why: number, cause: number, node?: number): false => {
+    const hold = (why: number, cause: EventIndex, node?: number): false => {
       queues.hold(first, why, cause, node)
       return false
     }
-    if (leader === undefined) return hold(producing.HELD_WITHOUT_LEADER, client.lastMetadataRow())
-    if (this.idTimer) return hold(producing.HELD_WITHOUT_PRODUCER_ID, this.idTimer.row)
+    if (leader === undefined) return hold(producing.HELD_WITHOUT_LEADER, client.lastMetadataEvent())
+    if (this.idTimer) return hold(producing.HELD_WITHOUT_PRODUCER_ID, this.idTimer.event)
     const obstacle = this.idempotence?.obstacleOf(first, leader)
     if (obstacle && obstacle.why === producing.HELD_UNTIL_DRAINED) return hold(obstacle.why, obstacle.cause)
     // A queued record makes the client connect, even during its linger time or backoff.
-    const isReady = client.ready(leader, first.row)
-    const { state, row } = client.connection(leader)
+    const isReady = client.ready(leader, first.event)
+    const { state, event } = client.connection(leader)
     const at = queues.sendableAt(first)
     if (at > client.engine.now) {
       const backsOff = first.state === 'RETRYING'
-      this.wakeAt(at as Instant, backsOff ? producing.WAIT_BATCH_BACKOFF : producing.WAIT_LINGER, first.row)
-      return hold(backsOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, first.row)
+      this.wakeAt(at as Instant, backsOff ? producing.WAIT_BATCH_BACKOFF : producing.WAIT_LINGER, first.event)
+      return hold(backsOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, first.event)
     }
     if (obstacle) return hold(obstacle.why, obstacle.cause)
     const probeEnd = this.probes.endOf(first.partition)
     if (probeEnd > client.engine.now) {
-      this.wakeAt(probeEnd as Instant, producing.WAIT_BATCH_BACKOFF, first.row)
+      this.wakeAt(probeEnd as Instant, producing.WAIT_BATCH_BACKOFF, first.event)
       return false
     }
     if (isReady) return true
     const delay = client.pollDelay(leader)
     if (delay.wait < this.shortestWait.wait) this.shortestWait = delay
-    return hold(state === 'READY' ? producing.HELD_BY_REQUESTS : producing.HELD_BY_CONNECTION, row, leader)
+    return hold(state === 'READY' ? producing.HELD_BY_REQUESTS : producing.HELD_BY_CONNECTION, event, leader)
   }
 
-  private wakeAt(at: Instant, why: number, armedBy: number): void {
+  private wakeAt(at: Instant, why: number, armedBy: EventIndex): void {
     const wait = remaining(at, this.client.engine.now)
     if (wait < this.shortestWait.wait) this.shortestWait = { wait, rule: why, armedBy }
   }
@@ -216,10 +217,10 @@ export class QueueSender implements RecordSender {
   private drain(partition: number, leader: number): Batch[] {
     const isProbe = this.probes.start(partition, this.queues.lengthOf(partition), this.client.engine.now)
     const batches = this.queues.take(partition, isProbe)
-    const { row } = this.client.connection(leader)
+    const { event } = this.client.connection(leader)
     batches.forEach((batch, nth) => {
       this.idempotence?.sent(batch, leader, nth === 0)
-      this.queues.applyEvent(batch, 'drained', producing.BATCH_DRAINED, row, batch.row)
+      this.queues.applyEvent(batch, 'drained', producing.BATCH_DRAINED, event, batch.event)
     })
     return batches
   }
@@ -238,7 +239,7 @@ export class QueueSender implements RecordSender {
     this.inFlight.set(client.sendProduce(node, produce, producing.PRODUCE_SENT), batches)
   }
 
-  private retryOrFail(batch: Batch, { name, retry }: ProduceFailure, jitter: number, cause: number): void {
+  private retryOrFail(batch: Batch, { name, retry }: ProduceFailure, jitter: number, cause: EventIndex): void {
     const { queues } = this
     if (retry === 'none' || name === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.idempotence?.noteGap(cause)
     if (retry === 'free') queues.retry(batch, false, jitter, producing.RETRIED_FOR_FREE, cause)
@@ -252,11 +253,11 @@ export class QueueSender implements RecordSender {
     event: 'succeeded' | 'failed' | 'aborted',
     outcome: Word,
     why: number,
-    cause: number,
+    cause: EventIndex,
     armedBy = -1,
   ): void {
     this.queues.applyEvent(batch, event, why, cause, armedBy)
     this.records.done(batch, outcome)
-    this.queues.free(batch, batch.row)
+    this.queues.free(batch, batch.event)
   }
 }

@@ -11,6 +11,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { jittered } from '../../../base/core/engine/randomSource.ts'
 import { type Instant, instant, ms, NEVER, plus } from '../../../base/core/time.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { Accumulator } from '../../producer/accumulator.ts'
 import type { Batch } from '../../producer/batch.ts'
@@ -37,7 +38,7 @@ export class RecordQueues extends Accumulator {
   }
 
   /** A record wakes up the sender only if it is the first of its queue, or fills a request during the linger time. */
-  override append(send: PendingSend, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
+  override append(send: PendingSend, cause: EventIndex): { readonly batch: Batch; readonly wakes: boolean } {
     const queue = this.queueOf(send.partition)
     const isFirst = queue.length === 0
     const { batch } = super.append(send, cause)
@@ -99,7 +100,7 @@ export class RecordQueues extends Accumulator {
   }
 
   /** Puts a batch back in its place. The backoff doubles only with a retry that counts. */
-  retry(batch: Batch, isCounted: boolean, jitter: number, why: number, cause: number): void {
+  retry(batch: Batch, isCounted: boolean, jitter: number, why: number, cause: EventIndex): void {
     const { config, engine } = this.client
     const used = (this.usedRetries[batch.number] ?? 0) + Number(isCounted)
     this.usedRetries[batch.number] = used

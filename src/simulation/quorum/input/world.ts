@@ -80,7 +80,7 @@ export type NodeEvent = { readonly at: Instant; readonly node: number; readonly 
  * Only writes the start and end of a fault to the trace. Cuts, losses and events apply its effect. Its events belong
  * to `node`.
  */
-export type QuorumFaultRow = {
+export type QuorumFaultEvent = {
   readonly at: Instant
   readonly until: Instant
   readonly node: number
@@ -159,9 +159,9 @@ export type QuorumWorld = {
   readonly losses: readonly RaftMessageLoss[]
   /** Sorted by `at`. Simultaneous events run in list order. */
   readonly events: readonly NodeEvent[]
-  readonly faults: readonly QuorumFaultRow[]
+  readonly faults: readonly QuorumFaultEvent[]
   readonly start: QuorumStart
   /** With a steady start: how much later than the first follower the last one begins to fetch. */
   readonly followerOffset?: Ms
-  readonly rowLimit: number
+  readonly eventLimit: number
 }

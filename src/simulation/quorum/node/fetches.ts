@@ -3,6 +3,7 @@
 // Kafka       raft/KafkaRaftClient (handleFetchRequest, tryCompleteFetchRequest), internals/ThresholdPurgatory.
 // Leaves out  snapshots and size limits: a response contains all available records.
 
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { FENCED_EPOCH, LEADER, NO_ERROR, NOT_AVAILABLE, NOT_LEADER, UNKNOWN_EPOCH, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
 import { PARKED, UNPARKED } from '../trace/events.ts'
@@ -111,7 +112,7 @@ function startFetchWait(node: RaftNode, message: Message): void {
   const until = now + config.maxFetchWait
   const from = context.ids[message.from]
   const nth = message.nth
-  const row = context.writer.rowWithThreeFields(
+  const event = context.writer.startEventWithThreeFields(
     now,
     node.subject,
     PARKED,
@@ -123,7 +124,7 @@ function startFetchWait(node: RaftNode, message: Message): void {
     until,
   )
   node.hasActed = true
-  message.row = row
+  message.event = event
   message.until = until
   message.d = node.epoch
   message.e = node.highWatermark
@@ -135,30 +136,30 @@ function startFetchWait(node: RaftNode, message: Message): void {
 export function completeWaitingFetch(node: RaftNode, message: Message, error: number, why: number): void {
   const { context, leaderState } = node
   if (!leaderState.removeWaitingFetch(message)) return
-  const row = traceFetchCompleted(node, message, why, node.cause)
+  const event = traceFetchCompleted(node, message, why, node.cause)
   if (error === NO_ERROR) {
     tryFetch(node, message)
     buildFetchResponse(node, message)
   } else buildEmptyFetchResponse(node, message, error)
-  context.network.send(message, row, why)
+  context.network.send(message, event, why)
 }
 
 /** After the maximum wait, sends the response that was computed when the Fetch arrived. */
 export function expireWaitingFetch(node: RaftNode, message: Message): void {
   const { context, leaderState, index } = node
   if (!leaderState.removeWaitingFetch(message)) return
-  const row = traceFetchCompleted(node, message, rule.FETCH_WAIT_EXPIRED, message.row)
+  const event = traceFetchCompleted(node, message, rule.FETCH_WAIT_EXPIRED, message.event)
   const { d: epoch, e: mark } = message
   buildEmptyFetchResponse(node, message, NO_ERROR)
   message.epoch = epoch
   message.a = index
   message.c = mark
-  context.network.send(message, row, rule.FETCH_WAIT_EXPIRED)
+  context.network.send(message, event, rule.FETCH_WAIT_EXPIRED)
 }
 
-function traceFetchCompleted(node: RaftNode, message: Message, why: number, cause: number): number {
+function traceFetchCompleted(node: RaftNode, message: Message, why: number, cause: EventIndex): number {
   const { writer, ids } = node.context
-  const row = writer.row(node.now, node.subject, UNPARKED, why, cause, message.row)
+  const event = writer.startEvent(node.now, node.subject, UNPARKED, why, cause, message.event)
   writer.twoFields(ids[message.from], message.nth)
-  return row
+  return event
 }

@@ -10,10 +10,10 @@ export class LeaderState {
   /** The first offset of this leader's epoch. */
   epochStart = 0
   quorumDeadline = 0
-  quorumRow = -1
+  quorumEvent = -1
   /** When the next BeginQuorumEpoch tick is due. Infinity if the release has no ticks. */
   tickAt = Number.POSITIVE_INFINITY
-  tickRow = -1
+  tickEvent = -1
   tickTargets: number[] = []
   /** The log end offset and last fetch time of each node. UNSET if unknown. */
   readonly endOffsets: Int32Array
@@ -30,8 +30,8 @@ export class LeaderState {
   lingerUntil = Number.POSITIVE_INFINITY
   isLeaderChangeWaiting = false
   resignRequested = false
-  resignRow = -1
-  appendRow = -1
+  resignEvent = -1
+  appendEvent = -1
   /** In order of arrival. */
   readonly waitingFetches: Message[] = []
 

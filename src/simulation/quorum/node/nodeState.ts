@@ -29,14 +29,14 @@ export abstract class NodeState {
   storedEpoch = 0
   storedLeader = UNSET
   storedVote = UNSET
-  // The deadlines of the current state, and the rows that set them.
+  // The deadlines of the current state, and the events that set them.
   fetchDeadline = 0
   updateVoterAt = 0
   electionDeadline = 0
   backoffUntil = UNSET
-  roleRow = -1
-  timerRow = -1
-  backoffRow = -1
+  roleEvent = -1
+  timerEvent = -1
+  backoffEvent = -1
   retries = 1
   hasFetched = false
   hasUpdatedLeader = false
@@ -57,13 +57,13 @@ export abstract class NodeState {
   isShuttingDown = false
   /** The messages that arrived during a pause. */
   readonly inbox: Message[] = []
-  /** The row that caused the current step, and the row of the timer that triggered it. */
+  /** The event that caused the current step, and the event of the timer that triggered it. */
   cause = -1
   armedBy = -1
   // The current wait and its reason.
   wakesAt = Number.POSITIVE_INFINITY
   waitRule: number = rule.WAIT_MESSAGE
-  waitRow = -1
+  waitEvent = -1
   tracedWaitRule = -1
   isSpinning = false
   spunAt = UNSET

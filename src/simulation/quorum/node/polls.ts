@@ -57,7 +57,7 @@ function pollFollowerAsVoter(node: RaftNode): void {
   const { behavior } = context
   if (node.isShuttingDown) return node.pollAgain()
   if (now >= node.fetchDeadline) {
-    node.armedBy = node.timerRow
+    node.armedBy = node.timerEvent
     if (behavior.preVote === 'asked') toProspective(node, rule.FETCH_TIMED_OUT)
     else toCandidate(node, rule.FETCH_TIMED_OUT)
     return node.pollAgain()
@@ -71,7 +71,7 @@ function pollFollowerAsVoter(node: RaftNode): void {
     if (now >= node.updateVoterAt) node.updateVoterAt = now + updateVoterPeriod(node)
   }
   node.wait(node.fetchDeadline, rule.WAIT_FETCH_TIMER)
-  if (behavior.updateVoter !== 'sent') node.wait(node.updateVoterAt, rule.WAIT_UPDATE_VOTER, node.roleRow)
+  if (behavior.updateVoter !== 'sent') node.wait(node.updateVoterAt, rule.WAIT_UPDATE_VOTER, node.roleEvent)
 }
 
 /** maybeSendUpdateVoterRequest: the timer restarts only if the request is sent. */
@@ -98,7 +98,7 @@ function pollUnattachedAsVoter(node: RaftNode): void {
   const { context, now } = node
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now >= node.electionDeadline) {
-    node.armedBy = node.timerRow
+    node.armedBy = node.timerEvent
     if (context.behavior.preVote === 'asked') toProspective(node, rule.ELECTION_TIMED_OUT)
     else toCandidate(node, rule.ELECTION_TIMED_OUT)
     return node.pollAgain()
@@ -115,7 +115,7 @@ function pollUnattachedAsObserver(node: RaftNode): void {
 const waitForElection = (node: RaftNode): void => node.wait(node.electionDeadline, rule.WAIT_ELECTION)
 
 const waitForShutdown = (node: RaftNode): void =>
-  node.wait(node.shutdownDeadline, rule.WAIT_SHUTDOWN, node.leaderState.resignRow)
+  node.wait(node.shutdownDeadline, rule.WAIT_SHUTDOWN, node.leaderState.resignEvent)
 
 function pollProspective(node: RaftNode): void {
   if (node.isShuttingDown) {
@@ -123,7 +123,7 @@ function pollProspective(node: RaftNode): void {
     return sendVoteRequests(node, PRE_VOTE)
   }
   if (node.now >= node.electionDeadline) {
-    node.armedBy = node.timerRow
+    node.armedBy = node.timerEvent
     giveUpPreVote(node, rule.ELECTION_TIMED_OUT)
     return node.pollAgain()
   }
@@ -146,13 +146,13 @@ function pollCandidate(node: RaftNode): void {
   }
   if (node.backoffUntil !== UNSET) {
     if (now < node.backoffUntil) return node.wait(node.backoffUntil, rule.WAIT_CANDIDATE_BACKOFF)
-    node.armedBy = node.backoffRow
+    node.armedBy = node.backoffEvent
     if (preVote === 'asked') toProspective(node, rule.BACKED_OFF)
     else toCandidate(node, rule.BACKED_OFF)
     return node.pollAgain()
   }
   if (now >= node.electionDeadline) {
-    node.armedBy = node.timerRow
+    node.armedBy = node.timerEvent
     if (preVote === 'none') {
       backOff(node, rule.BACKOFF_TIMED_OUT)
       return node.wait(node.backoffUntil, rule.WAIT_CANDIDATE_BACKOFF)
@@ -204,8 +204,8 @@ function pollLeader(node: RaftNode): void {
   const isOver = !isAlone && now >= leaderState.quorumDeadline
   if (node.isShuttingDown || leaderState.resignRequested || isOver) {
     const isRequested = node.isShuttingDown || leaderState.resignRequested
-    node.armedBy = isRequested ? -1 : leaderState.quorumRow
-    if (isRequested && leaderState.resignRow >= 0) node.cause = leaderState.resignRow
+    node.armedBy = isRequested ? -1 : leaderState.quorumEvent
+    if (isRequested && leaderState.resignEvent >= 0) node.cause = leaderState.resignEvent
     toResigned(node, isRequested ? rule.RESIGN_REQUESTED : rule.CHECK_QUORUM_EXPIRED)
     return node.pollAgain()
   }
@@ -220,7 +220,7 @@ function pollLeader(node: RaftNode): void {
 function drain(node: RaftNode): void {
   const { leaderState, log, now, context } = node
   if (!leaderState.isLeaderChangeWaiting && now < leaderState.lingerUntil)
-    return node.wait(leaderState.lingerUntil, rule.WAIT_LINGER_APPEND, leaderState.appendRow)
+    return node.wait(leaderState.lingerUntil, rule.WAIT_LINGER_APPEND, leaderState.appendEvent)
   log.end += leaderState.pendingRecords + (leaderState.isLeaderChangeWaiting ? 1 : 0)
   node.logChanged(leaderState.isLeaderChangeWaiting ? rule.LEADER_CHANGE_APPENDED : rule.RECORDS_APPENDED)
   leaderState.isLeaderChangeWaiting = false
@@ -247,7 +247,7 @@ function tick(node: RaftNode): void {
   const half = Math.trunc(context.config.fetchTimeout / 2)
   const staleOnly = context.behavior.beginQuorumEpoch === 'stale voters'
   const { cause } = node
-  node.armedBy = leaderState.tickRow
+  node.armedBy = leaderState.tickEvent
   leaderState.tickTargets.length = 0
   for (const voter of context.voters) {
     if (voter === node.index) continue
@@ -279,7 +279,7 @@ function pollResigned(node: RaftNode): void {
   }
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now < node.electionDeadline) return waitForElection(node)
-  node.armedBy = node.timerRow
+  node.armedBy = node.timerEvent
   if (behavior.afterResigned === 'Candidate' && node.isVoter) toCandidate(node, rule.RESIGNED_TIMED_OUT)
   else toUnattached(node, node.epoch + 1, rule.RESIGNED_TIMED_OUT)
   node.pollAgain()

@@ -6,6 +6,7 @@
 
 import { uniformIntBelow } from '../../../base/core/engine/randomSource.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { CANDIDATE, FOLLOWER, LEADER, messageWords, PROSPECTIVE, RESIGNED, roleWords, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
@@ -65,19 +66,19 @@ export class RaftNode extends NodeState {
     return this.context.random.draw(this.now, name, this.id, nth, bound, uniformIntBelow, 0)
   }
 
-  // Trace rows.
+  // events.
 
-  /** Starts a trace row for this node. */
-  row(what: number, why: number, cause = this.cause, armedBy = this.armedBy): number {
+  /** Starts an event for this node. */
+  writeEvent(what: number, why: number, cause = this.cause, armedBy = this.armedBy): EventIndex {
     this.hasActed = true
-    return this.context.writer.row(this.now, this.subject, what, why, cause, armedBy)
+    return this.context.writer.startEvent(this.now, this.subject, what, why, cause, armedBy)
   }
 
-  /** Writes a row for a message to or from another node. */
-  messageRow(what: number, why: number, message: Message, other: number, cause: number): number {
+  /** Writes an event for a message to or from another node. */
+  messageEvent(what: number, why: number, message: Message, other: number, cause: EventIndex): EventIndex {
     const { writer, ids } = this.context
     this.hasActed = true
-    return writer.rowWithThreeFields(
+    return writer.startEventWithThreeFields(
       this.now,
       this.subject,
       what,
@@ -93,14 +94,14 @@ export class RaftNode extends NodeState {
   // The poll timeout.
 
   /**
-   * Limits the wait to `at`. The earliest deadline wins, and on a tie the first in Kafka's order. `row` is what set the
+   * Limits the wait to `at`. The earliest deadline wins, and on a tie the first in Kafka's order. `event` is what set the
    * deadline, unless it is a timer of the state.
    */
-  wait(at: number, why: number, row = -1): void {
+  wait(at: number, why: number, event = -1): void {
     if (at >= this.wakesAt) return
     this.wakesAt = at
     this.waitRule = why
-    this.waitRow = row
+    this.waitEvent = event
   }
 
   /** Polls again without waiting. */
@@ -128,20 +129,20 @@ export class RaftNode extends NodeState {
     )
   }
 
-  /** The row that set the deadline of the current wait. Falls back to the cause of the last step. */
+  /** The event that set the deadline of the current wait. Falls back to the cause of the last step. */
   waitArmedBy(): number {
     switch (this.waitRule) {
       case rule.WAIT_FETCH_TIMER:
       case rule.WAIT_ELECTION:
-        return this.timerRow
+        return this.timerEvent
       case rule.WAIT_CANDIDATE_BACKOFF:
-        return this.backoffRow
+        return this.backoffEvent
       case rule.WAIT_TICK:
-        return this.leaderState.tickRow
+        return this.leaderState.tickEvent
       case rule.WAIT_CHECK_QUORUM:
-        return this.leaderState.quorumRow
+        return this.leaderState.quorumEvent
       default:
-        return this.waitRow >= 0 ? this.waitRow : this.cause
+        return this.waitEvent >= 0 ? this.waitEvent : this.cause
     }
   }
 
@@ -171,26 +172,26 @@ export class RaftNode extends NodeState {
   setFetchTimer(deadline: number, why: number): void {
     this.fetchTimeLeft = this.tracedDeadline === NOT_TRACED ? NONE : Math.max(0, this.fetchDeadline - this.now)
     this.fetchDeadline = deadline
-    // A placeholder until the timer's own row is written at the end of the step.
-    this.timerRow = this.cause
+    // A placeholder until the timer's own event is written at the end of the step.
+    this.timerEvent = this.cause
     this.changed(FETCH_TIMER, why)
   }
 
   setElectionTimer(deadline: number, why: number): void {
     this.electionDeadline = deadline
-    this.timerRow = this.cause
+    this.timerEvent = this.cause
     this.changed(ELECTION_TIMER, why)
   }
 
   setBackoff(until: number, why: number): void {
     this.backoffUntil = until
-    this.backoffRow = this.cause
+    this.backoffEvent = this.cause
     this.changed(BACKOFF_TIMER, why)
   }
 
   setQuorumTimer(deadline: number, why: number): void {
     this.leaderState.quorumDeadline = deadline
-    this.leaderState.quorumRow = this.cause
+    this.leaderState.quorumEvent = this.cause
     this.changed(QUORUM_TIMER, why)
   }
 
@@ -198,7 +199,7 @@ export class RaftNode extends NodeState {
     this.changed(TICK, rule.TICKED)
   }
 
-  /** Writes a row for each change in this step. */
+  /** Writes an event for each change in this step. */
   traceChanges(): void {
     const { changes } = this
     if (changes === 0) return
@@ -213,8 +214,8 @@ export class RaftNode extends NodeState {
     if (changes & (1 << TICK)) this.traceTick()
   }
 
-  private changeRow(what: number, change: number): number {
-    return this.context.writer.row(
+  private changeEvent(what: number, change: number): EventIndex {
+    return this.context.writer.startEvent(
       this.now,
       this.subject,
       what,
@@ -229,7 +230,7 @@ export class RaftNode extends NodeState {
     if (end === this.tracedEnd && lastEpoch === this.tracedEpoch) return
     this.tracedEnd = end
     this.tracedEpoch = lastEpoch
-    this.changeRow(kind.LOG, LOG)
+    this.changeEvent(kind.LOG, LOG)
     this.context.writer.field(end)
     this.context.writer.field(lastEpoch)
   }
@@ -237,13 +238,13 @@ export class RaftNode extends NodeState {
   private traceHighWatermark(): void {
     if (this.highWatermark === this.tracedHighWatermark) return
     this.tracedHighWatermark = this.highWatermark
-    this.changeRow(kind.HIGH_WATERMARK, HIGH_WATERMARK)
+    this.changeEvent(kind.HIGH_WATERMARK, HIGH_WATERMARK)
     this.context.writer.field(this.highWatermark === UNSET ? NONE : this.highWatermark)
   }
 
   private traceVotes(): void {
     if (this.role !== CANDIDATE && this.role !== PROSPECTIVE) return
-    this.changeRow(kind.VOTES, VOTES)
+    this.changeEvent(kind.VOTES, VOTES)
     this.context.writer.field(this.tally.granted)
     this.context.writer.field(this.tally.rejected)
     for (const voter of this.tally.votersByResult(true)) this.context.writer.field(this.context.ids[voter])
@@ -253,20 +254,20 @@ export class RaftNode extends NodeState {
   private traceFetchTimer(): void {
     if (this.role !== FOLLOWER || this.fetchDeadline === this.tracedDeadline) return
     this.tracedDeadline = this.fetchDeadline
-    this.timerRow = this.changeRow(kind.FETCH_TIMER, FETCH_TIMER)
+    this.timerEvent = this.changeEvent(kind.FETCH_TIMER, FETCH_TIMER)
     this.context.writer.twoFields(this.fetchDeadline, this.fetchTimeLeft)
   }
 
   private traceElectionTimer(): void {
     if (this.role === FOLLOWER || this.role === LEADER || this.electionDeadline === this.tracedDeadline) return
     this.tracedDeadline = this.electionDeadline
-    this.timerRow = this.changeRow(kind.ELECTION_TIMER, ELECTION_TIMER)
+    this.timerEvent = this.changeEvent(kind.ELECTION_TIMER, ELECTION_TIMER)
     this.context.writer.field(this.electionDeadline)
   }
 
   private traceBackoff(): void {
     if (this.role !== CANDIDATE || this.backoffUntil === UNSET) return
-    this.backoffRow = this.changeRow(kind.BACKOFF, BACKOFF_TIMER)
+    this.backoffEvent = this.changeEvent(kind.BACKOFF, BACKOFF_TIMER)
     this.context.writer.field(this.backoffUntil)
   }
 
@@ -274,21 +275,21 @@ export class RaftNode extends NodeState {
     const { leaderState } = this
     if (this.role !== LEADER || leaderState.quorumDeadline === this.tracedQuorumDeadline) return
     this.tracedQuorumDeadline = leaderState.quorumDeadline
-    leaderState.quorumRow = this.changeRow(kind.QUORUM_TIMER, QUORUM_TIMER)
+    leaderState.quorumEvent = this.changeEvent(kind.QUORUM_TIMER, QUORUM_TIMER)
     this.context.writer.field(leaderState.quorumDeadline)
   }
 
   private traceTick(): void {
     const { leaderState, context } = this
     if (this.role !== LEADER) return
-    leaderState.tickRow = this.changeRow(kind.TICK, TICK)
+    leaderState.tickEvent = this.changeEvent(kind.TICK, TICK)
     context.writer.field(leaderState.tickAt)
     for (const target of leaderState.tickTargets) context.writer.field(context.ids[target])
   }
 
   // States.
 
-  /** Enters a new state. Its ROLE row becomes the cause of the following events. */
+  /** Enters a new state. Its ROLE event becomes the cause of the following events. */
   become(role: number, epoch: number, leader: number, voted: number, why: number): void {
     const from = this.role
     this.role = role
@@ -298,18 +299,18 @@ export class RaftNode extends NodeState {
     this.backoffUntil = UNSET
     this.tracedDeadline = NOT_TRACED
     this.tracedQuorumDeadline = NOT_TRACED
-    const row = this.row(kind.ROLE, why)
+    const event = this.writeEvent(kind.ROLE, why)
     const { writer, ids } = this.context
     writer.field(roleWords[from])
     writer.field(roleWords[role])
     writer.field(epoch)
     writer.field(leader === UNSET ? NONE : ids[leader])
-    this.cause = row
+    this.cause = event
     this.armedBy = -1
-    this.roleRow = row
-    this.timerRow = row
-    this.leaderState.quorumRow = row
-    this.leaderState.tickRow = row
+    this.roleEvent = event
+    this.timerEvent = event
+    this.leaderState.quorumEvent = event
+    this.leaderState.tickEvent = event
     if (role !== PROSPECTIVE && role !== RESIGNED) this.store()
   }
 
@@ -320,7 +321,7 @@ export class RaftNode extends NodeState {
     this.storedVote = this.voted
   }
 
-  /** Marks the initial values as traced without writing rows. */
+  /** Marks the initial values as traced without writing events. */
   markAllTraced(): void {
     this.changes = 0
     this.tracedEnd = this.log.end

@@ -5,6 +5,7 @@
 
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { ABSENT, NOT_AVAILABLE, RESPONSE, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
@@ -22,33 +23,33 @@ const MAX_STEPS_PER_INSTANT = 16
 
 /** Handles a message immediately, or queues it if the node is paused. */
 export function receiveMessage(node: RaftNode, message: Message): void {
-  const sent = message.row
-  const row = node.messageRow(ARRIVED, LATENCY, message, message.from, sent)
-  deliver(node, message, row)
+  const sent = message.event
+  const event = node.messageEvent(ARRIVED, LATENCY, message, message.from, sent)
+  deliver(node, message, event)
 }
 
-function deliver(node: RaftNode, message: Message, row: number): void {
+function deliver(node: RaftNode, message: Message, event: EventIndex): void {
   if (node.pausedUntil !== UNSET) {
-    message.row = row
+    message.event = event
     node.inbox.push(message)
     return
   }
   // A thread in a busy loop has already polled at this instant, before the message arrived.
   if (node.isSpinning) node.spunAt = node.now
-  beginStep(node, row, -1)
+  beginStep(node, event, -1)
   handle(node, message)
   run(node)
 }
 
 /** The channel completes an undeliverable request with BROKER_NOT_AVAILABLE. */
 export function failRequest(node: RaftNode, message: Message): void {
-  const row = node.messageRow(DISCONNECTED, rule.FAILED_NOT_AVAILABLE, message, message.to, message.row)
+  const event = node.messageEvent(DISCONNECTED, rule.FAILED_NOT_AVAILABLE, message, message.to, message.event)
   message.becomeResponse(UNSET, NOT_AVAILABLE)
-  deliver(node, message, row)
+  deliver(node, message, event)
 }
 
 /** Runs the loop after a timeout or an explicit wake-up. */
-export function wake(node: RaftNode, cause: number): void {
+export function wake(node: RaftNode, cause: EventIndex): void {
   beginStep(node, cause, -1)
   run(node)
 }
@@ -57,7 +58,7 @@ export function wake(node: RaftNode, cause: number): void {
 function handleNextQueued(node: RaftNode): void {
   const message = node.inbox.shift() as Message
   const from = message.from
-  beginStep(node, node.messageRow(HANDLED, rule.TAKEN_AFTER_PAUSE, message, from, message.row), -1)
+  beginStep(node, node.messageEvent(HANDLED, rule.TAKEN_AFTER_PAUSE, message, from, message.event), -1)
   handle(node, message)
 }
 
@@ -68,7 +69,7 @@ export function drainInbox(node: RaftNode): void {
   run(node)
 }
 
-function beginStep(node: RaftNode, cause: number, armedBy: number): void {
+function beginStep(node: RaftNode, cause: EventIndex, armedBy: EventIndex): void {
   node.cause = cause
   node.armedBy = armedBy
 }
@@ -86,7 +87,7 @@ function run(node: RaftNode): void {
     node.hasActed = false
     node.wakesAt = Number.POSITIVE_INFINITY
     node.waitRule = rule.WAIT_MESSAGE
-    node.waitRow = -1
+    node.waitEvent = -1
     poll(node)
     node.traceChanges()
     if (node.inbox.length > 0) handleNextQueued(node)
@@ -108,7 +109,7 @@ function spin(node: RaftNode): void {
   node.spunAt = node.now
   if (!node.isSpinning) {
     node.isSpinning = true
-    node.row(SPIN, rule.WAIT_ZERO)
+    node.writeEvent(SPIN, rule.WAIT_ZERO)
     node.tracedWaitRule = rule.WAIT_ZERO
   }
   node.wakesAt = node.hasActed ? node.now + 1 : node.nextDeadline()
@@ -119,7 +120,7 @@ function spin(node: RaftNode): void {
 function traceWait(node: RaftNode): void {
   if (node.waitRule === node.tracedWaitRule) return
   node.tracedWaitRule = node.waitRule
-  node.context.writer.row(node.now, node.subject, WAIT, node.waitRule, node.cause, node.waitArmedBy())
+  node.context.writer.startEvent(node.now, node.subject, WAIT, node.waitRule, node.cause, node.waitArmedBy())
   node.context.writer.field(node.wakesAt)
 }
 
@@ -134,7 +135,7 @@ function completeShutdown(node: RaftNode): boolean {
   if (node.isVoter && !isOnlyVoter && !hasRemoteLeader && now < node.shutdownDeadline) return false
   node.traceChanges()
   stopProcess(node)
-  node.row(HAPPENED, rule.SHUTDOWN_OVER)
+  node.writeEvent(HAPPENED, rule.SHUTDOWN_OVER)
   context.writer.field(LEFT)
   context.writer.field(NONE)
   return true

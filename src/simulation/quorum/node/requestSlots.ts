@@ -3,6 +3,7 @@
 // Leaves out  the underlying connections.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 
 export const READY = 0
 export const AWAITING = 1
@@ -14,8 +15,8 @@ export class Slot {
   correlation = 0
   /** When the request times out or the backoff ends. */
   until = 0
-  /** The row of the in-flight request or of its failure. */
-  row = 0
+  /** The event of the in-flight request or of its failure. */
+  event = 0
   /** The kind and sequence number of that request. */
   kind = 0
   nth = 0
@@ -71,10 +72,10 @@ export class RequestSlots {
   }
 
   /** onResponseResult, for a failed request. */
-  failed(slot: Slot, now: number, row: number): void {
+  failed(slot: Slot, now: number, event: EventIndex): void {
     slot.state = BACKING_OFF
     slot.until = now + this.retryBackoff
-    slot.row = row
+    slot.event = event
   }
 
   reset(slot: Slot): void {

@@ -37,7 +37,7 @@ export function handleResponse(node: RaftNode, message: Message): void {
   const { messages } = context
   const { from, correlation } = message
   const slot = slots.of(from)
-  if (!slot.expects(correlation)) node.messageRow(IGNORED, rule.RESPONSE_NOT_EXPECTED, message, from, node.cause)
+  if (!slot.expects(correlation)) node.messageEvent(IGNORED, rule.RESPONSE_NOT_EXPECTED, message, from, node.cause)
   else {
     const isGood = dispatchResponse(node, message)
     // Check again, since a state transition may have reset all slots.

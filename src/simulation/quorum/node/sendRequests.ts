@@ -17,12 +17,12 @@ import { AWAITING, BACKING_OFF, READY, type Slot } from './requestSlots.ts'
 function timeOut(node: RaftNode, slot: Slot): void {
   const { slots, context } = node
   const { writer } = context
-  const row = node.row(REQUEST_TIMEOUT, rule.QUORUM_REQUEST_TIMED_OUT, slot.row, slot.row)
+  const event = node.writeEvent(REQUEST_TIMEOUT, rule.QUORUM_REQUEST_TIMED_OUT, slot.event, slot.event)
   writer.field(messageWords[slot.kind])
   writer.field(context.ids[slot.to])
   writer.field(slot.nth)
   slots.reset(slot)
-  node.cause = row
+  node.cause = event
 }
 
 /** Frees the slot if its request has timed out or its backoff has ended. */
@@ -30,14 +30,14 @@ function freeIfExpired(node: RaftNode, slot: Slot): void {
   if (slot.state === READY || node.now < slot.until) return
   if (slot.state === AWAITING) timeOut(node, slot)
   else {
-    node.cause = slot.row
+    node.cause = slot.event
     node.slots.reset(slot)
   }
 }
 
 /** Limits the wait to the slot's deadline. */
 function waitForSlot(node: RaftNode, slot: Slot): void {
-  node.wait(slot.until, slot.state === AWAITING ? rule.WAIT_REQUEST : rule.WAIT_RETRY_BACKOFF, slot.row)
+  node.wait(slot.until, slot.state === AWAITING ? rule.WAIT_REQUEST : rule.WAIT_RETRY_BACKOFF, slot.event)
 }
 
 /** The caller must set the payload first. */
@@ -50,7 +50,7 @@ export function sendRequest(node: RaftNode, message: Message, why: number): void
   slot.kind = message.kind
   // If the message is lost, `send` may return it to the pool.
   context.network.send(message, node.cause, why)
-  slot.row = message.row
+  slot.event = message.event
   slot.nth = message.nth
   node.hasActed = true
   if (context.behavior.requestSlots === 'by node') waitForSlot(node, slot)
@@ -119,17 +119,17 @@ export function fetchFromBootstrap(node: RaftNode): void {
 function waitForBootstrap(node: RaftNode): void {
   const { slots, now, context } = node
   let backoffUntil = now + context.config.retryBackoff
-  let row = -1
+  let event = -1
   for (const slot of slots.all) {
     freeIfExpired(node, slot)
     if (slot.state === AWAITING) return waitForSlot(node, slot)
     if (slot.state === BACKING_OFF && slot.until < backoffUntil) {
       backoffUntil = slot.until
-      row = slot.row
+      event = slot.event
     }
   }
   if (context.voters.some((voter) => slots.of(voter).ready(now))) node.pollAgain()
-  else node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, row)
+  else node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, event)
 }
 
 /**
@@ -155,17 +155,17 @@ export function fetchFromAnyVoter(node: RaftNode): void {
     return sendFetch(node, ready, rule.FETCH_BOOTSTRAP)
   }
   let backoffUntil = now + config.retryBackoff
-  let row = -1
+  let event = -1
   for (const to of voters) {
     const slot = slots.of(to)
     if (slot.ready(now)) return node.pollAgain()
     if (slot.state === AWAITING) return waitForSlot(node, slot)
     if (slot.until < backoffUntil) {
       backoffUntil = slot.until
-      row = slot.row
+      event = slot.event
     }
   }
-  node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, row)
+  node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, event)
 }
 
 /**

@@ -123,7 +123,7 @@ function load(
   for (const [to, since] of entry.awaiting ?? []) {
     const slot = node.slots.of(indexOf(to))
     node.slots.sent(slot, UNSET, since)
-    slot.row = node.cause
+    slot.event = node.cause
     // An Unattached node has sent its first Fetch to a bootstrap node. It counts whether it is in transit or lost.
     if (role === UNATTACHED) node.context.network.sentBefore(node.index, indexOf(to), FETCH, 1)
   }
@@ -151,7 +151,7 @@ function loadLeaderState(
 
 /** The cause of an initial state is the start of the run. */
 function enterInitialState(node: RaftNode, role: number, epoch: number, leader: number, voted: number): void {
-  node.cause = node.context.firstRow
+  node.cause = node.context.firstEvent
   node.become(role, epoch, leader, voted, rule.AT_START)
 }
 
@@ -208,7 +208,7 @@ function putOnWire(
   message.b = numbers[1] ?? 0
   message.c = numbers[2] ?? UNSET
   message.d = UNSET
-  network.addInTransit(message, nth, arrivesAt, context.firstRow)
+  network.addInTransit(message, nth, arrivesAt, context.firstEvent)
 }
 
 /** QuorumState.initialize: derives the role from the persisted election state. */

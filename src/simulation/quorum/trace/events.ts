@@ -28,7 +28,7 @@ export const SENT = kind(
   { message: 'word', to: 'count', nth: 'count', epoch: 'count', error: 'word', arrivesAt: 'instant' },
   'count',
 )
-/** A message reaches the inbox. The cause is its SENT row. */
+/** A message reaches the inbox. The cause is its SENT event. */
 export const ARRIVED = kind('ARRIVED', { message: 'word', from: 'count', nth: 'count' })
 /** The node handles a message that was queued during a pause. */
 export const HANDLED = kind('HANDLED', { message: 'word', from: 'count', nth: 'count' })
@@ -55,7 +55,7 @@ export const VOTES = kind('VOTES', { granted: 'count', rejected: 'count' }, 'cou
 // Leader state.
 /** A Fetch starts waiting at the leader. `nth` is its sequence number. `until` is when the wait expires. */
 export const PARKED = kind('PARKED', { from: 'count', nth: 'count', until: 'instant' })
-/** A waiting Fetch completes. The rule gives the reason. `armedBy` is its PARKED row. */
+/** A waiting Fetch completes. The rule gives the reason. `armedBy` is its PARKED event. */
 export const UNPARKED = kind('UNPARKED', { from: 'count', nth: 'count' })
 /**
  * A BeginQuorumEpoch tick. The extra fields are the ids of the target voters. Only those with a free slot get a

@@ -1,10 +1,10 @@
-// Reads the links or the message that a fault affects from the extra fields of its FAULT row.
+// Reads the links or the message that a fault affects from the extra fields of its FAULT event.
 
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { type Word, words } from '../../../base/core/trace/words.ts'
 
-/** Directions relative to the fault's node. A row stores the index. */
+/** Directions relative to the fault's node. An event stores the index. */
 export const linkDirections = ['both', 'out', 'in'] as const
 export type LinkDirection = (typeof linkDirections)[number]
 

@@ -82,7 +82,7 @@ export type PartitionWorld = {
   readonly question: PartitionSpec
   readonly steps: readonly Step[]
   readonly until: Instant
-  readonly rowLimit: number
+  readonly eventLimit: number
 }
 
 /** The behavior of the spec's era, with the spec's overrides. */

@@ -33,7 +33,7 @@ test('the exception links to its event', async () => {
   await userEvent.setup().click(link)
   const { selected } = appState().view.chosen
   expect(selected?.variant).toBe(1)
-  expect(kindOf(shown().traces[1], selected?.row ?? 0)).toBe(THREW)
+  expect(kindOf(shown().traces[1], selected?.event ?? 0)).toBe(THREW)
 })
 
 test('a changed setting updates the result', () => {

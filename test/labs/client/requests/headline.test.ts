@@ -35,10 +35,10 @@ describe('presets', () => {
   test('the first event is the duplicate, and its causes lead to the request timeout', () => {
     const scenario = presetScenario('duplicates')
     const traces = tracesOf(scenario)
-    const { variant: index = -1, row = -1 } = firstEventOf(runOf(scenario), [1, 2]) ?? {}
-    expect(events.sentence(traces[index], row)).toMatch(/^Broker 1 writes batch 1 for the 2nd time/)
-    expect(events.decided(traces[index], row, scenario, index).setting?.key).toBe('request.timeout.ms')
-    expect(toPlainText(events.causes(traces[index], row, scenario, index)[2].description)).toContain('times out')
+    const { variant: index = -1, event = -1 } = firstEventOf(runOf(scenario), [1, 2]) ?? {}
+    expect(events.sentence(traces[index], event)).toMatch(/^Broker 1 writes batch 1 for the 2nd time/)
+    expect(events.decided(traces[index], event, scenario, index).setting?.key).toBe('request.timeout.ms')
+    expect(toPlainText(events.causes(traces[index], event, scenario, index)[2].description)).toContain('times out')
   })
 })
 
@@ -99,8 +99,8 @@ describe('other scenarios', () => {
     ],
   ])('%s the first event', (lead, scenario) => {
     const traces = tracesOf(scenario)
-    const { row = -1 } = firstEventOf(runOf(scenario), [2]) ?? {}
-    expect(events.decided(traces[2], row, scenario, 2).lead).toBe(lead)
+    const { event = -1 } = firstEventOf(runOf(scenario), [2]) ?? {}
+    expect(events.decided(traces[2], event, scenario, 2).lead).toBe(lead)
   })
 
   test('a second close() does not change the duration of the first', () => {
@@ -112,7 +112,7 @@ describe('other scenarios', () => {
 
   test('attempts after the 20th have correct ordinals', () => {
     const trace = traceOf(producerScenario({ faults: [fault(1, 'answer error')], until: 30_000 }))
-    const text = Array.from({ length: trace.rows }, (_, row) => events.sentence(trace, row)).join()
+    const text = Array.from({ length: trace.eventCount }, (_, event) => events.sentence(trace, event)).join()
     for (const ordinal of ['11th attempt', '21st attempt', '22nd retry', '23rd retry']) expect(text).toContain(ordinal)
   })
 })

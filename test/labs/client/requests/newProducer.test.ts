@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
-import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/base/core/trace/trace.ts'
+import { causeOf, type EventIndex, kindOf, type Trace, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import { setSetting, setWorld, updateFault } from '../../../../src/base/scenario/edit/edit.ts'
 import { parse } from '../../../../src/base/scenario/parse/parse.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
@@ -20,7 +20,7 @@ import { runningTimers } from '../../../support/client/lanes.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { causesOf, firstEventOf, headlineLine, sentence } from '../../../support/results.ts'
-import { presetScenario, rowTexts, runOf, traceOf, tracesOf } from '../../../support/run.ts'
+import { eventTexts, presetScenario, runOf, traceOf, tracesOf } from '../../../support/run.ts'
 import { sampledRuns } from '../../../support/sample.ts'
 
 const timeSpent = (trace: Trace): string[] =>
@@ -28,8 +28,8 @@ const timeSpent = (trace: Trace): string[] =>
     ({ what, rule, total }) => `${what}, ${rule.setting ?? rule.id}: ${total}`,
   )
 
-const why = (trace: Trace, row: number): string[] =>
-  causesOf(trace, row).map(({ description }) => toPlainText(description))
+const why = (trace: Trace, event: EventIndex): string[] =>
+  causesOf(trace, event).map(({ description }) => toPlainText(description))
 
 describe('a broker that does not respond to InitProducerId', () => {
   const scenario = presetScenario('no-producer-id')
@@ -67,7 +67,7 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the first event leads from the waiting batch to the fault', () => {
     const first = firstEventOf(runOf(scenario), [0])
-    expect(why(trace, first?.row ?? 0)).toMatchInlineSnapshot(`
+    expect(why(trace, first?.event ?? 0)).toMatchInlineSnapshot(`
       [
         "Batch 0 waits for the producer ID.",
         "Batch 0 of partition 0 is created.",
@@ -135,7 +135,7 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
 test('retries keep their order and take 1 round trip each with idempotence or 1 request in flight', () => {
   const scenario = presetScenario('one-retry-in-flight')
   const traces = [...tracesOf(scenario), traceOf(setSetting(scenario, 0, 'max.in.flight.requests.per.connection', 1))]
-  expect(traces.map((trace) => rowTexts(trace, [APPENDED], 1).join(', '))).toMatchInlineSnapshot(`
+  expect(traces.map((trace) => eventTexts(trace, [APPENDED], 1).join(', '))).toMatchInlineSnapshot(`
     [
       "1101 APPENDED broker 1 3, 1101 APPENDED broker 1 2, 1101 APPENDED broker 1 1, 1101 APPENDED broker 1 0",
       "1101 APPENDED broker 1 0, 1301 APPENDED broker 1 1, 1501 APPENDED broker 1 2, 1701 APPENDED broker 1 3",
@@ -179,16 +179,16 @@ test('no batch of any new producer is sent or expires before the ID, and the who
     fc.property(anyNewProducer, (scenario) => {
       const trace = traceOf(scenario)
       const { received } = findProducerIdEvents(trace)
-      const rows = Array.from({ length: trace.rows }, (_, row) => row)
-      const early = rows.filter((row) => kindOf(trace, row) === BATCH && (received < 0 || row < received))
-      for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 'to'))
-      expect(rows.filter((row) => causeOf(trace, row) >= row)).toEqual([])
-      const texts = [headlineLine(scenario), ...rows.map((row) => sentence(trace, row))]
+      const events = Array.from({ length: trace.eventCount }, (_, event) => event)
+      const early = events.filter((event) => kindOf(trace, event) === BATCH && (received < 0 || event < received))
+      for (const event of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, event, 'to'))
+      expect(events.filter((event) => causeOf(trace, event) >= event)).toEqual([])
+      const texts = [headlineLine(scenario), ...events.map((event) => sentence(trace, event))]
       expect(texts.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
       recordIndexOf(trace).ended.forEach((end, record) => {
         const { from, to } = recordLifetimeOf(trace, record)
         expect(recordIntervalsOf(trace, record).reduce((sum, each) => sum + each.to - each.from, 0)).toBe(to - from)
-        if (end >= 0) expect(causesOf(trace, end).filter(({ row }) => row > end)).toEqual([])
+        if (end >= 0) expect(causesOf(trace, end).filter(({ event }) => event > end)).toEqual([])
       })
     }),
     { numRuns: sampledRuns(60) },

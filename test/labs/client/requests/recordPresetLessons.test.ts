@@ -19,22 +19,23 @@ import {
   THREW,
 } from '../../../../src/simulation/client/trace/producerEvents.ts'
 import { clientScenario } from '../../../support/client/scenario.ts'
-import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../../support/run.ts'
+import { eventTexts, presetScenario as of, traceOf, tracesOf } from '../../../support/run.ts'
 
 type Settings = NonNullable<Config['producer']>
 
 /** The time and outcome of each record's callback, such as `120000 0 TimeoutException`. */
 const callbacks = (trace: Trace): string[] =>
-  rowTexts(trace, [CALLBACK], 2).map((each) => each.replace('CALLBACK caller ', ''))
+  eventTexts(trace, [CALLBACK], 2).map((each) => each.replace('CALLBACK caller ', ''))
 
 /** The callbacks of each variant. */
 const outcomes = (scenario: Scenario): string[][] => tracesOf(scenario).map(callbacks)
 
 const timesOf = (trace: Trace, kind: number): number[] =>
-  rowTexts(trace, [kind]).map((each) => Number(each.split(' ')[0]))
+  eventTexts(trace, [kind]).map((each) => Number(each.split(' ')[0]))
 
 /** The number of PRODUCE requests sent. */
-const attempts = (trace: Trace): number => rowTexts(trace, [SEND], 1).filter((each) => each.endsWith('PRODUCE')).length
+const attempts = (trace: Trace): number =>
+  eventTexts(trace, [SEND], 1).filter((each) => each.endsWith('PRODUCE')).length
 
 describe('on the recorder’s clock', () => {
   const mute: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
@@ -282,14 +283,14 @@ describe('the presets', () => {
 
   test('a broker that pauses longer than the timeout appends what failed, and twice what was retried, unless that is idempotent', () => {
     const scenario = of('duplicates')
-    const appended = (trace: Trace) => rowTexts(trace, [APPENDED], 4).filter((each) => !each.startsWith('5 '))
+    const appended = (trace: Trace) => eventTexts(trace, [APPENDED], 4).filter((each) => !each.startsWith('5 '))
     expect(tracesOf(scenario).map(appended)).toEqual([
       ['5000 APPENDED broker 1 1 0 1 1'],
       ['5000 APPENDED broker 1 1 0 1 1', '5002 APPENDED broker 1 1 0 2 2'],
       ['5000 APPENDED broker 1 1 0 1 1'],
       ['5000 APPENDED broker 1 1 0 1 1'],
     ])
-    expect(tracesOf(scenario).map((trace) => rowTexts(trace, [KNOWN_AGAIN], 3))).toEqual([
+    expect(tracesOf(scenario).map((trace) => eventTexts(trace, [KNOWN_AGAIN], 3))).toEqual([
       [],
       [],
       ['5002 KNOWN_AGAIN broker 1 1 0 1'],
@@ -309,7 +310,7 @@ describe('the presets', () => {
   test('a buffer that is full lets send() wait indefinitely, throw at once, or fail after max.block.ms', () => {
     const scenario = of('buffer-full')
     const failed = tracesOf(scenario).map((trace) =>
-      rowTexts(trace, [CALLBACK, THREW], 2).filter((each) => !each.endsWith('ok')),
+      eventTexts(trace, [CALLBACK, THREW], 2).filter((each) => !each.endsWith('ok')),
     )
     expect(failed.map((each) => each.length)).toEqual([0, 8, 8, 8])
     expect(failed.map(([first]) => first)).toEqual([

@@ -186,7 +186,9 @@ describe('running timers', () => {
     for (const jitter of [false, true]) {
       const { periods, trace } = lanesOf({ ...scenario, world: { ...scenario.world, jitter } })
       const lengths = periods
-        .filter(({ timer, armedRow }) => timer === 'retry-backoff' && subjectAt(trace, armedRow).kind === 'partition')
+        .filter(
+          ({ timer, armedEvent }) => timer === 'retry-backoff' && subjectAt(trace, armedEvent).kind === 'partition',
+        )
         .map(({ nominal, deadline, armedAt }) => nominal ?? deadline - armedAt)
       expect([...new Set(lengths)]).toEqual([200, 400, 800, 999])
     }
@@ -218,7 +220,7 @@ test('an attempt that fails names the error of each batch, before any callback h
     ...scenario,
     world: { ...scenario.world, nodes: clientScenario(2, 1, [['3.9']]).world.nodes },
   })
-  const description = Array.from({ length: trace.rows }, (_, row) => sentence(trace, row))
+  const description = Array.from({ length: trace.eventCount }, (_, event) => sentence(trace, event))
   expect(description.filter((each) => /gets a response with|is queued for/.test(each))).toEqual([
     'PRODUCE request 2 to broker 1 gets a response with NOT_LEADER_OR_FOLLOWER for batch 2.',
     'Batch 2 is queued for its 1st retry after NOT_LEADER_OR_FOLLOWER. It returns to its place in partition 1.',

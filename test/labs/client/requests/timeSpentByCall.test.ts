@@ -152,9 +152,9 @@ describe('with any faults', () => {
   test('each interval has a rule and an event no later than its end', () => {
     always((trace) => {
       const call = apiCallIn(trace)
-      for (const { row, rule } of call ? callIntervalsOf(trace, call) : []) {
-        expect(row).toBeGreaterThanOrEqual(0)
-        expect(row).toBeLessThan(trace.rows)
+      for (const { event, rule } of call ? callIntervalsOf(trace, call) : []) {
+        expect(event).toBeGreaterThanOrEqual(0)
+        expect(event).toBeLessThan(trace.eventCount)
         expect(rule.id).not.toBe('none')
       }
     })

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, timeOf } from '../../../../src/base/core/trace/trace.ts'
 import {
   recordIndexOf,
   recordLifetimeOf,
@@ -66,7 +66,7 @@ describe('what the time of a record is spent on', () => {
     const [collateral] = recordIntervalsOf(trace, 2)
     if (collateral?.collateralOf === undefined) throw new Error('nothing took it down')
     expect(kindOf(trace, collateral.collateralOf)).toBe(SEND)
-    expect(timeOfRow(trace, collateral.collateralOf)).toBe(100)
+    expect(timeOf(trace, collateral.collateralOf)).toBe(100)
     expect(recordIntervalsOf(trace, 1)[0]?.collateralOf).toBeUndefined()
   })
 
@@ -202,9 +202,9 @@ describe('with any faults', () => {
   test('each interval has a rule and an event', () => {
     always((trace) => {
       for (let record = 0; record < recordIndexOf(trace).count; record++)
-        for (const { row, rule, collateralOf, attempt } of recordIntervalsOf(trace, record)) {
-          expect(row).toBeGreaterThanOrEqual(0)
-          expect(row).toBeLessThan(trace.rows)
+        for (const { event, rule, collateralOf, attempt } of recordIntervalsOf(trace, record)) {
+          expect(event).toBeGreaterThanOrEqual(0)
+          expect(event).toBeLessThan(trace.eventCount)
           expect(rule.id).not.toBe('none')
           expect(attempt).toBeGreaterThanOrEqual(0)
           if (collateralOf !== undefined) expect(kindOf(trace, collateralOf)).toBe(SEND)
@@ -214,12 +214,12 @@ describe('with any faults', () => {
 
   test('every event has a sentence and a chain of causes down to a fault or to the start of the run', () => {
     always((trace) => {
-      for (let row = 0; row < trace.rows; row += 1 + Math.floor(trace.rows / 80)) {
-        expect(sentence(trace, row)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
-        expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity|-1/)
-        const chain = causesOf(trace, row)
+      for (let event = 0; event < trace.eventCount; event += 1 + Math.floor(trace.eventCount / 80)) {
+        expect(sentence(trace, event)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
+        expect(sentence(trace, event)).not.toMatch(/undefined|NaN|Infinity|-1/)
+        const chain = causesOf(trace, event)
         for (const { description } of chain) expect(toPlainText(description)).not.toMatch(/undefined|NaN|Infinity/)
-        expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.row ?? row))
+        expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.event ?? event))
       }
     }, 20)
   })
@@ -237,12 +237,12 @@ describe('with any faults', () => {
 
   test('a batch lives as long as its oldest record is in it', () => {
     always((trace) => {
-      const { opened, rowsOf } = recordIndexOf(trace)
+      const { opened, eventsOf } = recordIndexOf(trace)
       for (let batch = 0; batch < opened.length; batch++) {
         const total = batchIntervalsOf(trace, batch).reduce((sum, { from, to }) => sum + to - from, 0)
-        const begun = timeOfRow(trace, opened[batch] ?? 0)
+        const begun = timeOf(trace, opened[batch] ?? 0)
         expect(total).toBeLessThanOrEqual(trace.until - begun)
-        expect(rowsOf(batch)[0]).toBe(opened[batch])
+        expect(eventsOf(batch)[0]).toBe(opened[batch])
       }
     })
   })

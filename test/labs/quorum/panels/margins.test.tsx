@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import Results from '../../../../src/app/sections/Results.tsx'
 import { usePanels } from '../../../../src/app/state/panels.ts'
 import { appState } from '../../../../src/app/state/state.ts'
-import { fieldOf, kindOf, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
+import { fieldOf, kindOf, timeOf } from '../../../../src/base/core/trace/trace.ts'
 import MarginsPanel from '../../../../src/labs/quorum/panels/Margins.tsx'
 import { FETCH_TIMER, ROLE } from '../../../../src/simulation/quorum/trace/events.ts'
 import { openLab, shown } from '../../../support/page.ts'
@@ -19,16 +19,16 @@ const [QUIET, LOST, , PRE_VOTE] = enough.variants.map(({ name }) => name) as [st
 
 const of = (name: string) => within(screen.getByRole('region', { name: `Margins and elections, ${name}` }))
 
-const selectedRow = () => {
+const selectedEvent = () => {
   const { selected } = appState().view.chosen
   const trace = shown().traces[selected?.variant ?? 0]
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return {
     variant: selected.variant,
-    kind: kindOf(trace, selected.row),
-    at: timeOfRow(trace, selected.row),
+    kind: kindOf(trace, selected.event),
+    at: timeOf(trace, selected.event),
     trace,
-    row: selected.row,
+    event: selected.event,
   }
 }
 
@@ -44,8 +44,8 @@ test('each chart links to the Fetch with the smallest margin', async () => {
   })
   expect(chart).toBeInTheDocument()
   await userEvent.click(of(QUIET).getByRole('button', { name: '100 ms margin at 900 ms, n2' }))
-  const { variant, kind, at, trace, row } = selectedRow()
-  expect([variant, kind, at, fieldOf(trace, row, 'left')]).toEqual([0, FETCH_TIMER, 900, 100])
+  const { variant, kind, at, trace, event } = selectedEvent()
+  expect([variant, kind, at, fieldOf(trace, event, 'left')]).toEqual([0, FETCH_TIMER, 900, 100])
 })
 
 test('a fetch timer that expired is marked, and leads to the moment', async () => {
@@ -54,7 +54,7 @@ test('a fetch timer that expired is marked, and leads to the moment', async () =
     of(LOST).getByRole('img', { name: 'n2 has no successful Fetch requests and 1 fetch timeout.' }),
   ).toBeInTheDocument()
   await userEvent.click(of(LOST).getByRole('button', { name: 'The fetch timer of n2 expires at 1000 ms' }))
-  expect(selectedRow()).toMatchObject({ variant: 1, kind: ROLE, at: 1000 })
+  expect(selectedEvent()).toMatchObject({ variant: 1, kind: ROLE, at: 1000 })
 })
 
 test('the table lists the margin of each successful Fetch', async () => {

@@ -78,7 +78,7 @@ describe('an election is unnecessary if a running leader is connected to a major
     const resigns = (asked: boolean) => {
       const story = new QuorumTraceBuilder(3)
       addStableLeader(story, 3)
-      const armedBy = story.row(1, QUORUM_TIMER, [3000])
+      const armedBy = story.writeEvent(1, QUORUM_TIMER, [3000])
       story.at = 1000
       const cause = asked ? story.happened(1, 'resign') : -1
       story.role(1, 'Leader', 'Resigned', 1, 1, asked ? { cause } : { armedBy })
@@ -165,7 +165,7 @@ describe('leadership', () => {
     story.at = 700
     story.happened(1, 'stop')
     expect(leadershipOf(story.finish(1000)).none).toMatchObject([
-      { from: 0, to: 100, row: -1 },
+      { from: 0, to: 100, event: -1 },
       { from: 700, to: 1000 },
     ])
   })

@@ -22,7 +22,7 @@ function opened(link: string): string {
   const trace = place && traces[place.variant]
   if (!trace) throw new Error('nothing is selected')
   const part = initialRange(run, comparedIn(run))
-  return `${'ABCD'.charAt(place.variant)}${part ? ` ${part.from}-${part.to}` : ''}: ${sentence(trace, place.row).split(/[:,.] /)[0]}`
+  return `${'ABCD'.charAt(place.variant)}${part ? ` ${part.from}-${part.to}` : ''}: ${sentence(trace, place.event).split(/[:,.] /)[0]}`
 }
 
 test.each([

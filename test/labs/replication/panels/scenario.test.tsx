@@ -68,7 +68,10 @@ test('causes link to their steps', async () => {
   render(<Why />)
   const trace = shown().traces[1]
   if (!trace) throw new Error('no run')
-  const lost = Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === ACKED_LOST) ?? 0
+  const lost =
+    Array.from({ length: trace.eventCount }, (_, event) => event).find(
+      (event) => kindOf(trace, event) === ACKED_LOST,
+    ) ?? 0
   selectEvent(1, lost)
   expect(await screen.findByRole('heading', { name: /acknowledged record m0 is lost/ })).toBeVisible()
   expect(document.querySelector('.chain [aria-current] .time')).toHaveTextContent('step 8')
@@ -78,7 +81,7 @@ test('causes link to their steps', async () => {
 
 const topicsOf = (lab: string): readonly string[] => modelOf({ lab }).events.topics
 
-test('the list of a partition has topics of its own, and each has its rows', () => {
+test('the list of a partition has topics of its own, and each has its events', () => {
   const run = shown()
   const count = (topic: string) => listEvents(run, { ...noFilter, topic }).length
   const topics = topicsOf('replication').filter((topic) => topic !== 'events')

@@ -75,7 +75,7 @@ test('each cell has its state in words', async () => {
 
 test('a click or Enter selects the event of a cell, and arrows move between cells', async () => {
   await open(twoCrashes, ['0.9', fix])
-  const selected = () => shown().model.events.sentence(shown().traces[0], selectedEvent(appState()).row)
+  const selected = () => shown().model.events.sentence(shown().traces[0], selectedEvent(appState()).event)
   await userEvent.click(cells('Log of C')[7])
   expect(selected()).toMatch(/^C truncates/)
   expect(cells('Log of C')[7]).toHaveAttribute('aria-selected', 'true')
@@ -143,7 +143,7 @@ test('after an edit, the selected event is at the cursor', async () => {
   act(() => seek(3000))
   await userEvent.click(await heading(1))
   await click('Remove')
-  await waitForWorker(() => expect(stepOf(shown().traces[0], selectedEvent(appState()).row)).toBe(3))
+  await waitForWorker(() => expect(stepOf(shown().traces[0], selectedEvent(appState()).event)).toBe(3))
 })
 
 test('adding a step replaces invalid text', async () => {

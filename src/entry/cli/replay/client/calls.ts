@@ -5,7 +5,7 @@
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
 import { uniform } from '../../../../base/core/random.ts'
 import { ms } from '../../../../base/core/time.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { clientReleases } from '../../../../base/kafka/releases.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
@@ -102,19 +102,19 @@ function withVaryingOvershoot(compiled: ClientWorld, seed: number): ClientWorld 
 function observe(trace: Trace): Seen {
   const broker: Event[] = []
   let connectedAt: number | undefined
-  for (let row = 0; row < trace.rows; row++) {
-    const [at, kind] = [timeOfRow(trace, row), kindOf(trace, row)]
-    if (kind === UNBLOCKED) return { ms: at, end: wordAt(trace, row, 'outcome'), broker }
+  for (let eventIndex = 0; eventIndex < trace.eventCount; eventIndex++) {
+    const [at, kind] = [timeOf(trace, eventIndex), kindOf(trace, eventIndex)]
+    if (kind === UNBLOCKED) return { ms: at, end: wordAt(trace, eventIndex, 'outcome'), broker }
     if (kind === CONNECTED) connectedAt ??= at
-    const event = brokerEvent(trace, row)
+    const event = brokerEvent(trace, eventIndex)
     if (event && connectedAt !== undefined) broker.push([at - connectedAt, event])
   }
   return { ms: trace.until, end: 'still blocked', broker }
 }
 
-function brokerEvent(trace: Trace, row: number): string | undefined {
-  const kind = kindOf(trace, row)
-  if (kind === SEND) return wordAt(trace, row, 'api') === 'API_VERSIONS' ? 'API_VERSIONS' : 'METADATA'
+function brokerEvent(trace: Trace, event: EventIndex): string | undefined {
+  const kind = kindOf(trace, event)
+  if (kind === SEND) return wordAt(trace, event, 'api') === 'API_VERSIONS' ? 'API_VERSIONS' : 'METADATA'
   if (kind === CONNECTED) return 'connect'
   return kind === CLOSE ? 'closed' : undefined
 }

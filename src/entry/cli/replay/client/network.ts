@@ -6,12 +6,13 @@ import { FOREVER, type Instant, instant, type Ms, ms } from '../../../../base/co
 import type { FieldType } from '../../../../base/core/trace/eventKinds.ts'
 import {
   declarationOf,
+  type EventIndex,
   fieldAt,
   kindOf,
   restFieldsOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import { compileKernel } from '../../../../base/kafka/kernel/timers.ts'
@@ -134,7 +135,7 @@ function worldOf(input: Input, behavior: ClientBehavior | LegacyBehavior): Clien
       maxBlock: undefined,
     },
     calls: input.calls.map(callOf),
-    rowLimit: limits.rowsHeadless,
+    eventLimit: limits.eventsHeadless,
   }
 }
 
@@ -264,10 +265,10 @@ export const recordedFieldCounts: { readonly [kind: number]: number } = {
 /** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const rowKind = kindOf(trace, row)
-    if (recordedFieldCounts[rowKind] === undefined || (rowKind === kind.POLL && !polls)) continue
-    events.push([timeOfRow(trace, row), declarationOf(trace, row).name, ...argumentsOf(trace, row)])
+  for (let event = 0; event < trace.eventCount; event++) {
+    const eventKind = kindOf(trace, event)
+    if (recordedFieldCounts[eventKind] === undefined || (eventKind === kind.POLL && !polls)) continue
+    events.push([timeOf(trace, event), declarationOf(trace, event).name, ...argumentsOf(trace, event)])
   }
   return events
 }
@@ -289,16 +290,16 @@ function reorderAsRecorded(events: Event[]): Event[] {
 }
 
 /** What follows the name of a recorded event. */
-export function argumentsOf(trace: Trace, row: number): unknown[] {
-  const values = declarationOf(trace, row)
-    .fields.slice(0, recordedFieldCounts[kindOf(trace, row)])
-    .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
-  const { node } = subjectAt(trace, row)
-  switch (kindOf(trace, row)) {
+export function argumentsOf(trace: Trace, event: EventIndex): unknown[] {
+  const values = declarationOf(trace, event)
+    .fields.slice(0, recordedFieldCounts[kindOf(trace, event)])
+    .map(([, type], n) => plainValue(fieldAt(trace, event, n), type))
+  const { node } = subjectAt(trace, event)
+  switch (kindOf(trace, event)) {
     case kind.CALL:
       return values[0] === 'update' ? values.slice(0, 1) : values
     case kind.METADATA:
-      return values[0] === 'updated' || values[0] === 'rebootstrap' ? [...values, restFieldsOf(trace, row)] : values
+      return values[0] === 'updated' || values[0] === 'rebootstrap' ? [...values, restFieldsOf(trace, event)] : values
     case kind.THROWN:
       return ['poll', ...values]
     case kind.POLL:

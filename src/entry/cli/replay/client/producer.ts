@@ -6,6 +6,7 @@ import { instant, ms } from '../../../../base/core/time.ts'
 import {
   armedByOf,
   declarationOf,
+  type EventIndex,
   fieldAt,
   fieldOf,
   kindOf,
@@ -14,7 +15,7 @@ import {
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
@@ -207,7 +208,7 @@ export function worldOf(input: ProducerInput, id: BehaviorId, memory?: MemoryCon
       topicKnown: !bootstrap,
       calls: input.calls.map(callOf),
     },
-    rowLimit: limits.rowsHeadless,
+    eventLimit: limits.eventsHeadless,
   }
 }
 
@@ -236,20 +237,22 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
   const seen = metadataEventFilter()
   /** Batches drained since the last select. */
   let drained = new Set<number>()
-  for (let row = 0; row < trace.rows; row++) {
-    const rowKind = kindOf(trace, row)
-    if (rowKind === producing.BATCH && newBatchState(trace, row) === 'IN_FLIGHT')
-      drained.add(fieldOf(trace, row, 'batch'))
-    if (rowKind === kind.POLL) drained = new Set()
-    if (rowKind === kind.METADATA) {
-      if (!seen(trace, row)) continue
-    } else if (!producerKinds.has(rowKind) && recordedFieldCounts[rowKind] === undefined) continue
-    if (rowKind === kind.POLL && !polls) continue
-    const event = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
-    if (event) events.push([timeOfRow(trace, row), ...event])
-    events.push(...repeatedRetries(row))
+  for (let eventIndex = 0; eventIndex < trace.eventCount; eventIndex++) {
+    const eventKind = kindOf(trace, eventIndex)
+    if (eventKind === producing.BATCH && newBatchState(trace, eventIndex) === 'IN_FLIGHT')
+      drained.add(fieldOf(trace, eventIndex, 'batch'))
+    if (eventKind === kind.POLL) drained = new Set()
+    if (eventKind === kind.METADATA) {
+      if (!seen(trace, eventIndex)) continue
+    } else if (!producerKinds.has(eventKind) && recordedFieldCounts[eventKind] === undefined) continue
+    if (eventKind === kind.POLL && !polls) continue
+    const event = producerKinds.has(eventKind)
+      ? producerEvent(trace, eventIndex, drained)
+      : networkEvent(trace, eventIndex)
+    if (event) events.push([timeOf(trace, eventIndex), ...event])
+    events.push(...repeatedRetries(eventIndex))
     // A rebootstrap also requests a metadata update.
-    if (event?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
+    if (event?.[1] === 'rebootstrap') events.push([timeOf(trace, eventIndex), 'METADATA', 'requested'])
   }
   return events
 }
@@ -258,41 +261,41 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
  * The recorder logs RETRY whenever a batch is put at the front of its queue. insertInSequenceOrder takes out the earlier
  * batches and puts them back, so they are logged again.
  */
-function repeatedRetryEvents(trace: Trace): (row: number) => Event[] {
-  /** The BATCH row of each batch that waits for a retry. */
+function repeatedRetryEvents(trace: Trace): (event: EventIndex) => Event[] {
+  /** The BATCH event of each batch that waits for a retry. */
   const retrying = new Map<number, number>()
-  return (row) => {
-    if (kindOf(trace, row) !== producing.BATCH) return []
-    const batch = fieldOf(trace, row, 'batch')
+  return (event) => {
+    if (kindOf(trace, event) !== producing.BATCH) return []
+    const batch = fieldOf(trace, event, 'batch')
     retrying.delete(batch)
-    if (ruleOf(trace, row).id !== 'batch-retried-in-order') return []
-    retrying.set(batch, row)
+    if (ruleOf(trace, event).id !== 'batch-retried-in-order') return []
+    retrying.set(batch, event)
     return [...retrying]
-      .filter(([other, at]) => other < batch && subjectOf(trace, at) === subjectOf(trace, row))
+      .filter(([other, at]) => other < batch && subjectOf(trace, at) === subjectOf(trace, event))
       .sort(([a], [b]) => b - a)
-      .map(([other, at]) => [timeOfRow(trace, row), 'RETRY', other, fieldOf(trace, at, 'attempts')])
+      .map(([other, at]) => [timeOf(trace, event), 'RETRY', other, fieldOf(trace, at, 'attempts')])
   }
 }
 
-const newBatchState = (trace: Trace, row: number): string => wordAt(trace, row, 'to')
+const newBatchState = (trace: Trace, event: EventIndex): string => wordAt(trace, event, 'to')
 
 /**
  * Selects the metadata events that the recorder could observe: a request when the flag becomes true, and a failure when
  * lastRefresh changes without a response.
  */
-function metadataEventFilter(): (trace: Trace, row: number) => boolean {
+function metadataEventFilter(): (trace: Trace, event: EventIndex) => boolean {
   let requested = false
   let failedAt = -1
-  return (trace, row) => {
-    const what = wordAt(trace, row, 'what')
+  return (trace, event) => {
+    const what = wordAt(trace, event, 'what')
     if (what === 'requested') {
       const goesUp = !requested
       requested = true
       return goesUp
     }
     if (what === 'failed') {
-      const moves = failedAt !== timeOfRow(trace, row)
-      failedAt = timeOfRow(trace, row)
+      const moves = failedAt !== timeOf(trace, event)
+      failedAt = timeOf(trace, event)
       return moves
     }
     requested = what === 'rebootstrap'
@@ -301,31 +304,35 @@ function metadataEventFilter(): (trace: Trace, row: number) => boolean {
 }
 
 /** This recorder writes the batches of a request in place of its last field. */
-function networkEvent(trace: Trace, row: number): [string, ...unknown[]] {
-  const { name } = declarationOf(trace, row)
-  const values = argumentsOf(trace, row)
-  if (kindOf(trace, row) !== kind.SEND) return [name, ...values]
-  const batches = restFieldsOf(trace, row)
+function networkEvent(trace: Trace, event: EventIndex): [string, ...unknown[]] {
+  const { name } = declarationOf(trace, event)
+  const values = argumentsOf(trace, event)
+  if (kindOf(trace, event) !== kind.SEND) return [name, ...values]
+  const batches = restFieldsOf(trace, event)
   return [name, ...values.slice(0, -1), batches.length > 0 ? batches : null]
 }
 
-function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
-  const rowKind = kindOf(trace, row)
-  const { name, fields } = declarationOf(trace, row)
-  const values = fields.map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
-  const { partition } = subjectAt(trace, row)
-  switch (rowKind) {
+function producerEvent(
+  trace: Trace,
+  event: EventIndex,
+  drained: ReadonlySet<number>,
+): [string, ...unknown[]] | undefined {
+  const eventKind = kindOf(trace, event)
+  const { name, fields } = declarationOf(trace, event)
+  const values = fields.map(([, type], n) => plainValue(fieldAt(trace, event, n), type))
+  const { partition } = subjectAt(trace, event)
+  switch (eventKind) {
     case producing.ASKED: {
       const [what, record, where, deadline] = values
       if (what === 'send') return ['CALL', what, record, where]
       return what === 'flush'
         ? ['CALL', what]
-        : ['CALL', what, deadline === null ? null : Number(deadline) - timeOfRow(trace, row)]
+        : ['CALL', what, deadline === null ? null : Number(deadline) - timeOf(trace, event)]
     }
     case producing.APPEND:
       return [name, values[0], partition, values[1]]
     case producing.BATCH:
-      return batchEvent(trace, row, drained)
+      return batchEvent(trace, event, drained)
     case producing.THREW:
       return ['THROWN', ...values]
     default:
@@ -334,21 +341,21 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
 }
 
 /** The recorder reports only three batch transitions: retry, expiry, and abort by a forced close. */
-function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
-  const batch = fieldOf(trace, row, 'batch')
-  const to = newBatchState(trace, row)
-  if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, row, 'attempts')]
-  const wasInFlight = wordAt(trace, row, 'from') === 'IN_FLIGHT'
+function batchEvent(trace: Trace, event: EventIndex, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
+  const batch = fieldOf(trace, event, 'batch')
+  const to = newBatchState(trace, event)
+  if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, event, 'attempts')]
+  const wasInFlight = wordAt(trace, event, 'from') === 'IN_FLIGHT'
   if (to === 'ABORTED') return ['ABORT', batch, wasInFlight ? 'inFlight' : 'queued']
-  const { id } = ruleOf(trace, row)
-  const isExpiry = isCausedByTimer(trace, row) && (id === 'batch-expired' || id === 'batch-expired-unsent')
+  const { id } = ruleOf(trace, event)
+  const isExpiry = isCausedByTimer(trace, event) && (id === 'batch-expired' || id === 'batch-expired-unsent')
   if (to !== 'FAILED' || !isExpiry) return undefined
   if (!wasInFlight) return ['EXPIRE', batch, 'queued']
   return ['EXPIRE', batch, drained.has(batch) ? 'drained' : 'inFlight']
 }
 
 /** Whether the batch failed in an expiry check, rather than on a response that arrived after its deadline. */
-const isCausedByTimer = (trace: Trace, row: number): boolean => armedByOf(trace, row) >= 0
+const isCausedByTimer = (trace: Trace, event: EventIndex): boolean => armedByOf(trace, event) >= 0
 
 function endDifference(
   recording: Recording,

@@ -2,7 +2,15 @@
 // connections but never responds, and how constructors validate a set of properties.
 
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
-import { fieldOf, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  kindOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { clientReleases, isAtLeastVersion } from '../../../../base/kafka/releases.ts'
 import type { Properties } from '../../../../base/kafka/settings/crossValidation.ts'
 import { type ExplainedField, validateWithMessages } from '../../../../base/kafka/settings/messages.ts'
@@ -58,12 +66,10 @@ function replaySend(recording: Recording, input: Input): Event {
 /** partitionsFor() without metadata. */
 function replayPartitionsFor(recording: Recording, input: Input): Event {
   const trace = traceOf(recording, input, { calls: [[0, 'partitionsFor']] })
-  const row = rowsOfKind(trace, PARTITIONS).at(0)
-  if (row === undefined) return BLOCKS_FOREVER
-  const outcome = wordAt(trace, row, 'outcome')
-  return outcome === 'ok'
-    ? [timeOfRow(trace, row), 'RETURN', 'ok']
-    : [timeOfRow(trace, row), 'RETURN', 'thrown', outcome]
+  const event = eventsOfKind(trace, PARTITIONS).at(0)
+  if (event === undefined) return BLOCKS_FOREVER
+  const outcome = wordAt(trace, event, 'outcome')
+  return outcome === 'ok' ? [timeOf(trace, event), 'RETURN', 'ok'] : [timeOf(trace, event), 'RETURN', 'thrown', outcome]
 }
 
 /**
@@ -142,12 +148,12 @@ const BLOCKS_FOREVER: Event = [0, 'RETURN', 'blocks for ever']
 
 /** The outcome of a send(). */
 function sendOutcome(trace: Trace, record: number): Event {
-  const row = rowsOfKind(trace, THREW, CALLBACK).find((each) => fieldOf(trace, each, 'record') === record)
-  if (row === undefined) return BLOCKS_FOREVER
-  return [timeOfRow(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', wordAt(trace, row, 'outcome')]
+  const event = eventsOfKind(trace, THREW, CALLBACK).find((each) => fieldOf(trace, each, 'record') === record)
+  if (event === undefined) return BLOCKS_FOREVER
+  return [timeOf(trace, event), 'RETURN', isThrown(trace, event) ? 'thrown' : 'future', wordAt(trace, event, 'outcome')]
 }
 
-const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === THREW
+const isThrown = (trace: Trace, event: EventIndex): boolean => kindOf(trace, event) === THREW
 
 /** new KafkaProducer: the exception, or the effective values of the settings that the recorder queried. */
 function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {

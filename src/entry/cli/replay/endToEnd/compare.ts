@@ -5,17 +5,17 @@
 // a recorded outage that ends between 8 s and 11 s agrees with it. The trace is first reduced to what the recording has
 // (`GroupSeen`). Then three things are compared: the outages, the times of some events, and the counts of records.
 //
-// `rowsOfKind` returns the events of some kinds in a trace. `fieldOf` reads a number of an event, and `wordAt` a text.
+// `eventsOfKind` returns the events of some kinds in a trace. `fieldOf` reads a number of an event, and `wordAt` a text.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
-  rowsOfKind,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { COORDINATOR_FOUND, COORDINATOR_LOST, DELIVERED } from '../../../../simulation/cluster/trace/consumerEvents.ts'
@@ -144,7 +144,7 @@ function compareRecordCounts(recorded: GroupSeen, simulated: GroupSeen): string 
 /** Returns what a recording of the simulated group would have. */
 function observe(trace: Trace): GroupSeen {
   // A delivery hands records to the application, up to the offset `to`. Those from `newFrom` on are read for the first time.
-  const deliveries = rowsOfKind(trace, DELIVERED)
+  const deliveries = eventsOfKind(trace, DELIVERED)
   let endOffset = 0
   let distinctRecords = 0
   for (const event of deliveries) {
@@ -152,13 +152,13 @@ function observe(trace: Trace): GroupSeen {
     distinctRecords += fieldOf(trace, event, 'to') - fieldOf(trace, event, 'newFrom')
   }
   let repeatedRecords = 0
-  for (const event of rowsOfKind(trace, REPEATED)) repeatedRecords += fieldOf(trace, event, 'records')
+  for (const event of eventsOfKind(trace, REPEATED)) repeatedRecords += fieldOf(trace, event, 'records')
 
   return {
     gaps: findGaps(trace, deliveries),
     coordinator: [findTimeWithoutCoordinator(trace)],
-    removed: rowsOfKind(trace, REMOVED).map((event) => timeSinceFault(trace, event)),
-    rebalances: rowsOfKind(trace, LOST, REVOKED).map((event) => [timeSinceFault(trace, event), 'revoked']),
+    removed: eventsOfKind(trace, REMOVED).map((event) => timeSinceFault(trace, event)),
+    rebalances: eventsOfKind(trace, LOST, REVOKED).map((event) => [timeSinceFault(trace, event), 'revoked']),
     commitFailed: countFailedCommits(trace),
     twice: repeatedRecords,
     // If each record is read once, the two numbers are equal. Fewer records mean that some were skipped. More mean that the
@@ -168,7 +168,7 @@ function observe(trace: Trace): GroupSeen {
   }
 }
 
-const timeSinceFault = (trace: Trace, event: EventIndex): number => timeOfRow(trace, event) - FAULT_AT
+const timeSinceFault = (trace: Trace, event: EventIndex): number => timeOf(trace, event) - FAULT_AT
 
 /** Returns the long times between two deliveries. As in a recording, a gap that never ends has null as its end. */
 function findGaps(trace: Trace, deliveries: readonly EventIndex[]): RecordedGap[] {
@@ -184,7 +184,7 @@ function findGaps(trace: Trace, deliveries: readonly EventIndex[]): RecordedGap[
 
 /** Returns when the first consumer first loses its coordinator, and when it has one for good. Null if it never loses it. */
 function findTimeWithoutCoordinator(trace: Trace): [lostAt: number, foundAt: number | null] | null {
-  const allChanges = rowsOfKind(trace, COORDINATOR_LOST, COORDINATOR_FOUND)
+  const allChanges = eventsOfKind(trace, COORDINATOR_LOST, COORDINATOR_FOUND)
   const changes = allChanges.filter((event) => subjectAt(trace, event).name === 'consumer 1')
   const lastChange = changes.at(-1)
   if (lastChange === undefined) return null
@@ -194,7 +194,7 @@ function findTimeWithoutCoordinator(trace: Trace): [lostAt: number, foundAt: num
 
 /** Returns, for each exception of commitSync(), how often it is thrown, and when it is first thrown. */
 function countFailedCommits(trace: Trace): { [exception: string]: [count: number, firstAt: number] } {
-  const failures = rowsOfKind(trace, COMMIT_FAILED).filter((event) => fieldOf(trace, event, 'sync'))
+  const failures = eventsOfKind(trace, COMMIT_FAILED).filter((event) => fieldOf(trace, event, 'sync'))
   const nameException = (event: EventIndex): string =>
     exceptionByError[wordAt(trace, event, 'error')] ?? 'CommitFailedException'
   const counts: { [exception: string]: [count: number, firstAt: number] } = {}

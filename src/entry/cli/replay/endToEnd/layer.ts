@@ -1,7 +1,7 @@
 // Replays the recordings of real clusters with consumer groups. docs/accuracy.md has the pass marks.
 
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { failoverRun } from '../../../../labs/failover/results/failoverRun.ts'
 import { simulateFailover } from '../../../../simulation/cluster/simulation.ts'
 import { SESSION } from '../../../../simulation/cluster/trace/events.ts'
@@ -105,10 +105,10 @@ function clusterShares(recording: EndToEndRecording): AgreeingShare[] {
   const timesOf = (setup: CaseSetup, seed: number): { fenced: number; resumed: number } => {
     const input = clusterInputOf(recording, setup, seed)
     const { trace } = runToEnd(simulateFailover(input, input.world.until))
-    const row = rowsOfKind(trace, SESSION).find((each) => wordAt(trace, each, 'state') === 'fenced')
+    const event = eventsOfKind(trace, SESSION).find((each) => wordAt(trace, each, 'state') === 'fenced')
     const zero = faultTimeOf(setup)
     return {
-      fenced: row === undefined ? until : timeOfRow(trace, row) - zero,
+      fenced: event === undefined ? until : timeOf(trace, event) - zero,
       resumed: (failoverRun(trace, input).longest?.to ?? 0) - zero,
     }
   }

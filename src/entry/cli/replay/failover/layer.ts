@@ -2,7 +2,14 @@
 // Times are compared with a tolerance. docs/accuracy.md has the pass marks.
 
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
-import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { recordOutcomesOf } from '../../../../labs/failover/results/records.ts'
 import type { FailoverInput } from '../../../../simulation/cluster/input/world.ts'
 import { simulateFailover } from '../../../../simulation/cluster/simulation.ts'
@@ -146,28 +153,28 @@ function replayCase(
 }
 
 function observe(trace: Trace, input: FailoverInput, zero: number): Seen & { sessions: SessionEvent[] } {
-  const at = (row: number): number => timeOfRow(trace, row) - zero
+  const at = (event: EventIndex): number => timeOf(trace, event) - zero
   const { records, failed, lost, duplicates, failedButWritten } = recordOutcomesOf(trace, input)
   const acks = records.flatMap(({ isAcknowledged, ended }) => (isAcknowledged ? at(ended) : [])).sort((a, b) => a - b)
   const classes: { [exception: string]: [number, number] } = {}
-  for (const row of failed.toSorted((a, b) => a - b)) {
-    const [records, firstAt] = classes[wordAt(trace, row, 'outcome')] ?? [0, at(row)]
-    classes[wordAt(trace, row, 'outcome')] = [records + 1, firstAt]
+  for (const event of failed.toSorted((a, b) => a - b)) {
+    const [records, firstAt] = classes[wordAt(trace, event, 'outcome')] ?? [0, at(event)]
+    classes[wordAt(trace, event, 'outcome')] = [records + 1, firstAt]
   }
-  const isr = (row: number): string =>
-    fromBits(fieldOf(trace, row, 'isr'))
+  const isr = (event: EventIndex): string =>
+    fromBits(fieldOf(trace, event, 'isr'))
       .map((n) => BROKERS[n])
       .join('')
   return {
-    sessions: rowsOfKind(trace, SESSION).map((row) => [
-      at(row),
-      wordAt(trace, row, 'state'),
-      BROKERS[fieldOf(trace, row, 'broker')],
+    sessions: eventsOfKind(trace, SESSION).map((event) => [
+      at(event),
+      wordAt(trace, event, 'state'),
+      BROKERS[fieldOf(trace, event, 'broker')],
     ]),
-    states: rowsOfKind(trace, PARTITION).map((row) => [
-      at(row),
-      BROKERS[fieldOf(trace, row, 'leader')] ?? null,
-      isr(row),
+    states: eventsOfKind(trace, PARTITION).map((event) => [
+      at(event),
+      BROKERS[fieldOf(trace, event, 'leader')] ?? null,
+      isr(event),
     ]),
     gaps: [-zero, ...acks]
       .map((from, n): RecordedGap => [from, acks[n] ?? null])

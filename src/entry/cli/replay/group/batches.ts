@@ -3,13 +3,13 @@
 
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
 import {
+  eventsOfKind,
   kindOf,
   restFieldsOf,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../../base/core/trace/trace.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
 import { withFields } from '../../../../base/scenario/fields/records.ts'
@@ -161,27 +161,27 @@ function differenceOf(recording: BatchesCase, seed: number): Difference | undefi
     (key) => key in expected && expected[key] !== got[key],
   )
   if (wrong) return differs(wrong, expected[wrong], got[wrong])
-  const row = rowsOfKind(trace, ASSIGNED).find(
+  const event = eventsOfKind(trace, ASSIGNED).find(
     (each) => subjectOf(trace, each) === subject('m3') && restFieldsOf(trace, each).length > 0,
   )
-  const at = row === undefined ? Infinity : batchesFrom + timeOfRow(trace, row)
+  const at = event === undefined ? Infinity : batchesFrom + timeOf(trace, event)
   const fits = joinerGetsAt?.some((each) => Math.abs(each - at) <= toleranceMs) ?? true
   return fits ? undefined : differs('joinerGetsAt', joinerGetsAt, at)
 }
 
 function firstReasonIn(trace: Trace): string | undefined {
-  const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).at(0)
-  if (row === undefined) return undefined
-  return kindOf(trace, row) === POLL_TIMEOUT ? 'poll-timer' : ruleOf(trace, row).id
+  const event = eventsOfKind(trace, POLL_TIMEOUT, REMOVED).at(0)
+  if (event === undefined) return undefined
+  return kindOf(trace, event) === POLL_TIMEOUT ? 'poll-timer' : ruleOf(trace, event).id
 }
 
 /** The longest time in which a consumer reads no partition. */
 function longestStop(trace: Trace, subject: number): number {
-  const rows = rowsOfKind(trace, READING).filter((row) => subjectOf(trace, row) === subject)
-  const lengths = rows.map((row, n) =>
-    restFieldsOf(trace, row).length > 0
+  const events = eventsOfKind(trace, READING).filter((event) => subjectOf(trace, event) === subject)
+  const lengths = events.map((event, n) =>
+    restFieldsOf(trace, event).length > 0
       ? 0
-      : (n + 1 < rows.length ? timeOfRow(trace, rows[n + 1]) : trace.until) - timeOfRow(trace, row),
+      : (n + 1 < events.length ? timeOf(trace, events[n + 1]) : trace.until) - timeOf(trace, event),
   )
   return Math.max(0, ...lengths)
 }

@@ -179,7 +179,7 @@ export function worldOfCase(recording: GroupCase, seed: number): GroupWorld {
   return {
     seed,
     until,
-    rowLimit: 100_000,
+    eventLimit: 100_000,
     latency: 1,
     partitions,
     recordEvery: recordsEveryMs,

@@ -4,12 +4,13 @@
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import {
+  type EventIndex,
   fieldOf,
   kindOf,
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../simulation/group/standalone/group.ts'
@@ -80,32 +81,32 @@ function differenceOf(name: string, recorded: readonly Step[], run: readonly Ste
 /** What the application of each consumer sees. */
 export function simulatedSteps(trace: Trace, consumers: number): Step[][] {
   const steps = Array.from({ length: consumers }, (): Step[] => [])
-  for (let row = 0; row < trace.rows; row++) {
-    const label = labelOf(trace, row)
-    if (label) steps[subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT]?.push({ at: timeOfRow(trace, row), label })
+  for (let event = 0; event < trace.eventCount; event++) {
+    const label = labelOf(trace, event)
+    if (label) steps[subjectOf(trace, event) - FIRST_CONSUMER_SUBJECT]?.push({ at: timeOf(trace, event), label })
   }
   return steps
 }
 
-function labelOf(trace: Trace, row: number): string | undefined {
-  switch (kindOf(trace, row)) {
+function labelOf(trace: Trace, event: EventIndex): string | undefined {
+  switch (kindOf(trace, event)) {
     case ASSIGNED:
-      return `assigned ${restFieldsOf(trace, row).length}`
+      return `assigned ${restFieldsOf(trace, event).length}`
     case REVOKED:
-      return `revoked ${restFieldsOf(trace, row).length}`
+      return `revoked ${restFieldsOf(trace, event).length}`
     case LOST:
-      return `lost ${restFieldsOf(trace, row).length}`
+      return `lost ${restFieldsOf(trace, event).length}`
     case LONG_BATCH:
-      return `working ${fieldOf(trace, row, 'takes')}`
+      return `working ${fieldOf(trace, event, 'takes')}`
     case BATCH_DONE:
       return 'worked'
     case COMMIT_FAILED: {
-      const isSync = fieldOf(trace, row, 'sync') === 1
-      const reason = wordAt(trace, row, 'error') === 'REBALANCE_IN_PROGRESS' ? 'RebalanceInProgress' : 'CommitFailed'
+      const isSync = fieldOf(trace, event, 'sync') === 1
+      const reason = wordAt(trace, event, 'error') === 'REBALANCE_IN_PROGRESS' ? 'RebalanceInProgress' : 'CommitFailed'
       return isSync ? `commitFailed ${reason}Exception` : undefined
     }
     case FAULT:
-      return wordAt(trace, row, 'what') === 'close' ? 'closing' : undefined
+      return wordAt(trace, event, 'what') === 'close' ? 'closing' : undefined
     case CLOSED:
       return 'closed'
     default:

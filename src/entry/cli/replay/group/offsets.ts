@@ -1,7 +1,7 @@
 // Compares the offsets that the members of a recorded group have read with those of simulated runs.
 
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, restFieldsOf, rowsOfKind, subjectOf, type Trace } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, restFieldsOf, subjectOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { FIRST_CONSUMER_SUBJECT, READING, REPEATED } from '../../../../simulation/group/trace/events.ts'
 import type { Difference } from '../recording.ts'
 import type { GroupCase, ReadRange } from './input.ts'
@@ -30,12 +30,12 @@ export class OffsetComparison {
   }
 
   addRun(trace: Trace): void {
-    const reading = rowsOfKind(trace, READING).filter((row) => restFieldsOf(trace, row).length > 0)
+    const reading = eventsOfKind(trace, READING).filter((event) => restFieldsOf(trace, event).length > 0)
     if (this.simulatedReaders !== this.readers)
       this.simulatedReaders = this.namesOf((member) =>
-        reading.some((row) => subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + member),
+        reading.some((event) => subjectOf(trace, event) === FIRST_CONSUMER_SUBJECT + member),
       )
-    const twice = rowsOfKind(trace, REPEATED).reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0)
+    const twice = eventsOfKind(trace, REPEATED).reduce((sum, event) => sum + fieldOf(trace, event, 'records'), 0)
     this.least = Math.min(this.least, twice)
     this.most = Math.max(this.most, twice)
   }

@@ -2,12 +2,13 @@
 
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
 import {
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
-  rowsOfKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
@@ -152,7 +153,7 @@ function workloadOf({ client, calls }: Input): ClientWorkload {
 function sendResults(trace: Trace): Result<number>[] {
   const { called, appended, ended } = recordIndexOf(trace)
   return Array.from(called, (start, record) => {
-    const since = (row: number): number => (row < 0 ? trace.until : timeOfRow(trace, row)) - timeOfRow(trace, start)
+    const since = (event: EventIndex): number => (event < 0 ? trace.until : timeOf(trace, event)) - timeOf(trace, start)
     const last = ended[record]
     const end = last < 0 ? 'pending' : wordAt(trace, last, 'outcome')
     const ms = since(appended[record] < 0 ? last : appended[record])
@@ -163,13 +164,13 @@ function sendResults(trace: Trace): Result<number>[] {
 }
 
 const callResults = (trace: Trace): Result<number>[] =>
-  rowsOfKind(trace, CALL, UNBLOCKED).map((row) => {
-    if (kindOf(trace, row) === CALL) return { end: 'ok', ms: 0 }
-    const outcome = wordAt(trace, row, 'outcome')
-    const ms = fieldOf(trace, row, 'waited')
+  eventsOfKind(trace, CALL, UNBLOCKED).map((event) => {
+    if (kindOf(trace, event) === CALL) return { end: 'ok', ms: 0 }
+    const outcome = wordAt(trace, event, 'outcome')
+    const ms = fieldOf(trace, event, 'waited')
     if (outcome === 'empty result') return { end: 'ok', value: 0, ms }
     return outcome === 'response'
-      ? { end: 'ok', value: returned[wordAt(trace, row, 'what')], ms }
+      ? { end: 'ok', value: returned[wordAt(trace, event, 'what')], ms }
       : { end: outcome, ms }
   })
 

@@ -77,6 +77,6 @@ const fetchRequest = (correlation: number): InFlightRequest => ({
   timeout: FOREVER,
   throttle: ms(0),
   written: false,
-  row: -1,
-  sentRow: -1,
+  event: -1,
+  sentEvent: -1,
 })

@@ -6,6 +6,7 @@ import { runToEnd } from '../../../../base/core/engine/simulation.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { instant, ms, NEVER } from '../../../../base/core/time.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
@@ -13,7 +14,7 @@ import {
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
@@ -117,7 +118,7 @@ function worldOf(input: Input, behavior: QuorumBehavior): QuorumWorld {
     events: (input.faults ?? []).map(eventOf),
     faults: [],
     start: input.start,
-    rowLimit: limits.rowsHeadless,
+    eventLimit: limits.eventsHeadless,
   }
 }
 
@@ -168,25 +169,25 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
 /** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
   const events: Event[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    if (hasRule(trace, row, rule.AT_START)) continue
-    const event = eventAt(trace, row)
+  for (let eventIndex = 0; eventIndex < trace.eventCount; eventIndex++) {
+    if (hasRule(trace, eventIndex, rule.AT_START)) continue
+    const event = eventAt(trace, eventIndex)
     if (event?.[0] === 'ROLE' && event[3] === 'Follower' && !seesLeaders) event[5] = null
-    if (event) events.push([timeOfRow(trace, row), ...event])
+    if (event) events.push([timeOf(trace, eventIndex), ...event])
   }
   return events
 }
 
 type EventBody = [kind: string, ...unknown[]]
 
-function eventAt(trace: Trace, row: number): EventBody | undefined {
-  const node = subjectAt(trace, row).node
-  const field = (name: string): number | null => finiteOrNull(fieldOf(trace, row, name))
-  const text = (name: string): string => wordAt(trace, row, name)
+function eventAt(trace: Trace, event: EventIndex): EventBody | undefined {
+  const node = subjectAt(trace, event).node
+  const field = (name: string): number | null => finiteOrNull(fieldOf(trace, event, name))
+  const text = (name: string): string => wordAt(trace, event, name)
   const message = (): string => recordedNames.get(text('message')) as string
-  switch (kindOf(trace, row)) {
+  switch (kindOf(trace, event)) {
     case kind.SENT:
-      return ['SEND', node, field('to'), message(), field('nth'), ...payloadAt(trace, row)]
+      return ['SEND', node, field('to'), message(), field('nth'), ...payloadAt(trace, event)]
     case kind.MISSED:
       return ['LOST', node, field('to'), message(), field('nth')]
     case kind.DISCONNECTED:
@@ -211,16 +212,16 @@ function eventAt(trace: Trace, row: number): EventBody | undefined {
     case kind.HIGH_WATERMARK:
       return ['HW', node, field('mark')]
     case kind.VOTES: {
-      const voters = restFieldsOf(trace, row)
+      const voters = restFieldsOf(trace, event)
       const granted = field('granted') ?? 0
       return ['VOTES', node, voters.slice(0, granted), voters.slice(granted)]
     }
     case kind.PARKED:
       return ['PARK', node, field('from'), field('nth'), field('until')]
     case kind.UNPARKED:
-      return ['ANSWER', node, field('from'), field('nth'), reasonOf(trace, row)]
+      return ['ANSWER', node, field('from'), field('nth'), reasonOf(trace, event)]
     case kind.TICK:
-      return ['TICK', node, field('deadline'), restFieldsOf(trace, row)]
+      return ['TICK', node, field('deadline'), restFieldsOf(trace, event)]
     case kind.FETCH_TIMER:
       return ['FETCH_TIMER', node, field('deadline')]
     case kind.ELECTION_TIMER:
@@ -237,11 +238,11 @@ function eventAt(trace: Trace, row: number): EventBody | undefined {
 }
 
 /** The values after a message's number: its epoch and the fields specific to its kind. */
-function payloadAt(trace: Trace, row: number): unknown[] {
-  const name = wordAt(trace, row, 'message')
-  const epoch = finiteOrNull(fieldOf(trace, row, 'epoch'))
-  const error = wordAt(trace, row, 'error')
-  const rest = restFieldsOf(trace, row).map(finiteOrNull)
+function payloadAt(trace: Trace, event: EventIndex): unknown[] {
+  const name = wordAt(trace, event, 'message')
+  const epoch = finiteOrNull(fieldOf(trace, event, 'epoch'))
+  const error = wordAt(trace, event, 'error')
+  const rest = restFieldsOf(trace, event).map(finiteOrNull)
   switch (name) {
     case 'Fetch answer':
       return [epoch, error, ...rest.slice(0, 3), rest.length > 3 ? rest.slice(3) : null]
@@ -267,7 +268,7 @@ const reasons: { readonly [ruleId: string]: string } = {
   'park-failed': 'failed',
 }
 
-const reasonOf = (trace: Trace, row: number): string | undefined => reasons[ruleOf(trace, row).id]
+const reasonOf = (trace: Trace, event: EventIndex): string | undefined => reasons[ruleOf(trace, event).id]
 
 /** Compares the end state of every node. A truncated recording has no end state. */
 function endDifference(recording: Recording, { end }: QuorumRun, seesLeaders: boolean): Difference | undefined {

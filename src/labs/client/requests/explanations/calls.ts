@@ -58,8 +58,8 @@ export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   if (hasRecords && !isAboutBlocking) return undefined
 
   // `calls` does not include send(). If that is the longest call, the explanations of its record apply.
-  const longestCallEvent = findLongestCall(trace)?.row
-  const call = calls.find(({ row: startEvent }) => startEvent === longestCallEvent)
+  const longestCallEvent = findLongestCall(trace)?.event
+  const call = calls.find(({ event: startEvent }) => startEvent === longestCallEvent)
   if (!call) return undefined
   // `isForced` marks a close() whose timeout has expired.
   if (call.isForced) return { text: FORCED_CLOSE, timers: ['close'] }

@@ -4,7 +4,7 @@ import type { WrittenExplanation } from '../../../../analysis/results/explanatio
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { code, type RichText, toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasRule, subjectAt, timeOf } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { DROPPED } from '../../../../simulation/client/trace/events.ts'
@@ -64,7 +64,7 @@ export function retryDuplicatesRecord({ scenario, status, intervals }: RecordFac
 
 export function brokerIgnoresRetry({ trace, scenario, measure, status }: RecordFacts): Explanation {
   if (measure !== 'duplicated' || status !== 'ok') return undefined
-  const isRecognized = recordIndexOf(trace).knownAgain.some((row) => row >= 0)
+  const isRecognized = recordIndexOf(trace).knownAgain.some((event) => event >= 0)
   return isRecognized ? { text: toPlainText(describeIgnoredRetry(scenario)) } : undefined
 }
 
@@ -77,18 +77,18 @@ export function retryWaitsForItsTurn({ scenario, status, intervals, setback }: R
   return { text: `${toPlainText(describeSingleRetry(scenario))} So the record waits for the retries before it.` }
 }
 
-export function retrySucceeds({ status, sendRows }: RecordFacts): Explanation {
-  if (status !== 'ok' || sendRows.length < 2) return undefined
+export function retrySucceeds({ status, sendEvents }: RecordFacts): Explanation {
+  if (status !== 'ok' || sendEvents.length < 2) return undefined
   return {
-    text: `The first attempt fails, so the producer sends the record again. Attempt ${sendRows.length} succeeds.`,
+    text: `The first attempt fails, so the producer sends the record again. Attempt ${sendEvents.length} succeeds.`,
   }
 }
 
 export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: RecordFacts): Explanation {
   if (status !== 'ok' || setback) return undefined
   const dropsIdle = faultPeriodsOf(trace).some(({ kind }) => kind === 'drop idle')
-  const lastCallAt = timeOfRow(trace, recordIndexOf(trace).called.at(-1) ?? 0)
-  const closesItself = connectionAttemptsIn(trace, trace.rows).some(
+  const lastCallAt = timeOf(trace, recordIndexOf(trace).called.at(-1) ?? 0)
+  const closesItself = connectionAttemptsIn(trace, trace.eventCount).some(
     ({ end, endAt }) => end === 'idle timeout' && endAt <= lastCallAt,
   )
   if (dropsIdle && closesItself)
@@ -98,7 +98,7 @@ export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: R
     }
   if (staysInUse(trace, scenario, 0))
     return { text: toPlainText(describeKeptConnection(scenario)), timers: ['metadata-age', 'idle', 'idle-limit'] }
-  if (rowsOfKind(trace, DROPPED).some((row) => hasRule(trace, row, BROKER_CLOSED_IDLE)))
+  if (eventsOfKind(trace, DROPPED).some((event) => hasRule(trace, event, BROKER_CLOSED_IDLE)))
     return {
       text: 'The broker closes the idle connection, and the producer is told. So it opens a new connection for the next record, without any timeout.',
       timers: ['broker-idle'],
@@ -111,14 +111,14 @@ export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: R
 }
 
 export function nothingDelaysRecord(facts: RecordFacts): Explanation {
-  const { trace, scenario, status, setback, mainInterval, sendRows } = facts
-  if (status !== 'ok' || setback || sendRows.length !== 1) return undefined
+  const { trace, scenario, status, setback, mainInterval, sendEvents } = facts
+  if (status !== 'ok' || setback || sendEvents.length !== 1) return undefined
   const { ended } = recordIndexOf(trace)
-  const lastEndAt = timeOfRow(
+  const lastEndAt = timeOf(
     trace,
-    ended.reduce((last, row) => Math.max(last, row), 0),
+    ended.reduce((last, event) => Math.max(last, event), 0),
   )
-  const broker = subjectAt(trace, sendRows[0])
+  const broker = subjectAt(trace, sendEvents[0])
   const faults = scenario.world.faults.filter(({ on }) => on)
   const { latency, service } = scenario.world
   if (faults.some(({ kind, node, at }) => kind === 'slow link' && node === broker.host && at < lastEndAt))

@@ -4,7 +4,7 @@ import type { DrawnRun } from '../../../../analysis/results/explanations/table.t
 import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
 import type { Range } from '../../../../base/core/range.ts'
 import type { Rule } from '../../../../base/core/trace/rules.ts'
-import { hasKind, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, hasKind, subjectAt, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import { SEND } from '../../../../simulation/client/trace/events.ts'
 import type { WaitInterval } from '../../../shared/client/results/batchIntervals.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../shared/client/results/recordIndex.ts'
@@ -23,8 +23,8 @@ export type RecordFacts = DrawnRun & {
   readonly intervals: readonly WaitInterval[]
   /** The longest interval of the kind that takes most of the wait. Undefined if the record does not wait at all. */
   readonly mainInterval: WaitInterval | undefined
-  /** The SEND rows of its requests. */
-  readonly sendRows: readonly number[]
+  /** The SEND events of its requests. */
+  readonly sendEvents: readonly EventIndex[]
   /** The errors with which brokers have answered them. */
   readonly errors: readonly string[]
   /** What ended it. Undefined if it is pending. */
@@ -41,11 +41,11 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
   const measure = isBrief ? readCallerOutcome(trace, scenario).status : drawn.measure
   const record = chooseExplainedRecord(trace, scenario, measure)
   if (record < 0) return undefined
-  const { batch, ended, rowsOf } = recordIndexOf(trace)
+  const { batch, ended, eventsOf } = recordIndexOf(trace)
   const wait = (measure === 'blocked' && blockedTimeOf(trace, record)) || recordLifetimeOf(trace, record)
   const intervals = recordIntervalsOf(trace, record).filter(({ from }) => from < wait.to)
-  const batchRows = rowsOf(batch[record])
-  const sendRows = batchRows.filter((row) => hasKind(trace, row, SEND))
+  const batchEvents = eventsOf(batch[record])
+  const sendEvents = batchEvents.filter((event) => hasKind(trace, event, SEND))
   return {
     ...drawn,
     record,
@@ -53,10 +53,10 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
     wait,
     intervals,
     mainInterval: mainIntervalOf(intervals),
-    sendRows,
-    errors: responseErrorsOf(trace, batchRows),
+    sendEvents,
+    errors: responseErrorsOf(trace, batchEvents),
     ending: ended[record] < 0 ? undefined : endRule(trace, ended[record]),
-    setback: mainSetbackIn(trace, wait, neededBrokersOf(trace, intervals, sendRows)),
+    setback: mainSetbackIn(trace, wait, neededBrokersOf(trace, intervals, sendEvents)),
   }
 }
 
@@ -64,7 +64,7 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
 function blockedTimeOf(trace: Trace, record: number): Range | undefined {
   const call = findLongestCall(trace)
   if (call?.record !== record) return undefined
-  const from = timeOfRow(trace, call.row)
+  const from = timeOf(trace, call.event)
   return { from, to: from + call.ms }
 }
 
@@ -77,10 +77,12 @@ function mainIntervalOf(intervals: readonly WaitInterval[]): WaitInterval | unde
 function neededBrokersOf(
   trace: Trace,
   intervals: readonly WaitInterval[],
-  sendRows: readonly number[],
+  sendEvents: readonly EventIndex[],
 ): ReadonlySet<string> | undefined {
   const main = mainIntervalOf(intervals)
   if (main?.what !== 'in flight' && main?.what !== 'connection') return undefined
-  const connectionRows = intervals.filter(({ what, row }) => what === 'connection' && row >= 0).map(({ row }) => row)
-  return new Set([...sendRows, ...connectionRows].map((row) => subjectAt(trace, row).name))
+  const connectionEvents = intervals
+    .filter(({ what, event }) => what === 'connection' && event >= 0)
+    .map(({ event }) => event)
+  return new Set([...sendEvents, ...connectionEvents].map((event) => subjectAt(trace, event).name))
 }

@@ -11,12 +11,12 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {
+  eventsOfKind,
   NO_EVENT,
-  rowsOfKind,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
@@ -53,7 +53,7 @@ export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | u
 
 /** Explains a record that is delivered after its broker has come back with another IP address. */
 export function producerFindsNewAddress(facts: RecordFacts): WrittenExplanation | undefined {
-  const { trace, status, setback, sendRows: sendEvents, wait } = facts
+  const { trace, status, setback, sendEvents: sendEvents, wait } = facts
   if (status !== 'ok' || !setback) return undefined
   const fault = faultBehind(trace, setback, 'new address')
   if (!fault || fault.to > wait.to) return undefined
@@ -96,7 +96,7 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
   if (obstacle === BACKLOG && !readings.failed?.value)
     return { text: 'Records wait behind earlier ones, but the broker answers fast enough that none of them expires.' }
 
-  const attemptCount = facts.sendRows.length
+  const attemptCount = facts.sendEvents.length
   // The headline is about duplicates, and this record has none, although it is retried. If the broker has not
   // recognized a duplicate, then only one of the attempts has been written.
   if (measure === 'duplicated' && attemptCount > 1 && !isRecognizedAsDuplicate(facts))
@@ -125,7 +125,7 @@ function isRecognizedAsDuplicate({ trace, record }: RecordFacts): boolean {
 
 /** Returns one sentence about what holds the record up for most of its wait, or undefined if nothing does. */
 function describeObstacle(facts: RecordFacts): string | undefined {
-  const { trace, mainInterval, errors, sendRows: sendEvents, setback, wait } = facts
+  const { trace, mainInterval, errors, sendEvents: sendEvents, setback, wait } = facts
   // The sentence about the ending already says that the buffer is full.
   if (mainInterval?.what === 'memory') return undefined
   if (lacksTopic(trace, wait)) return MISSING_TOPIC
@@ -152,21 +152,21 @@ function lacksTopic(trace: Trace, wait: Range): boolean {
     ({ kind, from, to }) => kind === 'no topic' && from <= wait.from && middleAt < to,
   )
   if (!isMissing) return false
-  return rowsOfKind(trace, RECEIVE).some((response) => {
-    const receivedAt = timeOfRow(trace, response)
+  return eventsOfKind(trace, RECEIVE).some((response) => {
+    const receivedAt = timeOf(trace, response)
     return wordAt(trace, response, 'api') === 'METADATA' && wait.from <= receivedAt && receivedAt <= wait.to
   })
 }
 
 /** Returns whether a fault strikes while the producer still opens its first connection to the leader. */
-function failsBeforeConnection({ trace, setback, sendRows: sendEvents, mainInterval, wait }: RecordFacts): boolean {
+function failsBeforeConnection({ trace, setback, sendEvents: sendEvents, mainInterval, wait }: RecordFacts): boolean {
   if (!setback || sendEvents.length > 0 || mainInterval?.what !== 'connection') return false
   const fault = faultBehind(trace, setback, 'black hole', 'cut link')
   if (!fault || fault.from <= wait.from) return false
   // The subject of an attempt’s first event identifies the node that it goes to.
-  const connection = subjectOf(trace, setback.attempt.row)
-  const isEverReady = connectionAttemptsIn(trace, trace.rows).some(
-    (attempt) => attempt.readyAt !== undefined && subjectOf(trace, attempt.row) === connection,
+  const connection = subjectOf(trace, setback.attempt.event)
+  const isEverReady = connectionAttemptsIn(trace, trace.eventCount).some(
+    (attempt) => attempt.readyAt !== undefined && subjectOf(trace, attempt.event) === connection,
   )
   return !isEverReady
 }

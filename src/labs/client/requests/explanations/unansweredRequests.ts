@@ -5,7 +5,7 @@ import { lengthOf, totalLengthOf } from '../../../../base/core/range.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { fieldOf, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import { errorPhrase, keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import { RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
@@ -27,8 +27,8 @@ const REQUEST = 'request.timeout.ms'
 /** A late check that takes a smaller share of the wait is not worth a sentence. */
 const LATE_SHARE = 0.2
 
-const timeoutOf = (trace: Trace, sendRow: number): number =>
-  fieldOf(trace, sendRow, 'expiresAt') - timeOfRow(trace, sendRow)
+const timeoutOf = (trace: Trace, sendEvent: EventIndex): number =>
+  fieldOf(trace, sendEvent, 'expiresAt') - timeOf(trace, sendEvent)
 
 export function idleConnectionWasDropped({ scenario, setback, intervals, wait }: RecordFacts): Explanation {
   if (setback?.problem !== 'idle drop') return undefined
@@ -72,12 +72,12 @@ export function onlyTcpCouldNotice({ status, intervals, setback }: RecordFacts):
 }
 
 export function tcpGivesUp(facts: RecordFacts): Explanation {
-  const { trace, mainInterval, sendRows, setback, ending } = facts
+  const { trace, mainInterval, sendEvents, setback, ending } = facts
   if (mainInterval?.what !== 'in flight' || mainInterval.rule !== rules[DATA_GAVE_UP] || !setback) return undefined
-  const endsRecord = ending === rules[RETRIES_EXHAUSTED] && sendRows.length === 1
+  const endsRecord = ending === rules[RETRIES_EXHAUSTED] && sendEvents.length === 1
   if (!endsRecord) return undefined
   const about = { timers: ['request', 'tcp-retries'], endedBy: endingInputOf(facts, 'tcp_retries2') }
-  if (Number.isFinite(timeoutOf(trace, sendRows[0])))
+  if (Number.isFinite(timeoutOf(trace, sendEvents[0])))
     return {
       ...about,
       text: 'Linux gives up on the lost request (tcp_retries2) before the request timeout expires. It reports the broken connection, and the record fails.',
@@ -100,7 +100,7 @@ function failsWithEarlierRequest(trace: Trace): boolean {
 }
 
 export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
-  const { trace, scenario, intervals, sendRows, setback, ending, wait } = facts
+  const { trace, scenario, intervals, sendEvents, setback, ending, wait } = facts
   const last = intervals.findLast(({ what }) => what === 'in flight')
   if (ending !== rules[RETRIES_EXHAUSTED] || last?.rule.setting !== REQUEST || !setback) return undefined
   const key = keyFor(trace, REQUEST)
@@ -121,12 +121,12 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   const about = { timers, endedBy: endingInputOf(facts, REQUEST) }
   const problem = describeSetback(trace, setback)
   const timedOut = intervals.filter(({ what, rule }) => what === 'in flight' && rule.setting === REQUEST)
-  if (sendRows.length > 1 && timedOut.length === sendRows.length)
+  if (sendEvents.length > 1 && timedOut.length === sendEvents.length)
     return {
       ...about,
-      text: `Each of the ${sendRows.length} attempts waits for a response until ${key} expires. Then the producer has no retry left (${retries}), so the record fails.`,
+      text: `Each of the ${sendEvents.length} attempts waits for a response until ${key} expires. Then the producer has no retry left (${retries}), so the record fails.`,
     }
-  if (sendRows.length > 1) return undefined
+  if (sendEvents.length > 1) return undefined
   if (setback.problem === 'slow response')
     return {
       ...about,
@@ -149,10 +149,10 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   }
 }
 
-export function responseArrivesInTime({ trace, status, sendRows, setback, mainInterval }: RecordFacts): Explanation {
+export function responseArrivesInTime({ trace, status, sendEvents, setback, mainInterval }: RecordFacts): Explanation {
   const isDelayed = setback?.end === 'recovered' && mainInterval?.what === 'in flight'
-  if (status !== 'ok' || sendRows.length !== 1 || !isDelayed) return undefined
-  const limitMs = timeoutOf(trace, sendRows[0])
+  if (status !== 'ok' || sendEvents.length !== 1 || !isDelayed) return undefined
+  const limitMs = timeoutOf(trace, sendEvents[0])
   const waited = formatResultDuration(lengthOf(mainInterval))
   if (!Number.isFinite(limitMs))
     return {

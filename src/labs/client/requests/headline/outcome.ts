@@ -14,7 +14,7 @@ import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
-import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
+import { apiCallIn, type CallEvents } from '../results/callIntervals.ts'
 import { recordsByOutcome } from '../results/recordEnds.ts'
 import { findLongestCall } from './readings.ts'
 import { type DeliveryStatus, durationOf, NO_RECORD, slowestRecordOf, statuses, statusOf } from './records.ts'
@@ -30,7 +30,7 @@ export type CallerOutcome = {
   /** The slowest record that has `status`, or `NO_RECORD`. */
   readonly record: number
   /** The call of a consumer or an admin client. */
-  readonly apiCall?: CallRows
+  readonly apiCall?: CallEvents
   /** The producer's calls other than send(). */
   readonly calls: readonly BlockingCall[]
 }
@@ -46,11 +46,11 @@ export const readCallerOutcome = memoize((trace: Trace, scenario: Scenario): Cal
   return outcome
 })
 
-function readCallOutcome(trace: Trace, apiCall: CallRows): CallerOutcome {
+function readCallOutcome(trace: Trace, apiCall: CallEvents): CallerOutcome {
   return { status: readCallStatus(trace, apiCall), records: [], record: NO_RECORD, apiCall, calls: [] }
 }
 
-function readCallStatus(trace: Trace, { end: endEvent }: CallRows): DeliveryStatus {
+function readCallStatus(trace: Trace, { end: endEvent }: CallEvents): DeliveryStatus {
   if (endEvent === NO_EVENT) return 'pending'
   return wordAt(trace, endEvent, 'outcome') === 'response' ? 'ok' : 'failed'
 }

@@ -7,7 +7,7 @@
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import type { Progress, Readings } from '../../../../base/core/measure.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { type EventIndex, hasKind, NO_EVENT, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, hasKind, NO_EVENT, type Trace, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
@@ -19,10 +19,10 @@ import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { findConnectingLimitMs } from '../../results/readings.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
-import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
+import { apiCallIn, type CallEvents } from '../results/callIntervals.ts'
 import { type RequestReading, type RequestReadings, readRecords } from './recordReadings.ts'
 
-/** A call that starts at `row`, and ends `ms` later at the event `end`. A send() also has its `record`. */
+/** A call that starts at `event`, and ends `ms` later at the event `end`. A send() also has its `record`. */
 type TimedCall = Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }
 
 /** A shorter wait is not worth mentioning, because the first send() always waits a few round trips for metadata. */
@@ -68,13 +68,13 @@ function readSendCall(trace: Trace, record: number): TimedCall {
   const isInBatch = appended[record] !== NO_EVENT
   const startEvent = called[record]
   const endEvent = isInBatch ? appended[record] : ended[record]
-  const endAt = endEvent === NO_EVENT ? trace.until : timeOfRow(trace, endEvent)
+  const endAt = endEvent === NO_EVENT ? trace.until : timeOf(trace, endEvent)
   return {
     name: termsOf(trace).send,
     record,
-    row: startEvent,
+    event: startEvent,
     end: endEvent,
-    ms: endAt - timeOfRow(trace, startEvent),
+    ms: endAt - timeOf(trace, startEvent),
     outcome: isInBatch ? 'returns' : readUnsuccessfulSend(trace, endEvent),
   }
 }
@@ -89,9 +89,9 @@ function readUnsuccessfulSend(trace: Trace, endEvent: EventIndex): TimedCall['ou
 }
 
 /** Returns the reading of the measure `blocked` for a call. */
-function toBlockedReading({ name, row: startEvent, end: endEvent, ms, outcome }: TimedCall): RequestReading {
+function toBlockedReading({ name, event: startEvent, end: endEvent, ms, outcome }: TimedCall): RequestReading {
   const lastEvent = endEvent === NO_EVENT ? startEvent : endEvent
-  const common = { value: ms, row: lastEvent, name, endlessWording: 'call never returns' } as const
+  const common = { value: ms, event: lastEvent, name, endlessWording: 'call never returns' } as const
   if (outcome === 'blocks') return { ...common, atLeast: true, severity: 'failure', wording: 'call blocks' }
   const failure = { ...common, fails: true, severity: 'failure' } as const
   if (outcome === 'future fails') return { ...failure, isInFuture: true, wording: 'future fails' }
@@ -103,12 +103,12 @@ function toBlockedReading({ name, row: startEvent, end: endEvent, ms, outcome }:
 function readConsumerOrAdminCall(trace: Trace): RequestReadings {
   const call = apiCallIn(trace)
   // A consumer can make only calls that never block, such as assign(). That is reported as a wait of 0 ms.
-  if (!call) return { blocked: toBlockedReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
+  if (!call) return { blocked: toBlockedReading({ name: 'the consumer', event: 0, end: 0, ms: 0, outcome: 'returns' }) }
   return {
     blocked: readApiCallWait(trace, call),
     attempts: {
-      value: attemptsBefore(trace, call.end === NO_EVENT ? trace.rows : call.end),
-      row: call.row,
+      value: attemptsBefore(trace, call.end === NO_EVENT ? trace.eventCount : call.end),
+      event: call.event,
       severity: 'ordinary',
       tone: 'plain',
       wording: 'call makes attempts',
@@ -119,16 +119,16 @@ function readConsumerOrAdminCall(trace: Trace): RequestReadings {
 }
 
 /**
- * Returns the reading `blocked` for the call of a consumer or an admin client. `row` and `end` are its first and last
+ * Returns the reading `blocked` for the call of a consumer or an admin client. `event` and `end` are its first and last
  * event.
  */
-function readApiCallWait(trace: Trace, { name, row, end, from, to }: CallRows): RequestReading {
+function readApiCallWait(trace: Trace, { name, event, end, from, to }: CallEvents): RequestReading {
   const result = end === NO_EVENT ? undefined : wordAt(trace, end, 'outcome')
   let outcome: TimedCall['outcome'] = 'throws'
   if (end === NO_EVENT) outcome = 'blocks'
   else if (result === 'response') outcome = 'returns'
 
-  const reading = toBlockedReading({ name, row, end, ms: to - from, outcome })
+  const reading = toBlockedReading({ name, event, end, ms: to - from, outcome })
   if (result === 'empty result') {
     const missing = name === 'poll()' ? 'records' : 'partitions'
     return { ...reading, outcome: 'empty result', wording: 'call returns nothing', detail: missing }
@@ -157,9 +157,9 @@ export function readApplicationWork(trace: Trace, world: ClientWorld, { pending,
     ...recordEndEvents,
     ...writeEvents,
     ...producerCalls.map(({ end }) => end),
-    blocked?.row ?? NO_EVENT,
+    blocked?.event ?? NO_EVENT,
     apiCalls.at(-1)?.end ?? NO_EVENT,
-    apiCalls.at(-1)?.row ?? NO_EVENT,
+    apiCalls.at(-1)?.event ?? NO_EVENT,
   ]
   const lastWorkEvent = workEvents.reduce((last, event) => Math.max(last, event), 0)
   const lastCallAt = findLastPlannedCallAt(world)
@@ -169,7 +169,7 @@ export function readApplicationWork(trace: Trace, world: ClientWorld, { pending,
   if (pending?.value) ongoing = `${formatCount(pending.value, 'record is', 'records are')} pending`
   else if (isBlocked) ongoing = 'the caller is blocked'
   else if (lastCallAt > trace.until) ongoing = 'the application has more calls to make'
-  return { endsAt: Math.max(timeOfRow(trace, lastWorkEvent), lastCallAt), isBlocked, ongoing }
+  return { endsAt: Math.max(timeOf(trace, lastWorkEvent), lastCallAt), isBlocked, ongoing }
 }
 
 function findLastPlannedCallAt({ producer, apiCall }: ClientWorld): number {

@@ -3,7 +3,7 @@
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { countReading, type Reading, type Readings, type Severity } from '../../../../base/core/measure.ts'
-import { type EventIndex, NO_EVENT, rowsOfKind, type Trace } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, NO_EVENT, type Trace } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
 import { errorPhrase } from '../../../../base/kafka/vocabulary.ts'
 import { KNOWN_AGAIN } from '../../../../simulation/client/trace/producerEvents.ts'
@@ -51,7 +51,7 @@ export function readRecords(trace: Trace, delayedFromMs: number): RequestReading
     duplicated: {
       ...countRecords(records, ['duplicated'], 'problem', 'records duplicated'),
       // KNOWN_AGAIN is the event at which a broker recognizes a retry, and so prevents a duplicate.
-      prevented: { rows: rowsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
+      prevented: { events: eventsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
     },
     slowest: readSlowestRecord(trace, records, delayedFromMs),
   }
@@ -132,7 +132,7 @@ function readSlowestRecord(trace: Trace, records: readonly RecordSummary[], dela
     value: durationMs,
     atLeast: status === 'pending' || status === 'blocked',
     fails: ['rejected', 'failed', 'unwritten'].includes(status),
-    row: lastEvent,
+    event: lastEvent,
     severity: isDeliveredLate ? 'problem' : severity,
     outcome: records.length === 1 ? status : undefined,
     wording,

@@ -7,7 +7,7 @@ import { formatDuration, formatResultDuration } from '../../../../base/core/text
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { rowsOfKind, ruleOf, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, ruleOf, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { LOST } from '../../../../simulation/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
@@ -22,7 +22,7 @@ import { recordIntervalsOf } from '../../../shared/client/results/recordInterval
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
 import { IDLE_DROP } from '../../explanations/setbackSentences.ts'
 import { NO_TIMEOUT } from '../../explanations/timeouts.ts'
-import { firstRebootstrapRow } from '../../results/analysis.ts'
+import { firstRebootstrapEvent } from '../../results/analysis.ts'
 import {
   aboutAddresses,
   aboutDnsCache,
@@ -73,7 +73,12 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...aboutEnd(run, measure),
     ...aboutWaits(run, measure),
     ...aboutEndedAttempts(trace, scenario),
-    ...aboutAddresses(trace, scenario, connectionAttemptsIn(trace, trace.rows), firstRebootstrapRow(trace, trace.rows)),
+    ...aboutAddresses(
+      trace,
+      scenario,
+      connectionAttemptsIn(trace, trace.eventCount),
+      firstRebootstrapEvent(trace, trace.eventCount),
+    ),
     ...aboutFirstBroker(trace),
     ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: [NO_TIMEOUT] }] : []),
   ]
@@ -84,11 +89,11 @@ const valueIn = ({ scenario }: Explained, key = ''): TextPiece => formatSettingA
 /** A record that is sent into a connection that was dropped. The trace shows the drop only as the cause of a loss. */
 function aboutIdleDrop(run: Explained): Statement[] {
   const { trace, record } = run
-  const losses = rowsOfKind(trace, LOST).filter((row) => followsIdleDrop(trace, row))
+  const losses = eventsOfKind(trace, LOST).filter((event) => followsIdleDrop(trace, event))
   if (record < 0 || losses.length === 0) return []
   const key = recordIntervalsOf(trace, record).find(
     ({ from, to, rule }) =>
-      rule.setting && losses.some((row) => from <= timeOfRow(trace, row) && timeOfRow(trace, row) < to),
+      rule.setting && losses.some((event) => from <= timeOf(trace, event) && timeOf(trace, event) < to),
   )?.rule.setting
   if (!key) return []
   const wait = isSysctl(key)
@@ -157,7 +162,7 @@ function aboutEnd(run: Explained, measure: string): Statement[] {
 function withBrokerQueue({ scenario, trace, record }: Explained, failure: Statement): Statement {
   const { service } = scenario.world
   const ended = recordIndexOf(trace).ended[record]
-  if (ended < 0 || lastQueuedReadAt(trace, service, ended) <= timeOfRow(trace, ended)) return failure
+  if (ended < 0 || lastQueuedReadAt(trace, service, ended) <= timeOf(trace, ended)) return failure
   const queue = `The broker serves one request at a time, and needs ${formatDuration(service)} for each. `
   return {
     ...failure,
@@ -168,10 +173,10 @@ function withBrokerQueue({ scenario, trace, record }: Explained, failure: Statem
 
 function aboutFailure(run: Explained): Statement {
   const { scenario, trace, record } = run
-  const { ended, batch, rowsOf, memory } = recordIndexOf(trace)
+  const { ended, batch, eventsOf, memory } = recordIndexOf(trace)
   const rule = ended[record] < 0 ? undefined : endRule(trace, ended[record])
   const { suspects, text: end } = describeRecordEnd(scenario, trace, 0, record)
-  const errors = responseErrorsOf(trace, rowsOf(batch[record]))
+  const errors = responseErrorsOf(trace, eventsOf(batch[record]))
   const error = errors.at(-1)
   if (
     error &&
@@ -253,7 +258,7 @@ function aboutCall(run: Explained, call: BlockingCall): Statement[] {
       : []
   }
   const { called, ended } = recordIndexOf(trace)
-  const wasPending = called[record] < call.row && (ended[record] < 0 || ended[record] > call.row)
+  const wasPending = called[record] < call.event && (ended[record] < 0 || ended[record] > call.event)
   if (!wasPending || records[record] !== (call.outcome === 'blocks' ? 'pending' : 'failed')) return []
   const end = describeRecordEnd(scenario, trace, 0, record)
   return [

@@ -17,7 +17,7 @@ import {
   NO_EVENT,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -28,14 +28,14 @@ import { formatSettingAsCode } from '../../../shared/client/events/settingValue.
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
 
-/** Returns the result of the call. Its `headline` is the time at which the call ends, with the `row` that ends it. */
+/** Returns the result of the call. Its `headline` is the time at which the call ends, with the `event` that ends it. */
 export function apiCallResult(trace: Trace): VariantResult {
   const endEvent = findMainCallEnd(trace)
-  const endAt = endEvent === NO_EVENT ? undefined : timeOfRow(trace, endEvent)
+  const endAt = endEvent === NO_EVENT ? undefined : timeOf(trace, endEvent)
   if (findMainCallStart(trace) === NO_EVENT)
-    return { headline: endAt, row: endEvent, facts: [['The consumer does not make a blocking call']] }
+    return { headline: endAt, event: endEvent, facts: [['The consumer does not make a blocking call']] }
   const facts = [describeCallEnd(trace, endEvent), describeAttempts(trace, endEvent)]
-  return { headline: endAt, row: endEvent, facts }
+  return { headline: endAt, event: endEvent, facts }
 }
 
 /** Returns `listTopics() throws a TimeoutException after 60 s`, or nothing if the call still blocks. */
@@ -49,7 +49,7 @@ function describeCallEnd(trace: Trace, endEvent: EventIndex): TextPiece[] {
 /** Returns `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
 function describeAttempts(trace: Trace, endEvent: EventIndex): TextPiece[] {
   // A call that still blocks is followed to the end of the run.
-  const beforeEvent = endEvent === NO_EVENT ? trace.rows : endEvent
+  const beforeEvent = endEvent === NO_EVENT ? trace.eventCount : endEvent
   const attemptCount = attemptsBefore(trace, beforeEvent)
   const { disconnectedCount, unsentCount, metadataCount, errors } = tallyAttempts(trace, beforeEvent)
   if (attemptCount === 0 && metadataCount > 0)

@@ -6,13 +6,14 @@ import { NO_RULE, type Rule, ruleByNumber, rules } from '../../../../base/core/t
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
@@ -29,113 +30,113 @@ import {
 import { expiryRule } from '../../../shared/client/results/connectionAttempts.ts'
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 
-/** The rows and times of a run's API call. */
-export type CallRows = {
+/** The events and times of a run's API call. */
+export type CallEvents = {
   readonly name: Word
-  readonly row: number
-  /** The row at which it returned or threw, or -1 if it is still blocked at the end of the run. */
+  readonly event: EventIndex
+  /** The event at which it returned or threw, or -1 if it is still blocked at the end of the run. */
   readonly end: number
   readonly from: number
   readonly to: number
 }
 
 /** The API call of a run, or undefined if there is none. */
-export function apiCallIn(trace: Trace): CallRows | undefined {
-  const row = findMainCallStart(trace)
-  if (row < 0) return undefined
+export function apiCallIn(trace: Trace): CallEvents | undefined {
+  const event = findMainCallStart(trace)
+  if (event < 0) return undefined
   const end = findMainCallEnd(trace)
   return {
-    name: wordAt(trace, row, 'what'),
-    row,
+    name: wordAt(trace, event, 'what'),
+    event,
     end,
-    from: timeOfRow(trace, row),
-    to: end < 0 ? trace.until : timeOfRow(trace, end),
+    from: timeOf(trace, event),
+    to: end < 0 ? trace.until : timeOf(trace, end),
   }
 }
 
 /** The intervals of a call. Empty if it began and ended in the same millisecond. */
-export const callIntervalsOf = (trace: Trace, call: CallRows): WaitInterval[] =>
+export const callIntervalsOf = (trace: Trace, call: CallEvents): WaitInterval[] =>
   new CallIntervalBuilder(trace, call).build()
 
 type AttemptPurpose = Pick<IntervalDetails, 'forMetadata'>
 
 class CallIntervalBuilder extends IntervalBuilder {
-  /** The attempt rows of the call itself, and of the admin client's internal metadata requests. */
-  private readonly callAttemptRows: number[] = []
-  private readonly metadataAttemptRows: number[] = []
+  /** The attempt events of the call itself, and of the admin client's internal metadata requests. */
+  private readonly callAttemptEvents: EventIndex[] = []
+  private readonly metadataAttemptEvents: EventIndex[] = []
 
   constructor(
     trace: Trace,
-    private readonly call: CallRows,
+    private readonly call: CallEvents,
   ) {
     super(trace, call.from, call.to)
-    for (let row = call.row; row < this.endRow; row++) {
-      const what = kindOf(trace, row)
+    for (let event = call.event; event < this.endEvent; event++) {
+      const what = kindOf(trace, event)
       if (what !== ATTEMPT && what !== ATTEMPTED) continue
-      const into = wordAt(trace, row, 'what') === 'metadata' ? this.metadataAttemptRows : this.callAttemptRows
-      into.push(row)
+      const into = wordAt(trace, event, 'what') === 'metadata' ? this.metadataAttemptEvents : this.callAttemptEvents
+      into.push(event)
     }
   }
 
   build(): WaitInterval[] {
-    const [first] = this.callAttemptRows
+    const [first] = this.callAttemptEvents
     // A call is not assigned to a node until there is metadata. A later wait, after a rebootstrap, counts as 'no node'.
-    if (this.metadataAttemptRows.length > 0) {
-      const until = first === undefined ? this.call.to : timeOfRow(this.trace, first)
-      this.addAttempts(this.metadataAttemptRows, until, { forMetadata: true })
+    if (this.metadataAttemptEvents.length > 0) {
+      const until = first === undefined ? this.call.to : timeOf(this.trace, first)
+      this.addAttempts(this.metadataAttemptEvents, until, { forMetadata: true })
     }
-    this.addAttempts(this.callAttemptRows, this.call.to, {})
+    this.addAttempts(this.callAttemptEvents, this.call.to, {})
     return this.finish()
   }
 
   /** Adds a series of attempts and the time between them, up to `to`. */
-  private addAttempts(rows: readonly number[], to: number, whatFor: AttemptPurpose): void {
+  private addAttempts(events: readonly EventIndex[], to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    rows.forEach((row, i) => {
-      this.addIdleTime(row, Math.min(timeOfRow(trace, row), to), whatFor)
-      const next = rows[i + 1] ?? -1
-      const until = next < 0 ? to : Math.min(timeOfRow(trace, next), to)
-      if (kindOf(trace, row) === ATTEMPT) this.addAttempt(row, next, until, whatFor)
-      else this.addBackoff(row, next, until, whatFor)
+    events.forEach((event, i) => {
+      this.addIdleTime(event, Math.min(timeOf(trace, event), to), whatFor)
+      const next = events[i + 1] ?? -1
+      const until = next < 0 ? to : Math.min(timeOf(trace, next), to)
+      if (kindOf(trace, event) === ATTEMPT) this.addAttempt(event, next, until, whatFor)
+      else this.addBackoff(event, next, until, whatFor)
     })
-    this.addIdleTime(rows.at(-1) ?? this.call.row, to, whatFor)
+    this.addIdleTime(events.at(-1) ?? this.call.event, to, whatFor)
   }
 
   /**
-   * Adds one attempt: the wait for the connection, then for the response. `next` is the row that ends the attempt, or
+   * Adds one attempt: the wait for the connection, then for the response. `next` is the event that ends the attempt, or
    * -1 if it lasts as long as the call.
    */
-  private addAttempt(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
+  private addAttempt(event: EventIndex, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    const details = { batch: -1, attempt: fieldOf(trace, row, 'attempt'), ...whatFor }
-    const node = fieldOf(trace, row, 'node')
+    const details = { batch: -1, attempt: fieldOf(trace, event, 'attempt'), ...whatFor }
+    const node = fieldOf(trace, event, 'node')
     const subject = trace.subjects.findIndex((each) => each.kind === 'connection' && each.node === node)
-    const sent = this.sendRowOf(row, next, subject)
-    this.addWaitUntilSent(subject, row, sent < 0 ? to : Math.min(timeOfRow(trace, sent), to), details)
+    const sent = this.sendEventOf(event, next, subject)
+    this.addWaitUntilSent(subject, event, sent < 0 ? to : Math.min(timeOf(trace, sent), to), details)
     if (sent >= 0)
-      this.addRequest(sent, next, to, { ...details, what: 'in flight', row: sent, rule: this.requestTimeoutRule })
+      this.addRequest(sent, next, to, { ...details, what: 'in flight', event: sent, rule: this.requestTimeoutRule })
   }
 
-  /** The SEND row of an attempt: the caller's next request on its connection. Returns -1 if none was sent. */
-  private sendRowOf(row: number, next: number, subject: number): number {
+  /** The SEND event of an attempt: the caller's next request on its connection. Returns -1 if none was sent. */
+  private sendEventOf(event: EventIndex, next: number, subject: number): EventIndex {
     const { trace } = this
-    const last = next < 0 ? this.endRow : next
-    for (let r = row + 1; r < last; r++) if (isCallerRequest(trace, r) && subjectOf(trace, r) === subject) return r
+    const last = next < 0 ? this.endEvent : next
+    for (let r = event + 1; r < last; r++) if (isCallerRequest(trace, r) && subjectOf(trace, r) === subject) return r
     return -1
   }
 
   /** Adds the wait for the connection, or for the response to an earlier request to the same node. */
   private addWaitUntilSent(
     subject: number,
-    row: number,
+    event: EventIndex,
     to: number,
     details: Pick<IntervalDetails, 'batch' | 'attempt'>,
   ): void {
     const { trace } = this
-    let ahead = row
-    while (ahead > this.call.row && !(isCallerRequest(trace, ahead) && subjectOf(trace, ahead) === subject)) ahead--
-    const behind = ahead > this.call.row
-    const held = { row: behind ? ahead : row, rule: behind ? this.requestTimeoutRule : ruleOf(trace, row) }
+    let ahead = event
+    while (ahead > this.call.event && !(isCallerRequest(trace, ahead) && subjectOf(trace, ahead) === subject)) ahead--
+    const behind = ahead > this.call.event
+    const held = { event: behind ? ahead : event, rule: behind ? this.requestTimeoutRule : ruleOf(trace, event) }
     this.addConnectionWait(subject, to, { ...details, ...held, what: 'connection' })
   }
 
@@ -153,34 +154,34 @@ class CallIntervalBuilder extends IntervalBuilder {
       this.addTimeout(
         this.deadline,
         to,
-        { ...details, rule: this.callTimeoutRule, row: call.end },
+        { ...details, rule: this.callTimeoutRule, event: call.end },
         previousPoll(trace, call.end),
       )
   }
 
   /** Adds the backoff between a failed attempt and the next one. */
-  private addBackoff(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
+  private addBackoff(event: EventIndex, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    const retryAt = fieldOf(trace, row, 'retryAt')
-    if (!Number.isFinite(retryAt) || retryAt <= timeOfRow(trace, row)) return
-    const poll = previousPoll(trace, next < 0 ? this.endRow : next)
+    const retryAt = fieldOf(trace, event, 'retryAt')
+    if (!Number.isFinite(retryAt) || retryAt <= timeOf(trace, event)) return
+    const poll = previousPoll(trace, next < 0 ? this.endEvent : next)
     const details = {
       batch: -1,
-      attempt: fieldOf(trace, row, 'attempt') + 1,
+      attempt: fieldOf(trace, event, 'attempt') + 1,
       ...whatFor,
     }
-    const backoff = { ...details, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row } as const
+    const backoff = { ...details, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), event } as const
     // A client that polls again after its backoff is not late. It has no node to send to.
-    if (poll >= 0 && timeOfRow(trace, poll) > retryAt + MIN_DETECTION_DELAY_MS) {
+    if (poll >= 0 && timeOf(trace, poll) > retryAt + MIN_DETECTION_DELAY_MS) {
       this.add(Math.min(retryAt, to), backoff)
-      this.add(to, { ...details, what: 'no node', rule: rules[NO_RULE], row })
+      this.add(to, { ...details, what: 'no node', rule: rules[NO_RULE], event })
     } else this.addTimeout(retryAt, to, backoff, poll)
   }
 
   /** Adds time in which the call has no node and is not backing off. It is attributed to the poll timeout. */
-  private addIdleTime(row: number, to: number, whatFor: AttemptPurpose): void {
-    const poll = previousPoll(this.trace, row)
-    const by = poll < 0 ? { rule: ruleByNumber(rule.WAIT_NOTHING), row } : { rule: this.pollRule(poll), row: poll }
+  private addIdleTime(event: EventIndex, to: number, whatFor: AttemptPurpose): void {
+    const poll = previousPoll(this.trace, event)
+    const by = poll < 0 ? { rule: ruleByNumber(rule.WAIT_NOTHING), event } : { rule: this.pollRule(poll), event: poll }
     this.add(to, { ...by, ...whatFor, what: 'no node', batch: -1, attempt: 0 })
   }
 
@@ -198,22 +199,22 @@ class CallIntervalBuilder extends IntervalBuilder {
     return armed >= 0 && this.isForMetadata(armed) ? ruleByNumber(rule.WAIT_REQUEST) : this.callTimeoutRule
   }
 
-  private isForMetadata(row: number): boolean {
-    const what = kindOf(this.trace, row)
-    return (what === ATTEMPT || what === ATTEMPTED) && wordAt(this.trace, row, 'what') === 'metadata'
+  private isForMetadata(event: EventIndex): boolean {
+    const what = kindOf(this.trace, event)
+    return (what === ATTEMPT || what === ATTEMPTED) && wordAt(this.trace, event, 'what') === 'metadata'
   }
 
-  /** The row that ends the call, or the number of rows if it still blocks. */
-  private get endRow(): number {
-    return this.call.end < 0 ? this.trace.rows : this.call.end
+  /** The event that ends the call, or the number of events if it still blocks. */
+  private get endEvent(): EventIndex {
+    return this.call.end < 0 ? this.trace.eventCount : this.call.end
   }
 
   private get deadline(): number {
-    return fieldOf(this.trace, this.call.row, 'deadline')
+    return fieldOf(this.trace, this.call.event, 'deadline')
   }
 
   private get callTimeoutRule(): Rule {
-    return ruleOf(this.trace, this.call.row)
+    return ruleOf(this.trace, this.call.event)
   }
 
   private get requestTimeoutRule(): Rule {
@@ -221,6 +222,6 @@ class CallIntervalBuilder extends IntervalBuilder {
   }
 }
 
-/** Whether a row sends a request for the caller, rather than an internal request of the client. */
-const isCallerRequest = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.SEND && wordAt(trace, row, 'api') === 'USER'
+/** Whether an event sends a request for the caller, rather than an internal request of the client. */
+const isCallerRequest = (trace: Trace, event: EventIndex): boolean =>
+  kindOf(trace, event) === kind.SEND && wordAt(trace, event, 'api') === 'USER'

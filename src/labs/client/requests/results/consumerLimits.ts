@@ -2,7 +2,7 @@
 
 import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
 import { code, type RichText } from '../../../../base/core/text/richText.ts'
-import { hasKind, rowsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { isAtLeastVersion, releaseById } from '../../../../base/kafka/releases.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
@@ -24,9 +24,9 @@ function describeOldRetryLoop(trace: Trace, kafka: string): RichText | undefined
   const release = releaseById(kafka)
   if (!release || isAtLeastVersion(release, '2.4.1')) return undefined
   let call = ''
-  for (const row of rowsOfKind(trace, BLOCKED, ATTEMPTED)) {
-    if (hasKind(trace, row, BLOCKED)) call = wordAt(trace, row, 'what')
-    else if (call === 'endOffsets()' && wordAt(trace, row, 'outcome').startsWith('NOT_LEADER'))
+  for (const event of eventsOfKind(trace, BLOCKED, ATTEMPTED)) {
+    if (hasKind(trace, event, BLOCKED)) call = wordAt(trace, event, 'what')
+    else if (call === 'endOffsets()' && wordAt(trace, event, 'outcome').startsWith('NOT_LEADER'))
       return [
         'The simulation retries as Kafka 4.3 does. Before Kafka 2.4.1, a real ',
         code(call),

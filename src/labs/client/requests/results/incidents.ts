@@ -3,7 +3,7 @@
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
 import { code, type RichText } from '../../../../base/core/text/richText.ts'
-import { hasRule, rowsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, hasRule, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -52,7 +52,7 @@ const describeKeptOpen = (trace: Trace): RichText => [
 
 /** Whether metadata updates keep a connection so busy that a load balancer does not drop it. */
 export const staysInUse = (trace: Trace, scenario: Scenario, variant: number): boolean =>
-  refreshesInTime(scenario, variant) && rowsOfKind(trace, LOST).length === 0
+  refreshesInTime(scenario, variant) && eventsOfKind(trace, LOST).length === 0
 
 /** Why a load balancer does not drop a connection. The scenario has 1 variant. */
 export const aboutKeptConnection = (trace: Trace, scenario: Scenario): Statement[] =>
@@ -67,9 +67,9 @@ export const describeKeptConnection = (scenario: Scenario): RichText => [
 ]
 
 /** The metadata request that keeps it in use, unless a record is delayed for another reason. */
-export const keepingRowOf = (trace: Trace, scenario: Scenario, variant: number): number | undefined =>
+export const keepingEventOf = (trace: Trace, scenario: Scenario, variant: number): EventIndex | undefined =>
   staysInUse(trace, scenario, variant) && scenario.world.faults.every(({ kind }) => kind === 'drop idle')
-    ? rowsOfKind(trace, SEND).findLast((row) => wordAt(trace, row, 'api') === 'METADATA')
+    ? eventsOfKind(trace, SEND).findLast((event) => wordAt(trace, event, 'api') === 'METADATA')
     : undefined
 
 /** Whether metadata updates come before a load balancer's idle limit, but the client's own idle timeout does not. */
@@ -84,8 +84,8 @@ function refreshesInTime(scenario: Scenario, variant: number): boolean {
 
 /** Whether a broker closed an idle connection, and nothing failed or timed out. */
 const hasHarmlessClose = (scenario: Scenario, trace: Trace): boolean =>
-  rowsOfKind(trace, DROPPED).some((row) => hasRule(trace, row, BROKER_CLOSED_IDLE)) &&
-  rowsOfKind(trace, EXPIRED).length === 0 &&
+  eventsOfKind(trace, DROPPED).some((event) => hasRule(trace, event, BROKER_CLOSED_IDLE)) &&
+  eventsOfKind(trace, EXPIRED).length === 0 &&
   !isBad(scenario, trace)
 
 const isBad = (scenario: Scenario, trace: Trace): boolean =>

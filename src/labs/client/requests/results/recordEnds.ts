@@ -8,6 +8,7 @@ import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -15,7 +16,7 @@ import {
   restFieldsOf,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
@@ -29,7 +30,7 @@ import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { formatSettingAsCode, fullQueueKeyOf, settingInForce } from '../../../shared/client/events/settingValue.ts'
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../shared/client/results/producerId.ts'
-import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
+import { lastBatchEvent, recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { describeMetadataLimit } from '../../explanations/timeouts.ts'
 
 type RecordsByOutcome = {
@@ -55,19 +56,19 @@ function sortRecords(trace: Trace): RecordsByOutcome {
 
 /** How many times the record's batch was sent. */
 export function attemptCountOf(trace: Trace, record: number): number {
-  const { batch, rowsOf } = recordIndexOf(trace)
-  return rowsOf(batch[record] ?? -1).filter((row) => kindOf(trace, row) === kind.SEND).length
+  const { batch, eventsOf } = recordIndexOf(trace)
+  return eventsOf(batch[record] ?? -1).filter((event) => kindOf(trace, event) === kind.SEND).length
 }
 
 /** Describes the setting or other cause that failed a record. For an unfinished record, describes what would end it. */
 export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
-  const row = recordIndexOf(trace).ended[record] ?? -1
-  if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
-  const by = endRule(trace, row)
+  const event = recordIndexOf(trace).ended[record] ?? -1
+  if (event < 0) return describeExpectedEnd(scenario, trace, variant, record)
+  const by = endRule(trace, event)
   const key = by.setting ?? ''
   const value = (each: string) => formatSettingAsCode(scenario, variant, each)
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
-  if (isExpired && isExpiryPostponed(trace, causeOf(trace, row)))
+  if (isExpired && isExpiryPostponed(trace, causeOf(trace, event)))
     return {
       suspects: [key],
       text: ['The record cannot expire before the producer has its ID, so it waits longer than ', value(key), '.'],
@@ -127,7 +128,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
     case rules[producerRule.APPEND_TO_RETRIED_BUG]:
       return { suspects: [], text: ['The record fails because of a bug in the producer (KAFKA-3594).'] }
     case rules[producerRule.BATCH_EXPIRED_UNSENT]:
-      return isCountedAfterLinger(scenario, trace, variant, row)
+      return isCountedAfterLinger(scenario, trace, variant, event)
         ? {
             suspects: [key, 'linger.ms'],
             text: ['The record is still unsent after ', value('linger.ms'), ' plus ', value(key), ', so it fails.'],
@@ -143,18 +144,18 @@ function describeExpiry(trace: Trace, record: number, limit: TextPiece): RichTex
   const blocksInSend = recordIndexOf(trace).appended[record] < 0 && !usesLibrdkafka(trace, 'producer')
   if (blocksInSend) return describeMetadataLimit(trace, limit)
   if (attemptCountOf(trace, record) === 0) return ['The record is never sent, and fails when ', limit, ' expires.']
-  const { batch, rowsOf } = recordIndexOf(trace)
-  const isRetried = rowsOf(batch[record]).some(
-    (row) => hasKind(trace, row, BATCH) && wordAt(trace, row, 'to') === 'RETRYING',
+  const { batch, eventsOf } = recordIndexOf(trace)
+  const isRetried = eventsOf(batch[record]).some(
+    (event) => hasKind(trace, event, BATCH) && wordAt(trace, event, 'to') === 'RETRYING',
   )
   if (isRetried) return ['The producer keeps trying until ', limit, ' expires, and then the record fails.']
   return ['The record waits until ', limit, ' expires, and then fails.']
 }
 
-/** Returns the errors of the responses that made a batch retry or fail. `rows` are those of the batch. */
-export const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
-  rows.flatMap((row) => {
-    const cause = causeOf(trace, row)
+/** Returns the errors of the responses that made a batch retry or fail. `events` are those of the batch. */
+export const responseErrorsOf = (trace: Trace, events: readonly EventIndex[]): string[] =>
+  events.flatMap((event) => {
+    const cause = causeOf(trace, event)
     const errors = hasKind(trace, cause, kind.COMPLETED) ? restFieldsOf(trace, cause) : []
     return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
   })
@@ -163,7 +164,7 @@ export const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[
 function isCountedAfterLinger(scenario: Scenario, trace: Trace, variant: number, ended: number): boolean {
   const opened = armedByOf(trace, causeOf(trace, ended))
   const linger = settingInForce(scenario, variant, 'linger.ms')?.value ?? '0'
-  return linger !== '0' && opened >= 0 && timeOfRow(trace, ended) > fieldOf(trace, opened, 'expiresAt')
+  return linger !== '0' && opened >= 0 && timeOf(trace, ended) > fieldOf(trace, opened, 'expiresAt')
 }
 
 /** The rule that ended a record: its own, or else that of its batch. */
@@ -241,7 +242,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
 
 /** The deadline of a batch that is queued at the end of the run. Undefined if it is in flight. */
 function queueDeadlineOf(trace: Trace, batch: number): number | undefined {
-  const last = lastBatchRow(trace, batch)
+  const last = lastBatchEvent(trace, batch)
   if (last === undefined || wordAt(trace, last, 'to') === 'IN_FLIGHT') return undefined
   return fieldOf(trace, last, 'expiresAt')
 }

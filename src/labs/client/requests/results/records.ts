@@ -5,7 +5,7 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type TextPiece } from '../../../../base/core/text/richText.ts'
-import { type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, type Trace, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { isErrorCode } from '../../../../base/kafka/vocabulary.ts'
 import { hasBatchFailed, recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { durationOf } from '../headline/records.ts'
@@ -16,23 +16,23 @@ import { recordsByOutcome } from './recordEnds.ts'
 /** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {
   const { ended } = recordIndexOf(trace)
-  const row = ended.includes(-1) ? -1 : ended.reduce((last, each) => Math.max(last, each), -1)
+  const event = ended.includes(-1) ? -1 : ended.reduce((last, each) => Math.max(last, each), -1)
   const facts = [joinSentences([...describeManyRecords(trace), ...describeLogCopies(trace)]), describeOtherCalls(trace)]
-  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
+  return { headline: event < 0 ? undefined : timeOf(trace, event), event, facts }
 }
 
 /**
  * How long after its call of send() the first record failed without joining a batch, in ms. `word` is set if it
  * failed immediately or none failed.
  */
-export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'row' | 'of' | 'word'> {
+export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'event' | 'of' | 'word'> {
   const { appended, ended } = recordIndexOf(trace)
-  const [row] = ended.filter((end, record) => end >= 0 && appended[record] < 0).sort((a, b) => a - b)
-  if (row === undefined) return { headline: undefined, row: -1, of: 'a record fails in send()', word: 'never' }
-  const headline = durationOf(trace, ended.indexOf(row))
+  const [event] = ended.filter((end, record) => end >= 0 && appended[record] < 0).sort((a, b) => a - b)
+  if (event === undefined) return { headline: undefined, event: -1, of: 'a record fails in send()', word: 'never' }
+  const headline = durationOf(trace, ended.indexOf(event))
   return headline > 0
-    ? { headline, row, of: 'until a record fails in send()' }
-    : { headline, row, of: 'a record fails in send()', word: 'immediately' }
+    ? { headline, event, of: 'until a record fails in send()' }
+    : { headline, event, of: 'a record fails in send()', word: 'immediately' }
 }
 
 /** One clause per outcome: `2 of 5 records succeed`, `3 of 5 records fail (TimeoutException)`. */
@@ -68,11 +68,11 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): TextP
  */
 function describeLogCopies(trace: Trace): TextPiece[][] {
   const { copies, written, knownAgain } = recordIndexOf(trace)
-  const clause = (rows: readonly number[], one: string, many: string, rest: string): TextPiece[] =>
-    rows.length === 0 ? [] : [linkedText(`${formatCount(rows.length, one, many)} ${rest}`, rows.at(-1) ?? -1)]
+  const clause = (events: readonly EventIndex[], one: string, many: string, rest: string): TextPiece[] =>
+    events.length === 0 ? [] : [linkedText(`${formatCount(events.length, one, many)} ${rest}`, events.at(-1) ?? -1)]
   const duplicated = written.filter((_, batch) => copies[batch] > 1)
-  const deduplicated = knownAgain.filter((row) => row >= 0)
-  const failed = written.filter((row, batch) => row >= 0 && hasBatchFailed(trace, batch))
+  const deduplicated = knownAgain.filter((event) => event >= 0)
+  const failed = written.filter((event, batch) => event >= 0 && hasBatchFailed(trace, batch))
   return [
     clause(duplicated, 'batch is', 'batches are', 'in the log more than once'),
     clause(deduplicated, 'retried batch is', 'retried batches are', 'deduplicated by the broker'),

@@ -8,14 +8,15 @@ import { NO_RULE, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { API_RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/callRules.ts'
@@ -71,14 +72,14 @@ const hasFailed = (trace: Trace, record: number): boolean => ['failed', 'rejecte
 /** The retry backoff of a batch, or of the batch ahead of it. A new leader ends it early (KIP-951). */
 function retryOf(trace: Trace, { batch, behind = batch, from }: WaitInterval): Pick<WaitPart, 'error' | 'isCutShort'> {
   const changes = recordIndexOf(trace)
-    .rowsOf(behind)
-    .filter((row) => hasKind(trace, row, BATCH))
-  const index = changes.findLastIndex((row) => timeOfRow(trace, row) <= from)
+    .eventsOf(behind)
+    .filter((event) => hasKind(trace, event, BATCH))
+  const index = changes.findLastIndex((event) => timeOf(trace, event) <= from)
   if (index < 0) return {}
   const [retry, next] = [changes[index], changes.at(index + 1)]
-  const start = timeOfRow(trace, retry)
+  const start = timeOf(trace, retry)
   const least = Math.floor((1 - JITTER) * (fieldOf(trace, retry, 'until') - start))
-  return { error: errorOf(trace, retry), isCutShort: next !== undefined && timeOfRow(trace, next) - start < least }
+  return { error: errorOf(trace, retry), isCutShort: next !== undefined && timeOf(trace, next) - start < least }
 }
 
 function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): Omit<Wait, 'measure'> {
@@ -88,13 +89,13 @@ function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): O
     .flatMap((part): WaitPart[] => {
       if (part.what === 'metadata') return metadataPartsOf(trace, part, part.to === recordLifetimeOf(trace, record).to)
       if (part.what === 'memory') return [{ ...part, ...FULL_BUFFER }]
-      if (part.rule === rules[RECONNECT_BACKOFF] && hasKind(trace, part.row, STATE))
-        return [{ ...part, isCutShort: part.to < fieldOf(trace, part.row, 'until') }]
+      if (part.rule === rules[RECONNECT_BACKOFF] && hasKind(trace, part.event, STATE))
+        return [{ ...part, isCutShort: part.to < fieldOf(trace, part.event, 'until') }]
       return [part.rule === rules[HELD_BY_BACKOFF] ? { ...part, ...retryOf(trace, part) } : part]
     })
   if (!hasFailed(trace, record)) return { parts }
   const hasOutcome = (rule: number): boolean =>
-    [ended[record], causeOf(trace, ended[record])].some((row) => hasRule(trace, row, rule))
+    [ended[record], causeOf(trace, ended[record])].some((event) => hasRule(trace, event, rule))
   const isAborted = hasOutcome(CLOSE_FORCED)
   return {
     parts,
@@ -105,21 +106,21 @@ function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): O
 }
 
 const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
-  const parts = divideConnectionWait(trace, trace.rows, SETUP_TIMED_OUT).filter(
+  const parts = divideConnectionWait(trace, trace.eventCount, SETUP_TIMED_OUT).filter(
     ({ state, rule, tone }) =>
       state === 'ended' ||
       state === 'late' ||
       (state === 'open' && tone !== 'backoff' && rule !== rules[WAIT_AGE] && rule.setting !== undefined),
   )
-  const requests = rowsOfKind(trace, CLOSE).flatMap((row) => {
-    const sent = isRequestTimeout(ruleOf(trace, row)) ? armedByOf(trace, row) : -1
+  const requests = eventsOfKind(trace, CLOSE).flatMap((event) => {
+    const sent = isRequestTimeout(ruleOf(trace, event)) ? armedByOf(trace, event) : -1
     if (!hasKind(trace, sent, SEND) || wordAt(trace, sent, 'api') !== 'METADATA') return []
     return {
       label: 'metadata',
-      from: timeOfRow(trace, sent),
+      from: timeOf(trace, sent),
       to: fieldOf(trace, sent, 'expiresAt'),
-      row,
-      rule: ruleOf(trace, row),
+      event,
+      rule: ruleOf(trace, event),
     }
   })
   return withoutOverlaps({ measure: 'metadata', parts: [...parts, ...requests].sort((a, b) => a.from - b.from) }).parts
@@ -128,7 +129,7 @@ const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
 /** Divides a wait for metadata at the connection attempts and requests that time out within it. Its own limit ends no part. */
 function metadataPartsOf(
   trace: Trace,
-  { from, to, row }: Pick<WaitPart, 'from' | 'to' | 'row'>,
+  { from, to, event }: Pick<WaitPart, 'from' | 'to' | 'event'>,
   isCutOff: boolean,
 ): WaitPart[] {
   const attempts = timedOutAttemptsOf(trace).filter(
@@ -138,7 +139,7 @@ function metadataPartsOf(
     label: 'metadata',
     from: attempts[n - 1]?.to ?? from,
     to: attempts[n]?.from ?? to,
-    row,
+    event,
     rule: rules[NO_RULE],
   })
   return partsWithin([...attempts.flatMap((attempt, n) => [gapBefore(n), attempt]), gapBefore(attempts.length)], {
@@ -150,23 +151,23 @@ function metadataPartsOf(
 function waitsOfCaller(trace: Trace, timers: readonly Timer[]): Wait[] {
   const call = findLongestCall(trace)
   if (!call || call.ms === 0) return []
-  const { name, record, row, end, ms, outcome } = call
-  const range = { from: timeOfRow(trace, row), to: timeOfRow(trace, row) + ms, row: Math.max(row, end) }
+  const { name, record, event, end, ms, outcome } = call
+  const range = { from: timeOf(trace, event), to: timeOf(trace, event) + ms, event: Math.max(event, end) }
   const fails = outcome === 'throws' || outcome === 'future fails'
   const own = { measure: 'blocked', deadline: fails ? failingLimitOf(trace, timers, end) : undefined }
   if (name === 'partitionsFor()') return [{ ...own, parts: metadataPartsOf(trace, range, outcome !== 'returns') }]
   if (record !== undefined) return [{ ...own, parts: partsWithin(waitOfRecord(trace, timers, record).parts, range) }]
   // flush() and close() wait for the record that ends last.
   const last = recordIndexOf(trace).called.findIndex(
-    (called, each) => called < row && recordLifetimeOf(trace, each).to === range.to,
+    (called, each) => called < event && recordLifetimeOf(trace, each).to === range.to,
   )
-  if (last < 0) return [{ ...own, parts: [{ ...range, label: 'pending records', rule: ruleOf(trace, range.row) }] }]
+  if (last < 0) return [{ ...own, parts: [{ ...range, label: 'pending records', rule: ruleOf(trace, range.event) }] }]
   const { parts, ...ending } = waitOfRecord(trace, timers, last)
   return [{ ...own, ...ending, parts: partsWithin(parts, range) }]
 }
 
 /** The second write of a duplicate, or the event that holds a batch without a producer ID. */
-export function keyRowIn(trace: Trace, measure: string): number | undefined {
+export function keyEventIn(trace: Trace, measure: string): EventIndex | undefined {
   const { written, copies, batch, ended, opened, fronts } = recordIndexOf(trace)
   if (measure === 'duplicated') return written.find((_, each) => copies[each] > 1)
   const slowest = slowestRecordOf(trace)

@@ -5,13 +5,14 @@ import type { CauseLink } from '../../../../analysis/results/result.ts'
 import type { Sequence, SequenceMessage } from '../../../../analysis/results/sequence.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasKind,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
@@ -53,41 +54,41 @@ import '../../../../simulation/cluster/trace/consumerRules.ts'
 
 addRuleTexts({ ...groupRuleTexts, ...consumerRuleTexts })
 
-const chainOf = (trace: Trace, row: number): readonly CauseLink[] =>
-  causesWith(textOfEvent, (rule) => failoverRuleText(trace, rule))(trace, row)
+const chainOf = (trace: Trace, event: EventIndex): readonly CauseLink[] =>
+  causesWith(textOfEvent, (rule) => failoverRuleText(trace, rule))(trace, event)
 
 /** A longer chain keeps its latest links and its origin. */
 const MAX_LINKS = 12
 
 /** The end of a gap is explained by the events that end its parts. */
-const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
-  if (!isGroupEvent(trace, row)) return events.causes(trace, row, scenario, variant)
+const causes: LabEvents['causes'] = (trace, event, scenario, variant) => {
+  if (!isGroupEvent(trace, event)) return events.causes(trace, event, scenario, variant)
   const run = readRunOf(trace, scenario, variant)
-  const gap = run.gaps.find((each) => each.row === row)
-  const chain = chainOf(trace, row)
+  const gap = run.gaps.find((each) => each.event === event)
+  const chain = chainOf(trace, event)
   if (!gap) return chain
-  const linksOf = ({ kind, startRow, endRow }: ReadPart): readonly CauseLink[] => {
-    if (['reading', 'request', 'backoff', 'backlog'].includes(kind) || endRow < 0) return []
+  const linksOf = ({ kind, startEvent, endEvent }: ReadPart): readonly CauseLink[] => {
+    if (['reading', 'request', 'backoff', 'backlog'].includes(kind) || endEvent < 0) return []
     return kind === 'producer waits'
-      ? chainOf(trace, endRow).slice(0, 1)
-      : [...chainOf(trace, endRow), ...chainOf(trace, startRow)]
+      ? chainOf(trace, endEvent).slice(0, 1)
+      : [...chainOf(trace, endEvent), ...chainOf(trace, startEvent)]
   }
-  const byRow = new Map(
+  const byEvent = new Map(
     readPartsOf(run, gap)
       .flatMap(linksOf)
-      .map((link) => [link.row, link]),
+      .map((link) => [link.event, link]),
   )
-  const links = [...byRow.values()]
-    .filter((link) => link.row > 0 && link.row < row && ![READS, ROLE].includes(kindOf(trace, link.row)))
-    .sort((a, b) => b.row - a.row)
-  const origin = links.findLast((link) => hasKind(trace, link.row, FAULT)) ?? chain[chain.length - 1]
-  return [chain[0], ...links.filter((link) => link.row > origin.row).slice(0, MAX_LINKS), origin]
+  const links = [...byEvent.values()]
+    .filter((link) => link.event > 0 && link.event < event && ![READS, ROLE].includes(kindOf(trace, link.event)))
+    .sort((a, b) => b.event - a.event)
+  const origin = links.findLast((link) => hasKind(trace, link.event, FAULT)) ?? chain[chain.length - 1]
+  return [chain[0], ...links.filter((link) => link.event > origin.event).slice(0, MAX_LINKS), origin]
 }
 
-const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
-  if (!isGroupEvent(trace, row)) return events.decided(trace, row, scenario, variant)
-  const timeout = timeoutBehind(trace, row)
-  const rule = ruleOf(trace, timeout < 0 ? row : timeout)
+const decided: LabEvents['decided'] = (trace, event, scenario, variant) => {
+  if (!isGroupEvent(trace, event)) return events.decided(trace, event, scenario, variant)
+  const timeout = timeoutBehind(trace, event)
+  const rule = ruleOf(trace, timeout < 0 ? event : timeout)
   const { world } = compileWithGroup(scenario, variant).group
   return decidingFactorOf(
     rule.setting ? { ...rule, setting: consumerKey(keyInForce(rule.setting, world)) } : rule,
@@ -111,41 +112,41 @@ function groupSequence(trace: Trace): Sequence {
   const ofCluster = sequence(trace)
   const [messages, notes] = [[...ofCluster.messages], [...ofCluster.notes]]
   const coordinator = trace.subjects.findIndex(({ kind }) => kind === 'node')
-  for (let row = 0; row < trace.rows; row++) {
-    const [kind, subject, at] = [kindOf(trace, row), subjectOf(trace, row), timeOfRow(trace, row)]
+  for (let event = 0; event < trace.eventCount; event++) {
+    const [kind, subject, at] = [kindOf(trace, event), subjectOf(trace, event), timeOf(trace, event)]
     if (kind === REQUEST)
-      messages.push({ at, row, from: subject, to: coordinator, api: wordAt(trace, row, 'api'), kind: 'request' })
+      messages.push({ at, event, from: subject, to: coordinator, api: wordAt(trace, event, 'api'), kind: 'request' })
     else if (kind === RESPONSE)
       messages.push({
         at,
-        row,
+        event,
         from: coordinator,
         to: subject,
-        api: wordAt(trace, row, 'api'),
+        api: wordAt(trace, event, 'api'),
         kind: 'response',
       })
-    else if (notedKinds.has(kind) && at > 0) notes.push({ row, over: subject })
-    if (kind === WAIT_EXPIRED) messages.push(unansweredRequestOf(trace, row))
+    else if (notedKinds.has(kind) && at > 0) notes.push({ event, over: subject })
+    if (kind === WAIT_EXPIRED) messages.push(unansweredRequestOf(trace, event))
   }
-  for (const list of [messages, notes]) list.sort((a, b) => a.row - b.row)
+  for (const list of [messages, notes]) list.sort((a, b) => a.event - b.event)
   return { ...ofCluster, messages, notes }
 }
 
-/** A consumer's request has a row only when it times out. */
-function unansweredRequestOf(trace: Trace, row: number): SequenceMessage {
-  const api = wordAt(trace, row, 'api')
+/** A consumer's request has an event only when it times out. */
+function unansweredRequestOf(trace: Trace, event: EventIndex): SequenceMessage {
+  const api = wordAt(trace, event, 'api')
   return {
-    at: timeOfRow(trace, row) - fieldOf(trace, row, 'waited'),
-    row,
-    from: subjectOf(trace, row),
-    to: trace.subjects.findIndex(({ kind, host }) => kind === 'broker' && host === fieldOf(trace, row, 'broker')),
+    at: timeOf(trace, event) - fieldOf(trace, event, 'waited'),
+    event,
+    from: subjectOf(trace, event),
+    to: trace.subjects.findIndex(({ kind, host }) => kind === 'broker' && host === fieldOf(trace, event, 'broker')),
     ...(api === 'setup' ? { api: 'SYN', kind: 'tcp' } : { api: apiLabel(api), kind: 'request' }),
     detail: 'no response',
   }
 }
 
 export const groupEvents: TraceEvents = {
-  sentence: (trace, row) => textOfEvent(trace, row).filter(Boolean).join(' '),
+  sentence: (trace, event) => textOfEvent(trace, event).filter(Boolean).join(' '),
   causes,
   decided,
   sequence: groupSequence,

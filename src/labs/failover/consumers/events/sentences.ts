@@ -2,7 +2,15 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, subjectAt, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasRule,
+  kindOf,
+  subjectAt,
+  type Trace,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import * as own from '../../../../simulation/cluster/trace/consumerEvents.ts'
 import { OLD_MEMBER } from '../../../../simulation/cluster/trace/consumerRules.ts'
 import { commitCallOf } from '../../../shared/group/events/consumerSentences.ts'
@@ -12,7 +20,7 @@ import { sentence, writeStateText } from '../../events/sentences.ts'
 import { brokerName } from '../../trace/rows.ts'
 import { consumerName } from '../results/parts.ts'
 
-const brokerAt = (trace: Trace, row: number): string => brokerName(trace, fieldOf(trace, row, 'broker'))
+const brokerAt = (trace: Trace, event: EventIndex): string => brokerName(trace, fieldOf(trace, event, 'broker'))
 
 const lossReasons: { readonly [error: string]: string } = {
   session: 'Its heartbeats have not been answered for a whole session timeout.',
@@ -21,15 +29,15 @@ const lossReasons: { readonly [error: string]: string } = {
   COORDINATOR_NOT_AVAILABLE: 'The broker cannot replicate a write to the offsets partition.',
 }
 
-const describeReads: EventDescriber = (trace, row) => {
+const describeReads: EventDescriber = (trace, event) => {
   const [who, broker, state] = [
-    consumerName(trace, fieldOf(trace, row, 'consumer')),
-    brokerAt(trace, row),
-    wordAt(trace, row, 'state'),
+    consumerName(trace, fieldOf(trace, event, 'consumer')),
+    brokerAt(trace, event),
+    wordAt(trace, event, 'state'),
   ]
   const texts: { readonly [state: string]: string | undefined } = {
     reading: `can be read by ${who}`,
-    session: hasRule(trace, row, OLD_MEMBER)
+    session: hasRule(trace, event, OLD_MEMBER)
       ? `is not read while the coordinator still lists the old membership of ${who}`
       : `is not read while the failed ${who} is still a member`,
     rebalance: 'is not read until the rebalance ends',
@@ -41,69 +49,71 @@ const describeReads: EventDescriber = (trace, row) => {
     setup: `has a leader, but ${who} waits for a connection to ${broker}`,
     metadata: `has a leader that ${who} does not know yet`,
   } satisfies Record<own.ConsumerState, string>
-  return [`Partition ${fieldOf(trace, row, 'partition')} ${texts[state] ?? writeStateText(trace, row)}.`]
+  return [`Partition ${fieldOf(trace, event, 'partition')} ${texts[state] ?? writeStateText(trace, event)}.`]
 }
 
-const describeExpiry: EventDescriber = (trace, row) => {
-  const [api, waited] = [wordAt(trace, row, 'api'), formatDuration(fieldOf(trace, row, 'waited'))]
+const describeExpiry: EventDescriber = (trace, event) => {
+  const [api, waited] = [wordAt(trace, event, 'api'), formatDuration(fieldOf(trace, event, 'waited'))]
   const action =
     api === 'setup'
-      ? `stops connecting to ${brokerAt(trace, row)} after ${waited}`
-      : `disconnects from ${brokerAt(trace, row)} after ${waited} without a response to its ${api}`
-  return [subjectDoes(trace, row, action)]
+      ? `stops connecting to ${brokerAt(trace, event)} after ${waited}`
+      : `disconnects from ${brokerAt(trace, event)} after ${waited} without a response to its ${api}`
+  return [subjectDoes(trace, event, action)]
 }
 
 const describers = new Map<number, EventDescriber>([
   [
     own.DELIVERED,
-    (trace, row) => [
+    (trace, event) => [
       subjectDoes(
         trace,
-        row,
-        `gets ${formatCount(fieldOf(trace, row, 'to') - fieldOf(trace, row, 'from'), 'record')} of partition ${fieldOf(trace, row, 'partition')}`,
+        event,
+        `gets ${formatCount(fieldOf(trace, event, 'to') - fieldOf(trace, event, 'from'), 'record')} of partition ${fieldOf(trace, event, 'partition')}`,
       ),
     ],
   ],
   [own.WAIT_EXPIRED, describeExpiry],
   [
     own.LEADER_FOUND,
-    (trace, row) => [
+    (trace, event) => [
       subjectDoes(
         trace,
-        row,
-        `learns that ${brokerAt(trace, row)} leads partition ${fieldOf(trace, row, 'partition')}`,
+        event,
+        `learns that ${brokerAt(trace, event)} leads partition ${fieldOf(trace, event, 'partition')}`,
       ),
     ],
   ],
   [
     own.COORDINATOR_FOUND,
-    (trace, row) => [subjectDoes(trace, row, `is told that ${brokerAt(trace, row)} is its coordinator`)],
+    (trace, event) => [subjectDoes(trace, event, `is told that ${brokerAt(trace, event)} is its coordinator`)],
   ],
   [
     own.COORDINATOR_LOST,
-    (trace, row) => [
-      subjectDoes(trace, row, `stops using ${brokerAt(trace, row)} as its coordinator`),
-      lossReasons[wordAt(trace, row, 'error')],
+    (trace, event) => [
+      subjectDoes(trace, event, `stops using ${brokerAt(trace, event)} as its coordinator`),
+      lossReasons[wordAt(trace, event, 'error')],
     ],
   ],
   [
     own.COORDINATOR_MOVED,
-    (trace, row) => [
-      `${capitalize(brokerAt(trace, row))} becomes the coordinator.`,
+    (trace, event) => [
+      `${capitalize(brokerAt(trace, event))} becomes the coordinator.`,
       'When it has loaded the group, it restarts the session timeout of every consumer.',
     ],
   ],
   [
     own.REMOVED_BY_REPLACED,
-    (trace, row) => [
-      subjectDoes(trace, row, `is removed by its former coordinator, ${brokerAt(trace, row)}`),
+    (trace, event) => [
+      subjectDoes(trace, event, `is removed by its former coordinator, ${brokerAt(trace, event)}`),
       'The broker does not know yet that it was replaced.',
     ],
   ],
   [own.READS, describeReads],
 ])
 
-export const isGroupEvent = (trace: Trace, row: number): boolean => subjectAt(trace, row).kind === 'node'
+export const isGroupEvent = (trace: Trace, event: EventIndex): boolean => subjectAt(trace, event).kind === 'node'
 
-export const textOfEvent: EventDescriber = (trace, row) =>
-  isGroupEvent(trace, row) ? (describers.get(kindOf(trace, row)) ?? eventText)(trace, row) : [sentence(trace, row)]
+export const textOfEvent: EventDescriber = (trace, event) =>
+  isGroupEvent(trace, event)
+    ? (describers.get(kindOf(trace, event)) ?? eventText)(trace, event)
+    : [sentence(trace, event)]

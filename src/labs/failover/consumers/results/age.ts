@@ -2,7 +2,7 @@
 
 import type { Reading } from '../../../../base/core/measure.ts'
 import { lengthOf } from '../../../../base/core/range.ts'
-import { timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { timeOf } from '../../../../base/core/trace/trace.ts'
 import type { GroupedInput } from '../../../../simulation/cluster/input/world.ts'
 import { NOTABLE_MS } from '../../results/readings.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
@@ -13,10 +13,11 @@ export function oldestRecordOf({ trace, stored }: ReadRun): ReadGap | undefined 
   let oldest: ReadGap | undefined
   stored.forEach((records, partition) => {
     // An earlier record without a delivery was skipped after a truncation, and no longer waits.
-    const lastRead = records.findLastIndex(({ row }) => row >= 0)
-    records.forEach(({ record, row }, n) => {
-      const [from, to] = [timeOfRow(trace, record.sent), row < 0 ? trace.until : timeOfRow(trace, row)]
-      if ((row >= 0 || n > lastRead) && (!oldest || to - from > lengthOf(oldest))) oldest = { partition, from, to, row }
+    const lastRead = records.findLastIndex(({ event }) => event >= 0)
+    records.forEach(({ record, event }, n) => {
+      const [from, to] = [timeOf(trace, record.sent), event < 0 ? trace.until : timeOf(trace, event)]
+      if ((event >= 0 || n > lastRead) && (!oldest || to - from > lengthOf(oldest)))
+        oldest = { partition, from, to, event }
     })
   })
   return oldest
@@ -43,13 +44,13 @@ export function finalLoadOf(input: GroupedInput): { readonly consumers: number; 
 
 export function ageReading(run: ReadRun): Reading<FailoverWordingId> {
   const oldest = oldestRecordOf(run)
-  const [value, row] = oldest ? [lengthOf(oldest), oldest.row] : [0, -1]
+  const [value, event] = oldest ? [lengthOf(oldest), oldest.event] : [0, -1]
   const isLate = value > run.usualDelay + NOTABLE_MS
   const wording = 'consumers fall behind'
   if (finalLoadOf(run.input).load > 1)
     return {
       value,
-      row,
+      event,
       atLeast: true,
       isEndless: true,
       severity: 'failure',
@@ -57,5 +58,5 @@ export function ageReading(run: ReadRun): Reading<FailoverWordingId> {
       endlessWording: 'consumers never catch up',
     }
   // The time in which reads stop already says what is wrong.
-  return { value, row, atLeast: isLate && row < 0, severity: isLate ? 'ordinary' : 'none', wording }
+  return { value, event, atLeast: isLate && event < 0, severity: isLate ? 'ordinary' : 'none', wording }
 }

@@ -52,7 +52,7 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
     if (period.kind === 'no coordinator' && previous?.kind === 'no leader') {
       const [producerPart] = partsWithin(producerParts, period)
       if (producerPart?.kind === 'no leader' && producerPart.from === period.from) {
-        parts[parts.length - 1] = { ...previous, to: producerPart.to, endRow: producerPart.endRow }
+        parts[parts.length - 1] = { ...previous, to: producerPart.to, endEvent: producerPart.endEvent }
         coveredUntil = producerPart.to
       }
     }
@@ -86,7 +86,8 @@ function measureInfluenceMs(part: ReadPart): number {
 export const isConsumerPart = (part: ReadPart): part is ConsumerPart => isConsumerState(part.kind)
 
 /** Returns whether the group waits for the former member of a consumer that works. */
-export const isOldMemberPart = (trace: Trace, part: ConsumerPart): boolean => hasRule(trace, part.startRow, OLD_MEMBER)
+export const isOldMemberPart = (trace: Trace, part: ConsumerPart): boolean =>
+  hasRule(trace, part.startEvent, OLD_MEMBER)
 
 /** Returns the name of a consumer, by its index among the simulated ones. The first node of the trace is the coordinator. */
 export function consumerName({ subjects }: Trace, consumer: number): string {
@@ -109,7 +110,7 @@ function toWait(run: ReadRun, measure: string, gap: ReadGap): Wait {
 }
 
 function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): WaitPart {
-  const { kind, from, to, timer, startRow: startEvent, endRow: endEvent } = part
+  const { kind, from, to, timer, startEvent: startEvent, endEvent: endEvent } = part
   // The timer has expired (`timer.to` is when it stops running), or it would end a part that lasts to the end of the
   // run.
   const endsByTimer = timer !== undefined && (timer.to >= timer.deadline || endEvent === NO_EVENT)
@@ -117,12 +118,12 @@ function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): Wait
   // then, so the part does not keep it.
   const leavesGroup = kind === 'session' && !endsByTimer && hasKind(trace, endEvent, REMOVED)
   // A wait for the next record ends with the delivery that ends the whole gap.
-  const linkedEvent = kind === 'reading' ? gap.row : endEvent
+  const linkedEvent = kind === 'reading' ? gap.event : endEvent
   return {
     label: describeAwaited(trace, part),
     from,
     to,
-    row: linkedEvent === NO_EVENT ? startEvent : linkedEvent,
+    event: linkedEvent === NO_EVENT ? startEvent : linkedEvent,
     rule: findEndingRule(trace, part, endsByTimer ? timer.key : undefined),
     timer: leavesGroup ? undefined : timer,
     tone: kind === 'rebalance' ? 'changing' : undefined,
@@ -133,10 +134,10 @@ function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): Wait
 function findEndingRule(trace: Trace, part: ConsumerPart, expiredKey: string | undefined): Rule {
   // `expiredKey` is the setting of the part’s own timer, if that ends it. POLL_TIMEOUT is the expiry of
   // max.poll.interval.ms.
-  const setting = hasKind(trace, part.endRow, POLL_TIMEOUT) ? settingKeys.maxPollInterval : expiredKey
+  const setting = hasKind(trace, part.endEvent, POLL_TIMEOUT) ? settingKeys.maxPollInterval : expiredKey
   if (!setting) return { id: part.kind, owner: 'world' }
   // librdkafka has several timers with one key. The rule of the part's first event tells them apart.
-  const startRule = ruleOf(trace, part.startRow)
+  const startRule = ruleOf(trace, part.startEvent)
   return { id: startRule.setting ? startRule.id : part.kind, owner: 'setting', setting }
 }
 

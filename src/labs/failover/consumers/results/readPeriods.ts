@@ -12,17 +12,17 @@ import { memoize } from '../../../../base/core/memoize.ts'
 import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
-  firstRowFrom,
+  firstEventFrom,
   hasFieldNamed,
   hasKind,
   hasRule,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
@@ -50,7 +50,7 @@ import {
 import type { OutagePart } from '../../results/outages.ts'
 import type { ReadRun } from './readRun.ts'
 
-/** A time in which a partition waits for the group itself. It has `from` and `to`, and the events `startRow` and `endRow`. */
+/** A time in which a partition waits for the group itself. It has `from` and `to`, and the events `startEvent` and `endEvent`. */
 export type ConsumerPart = Omit<OutagePart, 'kind' | 'wait'> & {
   readonly kind: ConsumerState
   /** The index of the consumer that has the partition, or `NO_CONSUMER`. */
@@ -86,7 +86,7 @@ export const isConsumerState = (state: string): state is ConsumerState => state 
 /** Returns the periods of each partition, in order of time. */
 export const listReadPeriods = memoize((run: ReadRun): ReadPart[][] => {
   const { trace, input } = run
-  const eventsByPartition = groupBy(rowsOfKind(trace, READS), (event) => fieldOf(trace, event, 'partition'))
+  const eventsByPartition = groupBy(eventsOfKind(trace, READS), (event) => fieldOf(trace, event, 'partition'))
   const hasOneConsumer = input.group.world.consumers.length === 1
   // `assignments` has one entry for each partition, of which only the index is needed.
   return input.assignments.map((_replicas, partition) => {
@@ -106,10 +106,10 @@ function readPeriod(run: ReadRun, startEvent: EventIndex, nextEvent: EventIndex)
   const isLast = nextEvent === NO_EVENT
   const extent = {
     broker: fieldOf(trace, startEvent, 'broker'),
-    from: timeOfRow(trace, startEvent),
-    to: isLast ? trace.until : timeOfRow(trace, nextEvent),
-    startRow: startEvent,
-    endRow: isLast ? NO_EVENT : findEndEvent(trace, kind, startEvent, nextEvent),
+    from: timeOf(trace, startEvent),
+    to: isLast ? trace.until : timeOf(trace, nextEvent),
+    startEvent: startEvent,
+    endEvent: isLast ? NO_EVENT : findEndEvent(trace, kind, startEvent, nextEvent),
   }
   if (!isConsumerState(kind)) return { kind, ...extent }
   const consumer = fieldOf(trace, startEvent, 'consumer')
@@ -140,7 +140,7 @@ function findEndEvent(trace: Trace, state: ReadState, startEvent: EventIndex, ne
   if (consumer === NO_CONSUMER) consumer = fieldOf(trace, nextEvent, 'consumer')
 
   // The READS event only reports the change. Its reason is among the events just before it, in the same millisecond.
-  const firstEventOfInstant = firstRowFrom(trace, timeOfRow(trace, nextEvent))
+  const firstEventOfInstant = firstEventFrom(trace, timeOf(trace, nextEvent))
   const groupEndKinds = isConsumerState(state) ? END_KINDS_BY_STATE[state] : []
   for (const kind of [...groupEndKinds, ...CLUSTER_END_KINDS]) {
     for (let event = nextEvent - 1; event >= firstEventOfInstant; event--) {
@@ -170,11 +170,11 @@ function findConsumer(trace: Trace, event: EventIndex): number {
  * its own. Any other period is returned as it is.
  */
 function splitOffPendingAttempt(trace: Trace, period: ReadPart): ReadPart[] {
-  if (period.kind !== 'metadata' || period.endRow === NO_EVENT) return [period]
-  const firstEventOfSecondHalf = firstRowFrom(trace, (period.from + period.to) / 2)
-  for (let event = period.endRow; event >= firstEventOfSecondHalf; event--) {
+  if (period.kind !== 'metadata' || period.endEvent === NO_EVENT) return [period]
+  const firstEventOfSecondHalf = firstEventFrom(trace, (period.from + period.to) / 2)
+  for (let event = period.endEvent; event >= firstEventOfSecondHalf; event--) {
     if (!hasKind(trace, event, WAIT_EXPIRED) || findConsumer(trace, event) !== period.consumer) continue
-    const expiredAt = timeOfRow(trace, event)
+    const expiredAt = timeOf(trace, event)
     const armedAt = expiredAt - fieldOf(trace, event, 'waited')
     // An attempt that has started during this wait is not a leftover of the fault.
     if (armedAt > period.from) continue
@@ -183,7 +183,7 @@ function splitOffPendingAttempt(trace: Trace, period: ReadPart): ReadPart[] {
     const key = consumerKey(kind === 'setup' ? SETUP_KEY : REQUEST_KEY)
     const timer = { key, armedAt, deadline: expiredAt, to: expiredAt }
     return [
-      { ...period, kind, broker: fieldOf(trace, event, 'broker'), timer, to: expiredAt, endRow: event },
+      { ...period, kind, broker: fieldOf(trace, event, 'broker'), timer, to: expiredAt, endEvent: event },
       { ...period, from: expiredAt },
     ]
   }
@@ -204,8 +204,8 @@ function extendOverlongBatches(trace: Trace, periods: readonly ReadPart[]): Read
     if (isCovered) continue
 
     const remainder = { ...period, from: Math.max(period.from, coveredUntil) }
-    const leavesGroup = period.kind === 'processing' && hasKind(trace, period.endRow, POLL_TIMEOUT)
-    if (leavesGroup) result.push({ ...remainder, ...findEndOfBatch(trace, periods, period.endRow) })
+    const leavesGroup = period.kind === 'processing' && hasKind(trace, period.endEvent, POLL_TIMEOUT)
+    if (leavesGroup) result.push({ ...remainder, ...findEndOfBatch(trace, periods, period.endEvent) })
     else result.push(remainder)
   }
   return result
@@ -216,10 +216,10 @@ function findEndOfBatch(
   trace: Trace,
   periods: readonly ReadPart[],
   pollTimeoutEvent: EventIndex,
-): Pick<ReadPart, 'to' | 'endRow'> {
-  const doneEvent = rowsOfKind(trace, BATCH_DONE).find((event) => event > pollTimeoutEvent)
-  const failure = periods.find(({ kind, startRow }) => kind === 'no consumer' && startRow > pollTimeoutEvent)
-  const endEvent = Math.min(doneEvent ?? Infinity, failure?.startRow ?? Infinity)
-  if (endEvent === Infinity) return { to: trace.until, endRow: NO_EVENT }
-  return { to: timeOfRow(trace, endEvent), endRow: endEvent }
+): Pick<ReadPart, 'to' | 'endEvent'> {
+  const doneEvent = eventsOfKind(trace, BATCH_DONE).find((event) => event > pollTimeoutEvent)
+  const failure = periods.find(({ kind, startEvent }) => kind === 'no consumer' && startEvent > pollTimeoutEvent)
+  const endEvent = Math.min(doneEvent ?? Infinity, failure?.startEvent ?? Infinity)
+  if (endEvent === Infinity) return { to: trace.until, endEvent: NO_EVENT }
+  return { to: timeOf(trace, endEvent), endEvent: endEvent }
 }

@@ -4,7 +4,7 @@ import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { lengthOf, type Range } from '../../../../base/core/range.ts'
-import { fieldOf, rowsOfKind, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, fieldOf, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import type { GroupedInput } from '../../../../simulation/cluster/input/world.ts'
 import { DELIVERED } from '../../../../simulation/cluster/trace/consumerEvents.ts'
 import { type FailoverRun, failoverRun } from '../../results/failoverRun.ts'
@@ -12,8 +12,13 @@ import { longestOf } from '../../results/periods.ts'
 import type { ProducedRecord } from '../../results/records.ts'
 import { finalLogOf } from '../../trace/rows.ts'
 
-/** In ms. `row` is the delivery that ends it, or -1 if the run ends first. */
-export type ReadGap = { readonly partition: number; readonly from: number; readonly to: number; readonly row: number }
+/** In ms. `event` is the delivery that ends it, or -1 if the run ends first. */
+export type ReadGap = {
+  readonly partition: number
+  readonly from: number
+  readonly to: number
+  readonly event: EventIndex
+}
 
 export type ReadRun = FailoverRun & {
   readonly input: GroupedInput
@@ -24,7 +29,7 @@ export type ReadRun = FailoverRun & {
   readonly longestUnread: ReadGap | undefined
   /** The longest time in ms from an acknowledgment to the delivery in a healthy cluster. */
   readonly usualDelay: number
-  /** By partition: the acknowledged records of its final log, each with its DELIVERED row or -1. */
+  /** By partition: the acknowledged records of its final log, each with its DELIVERED event or -1. */
   readonly stored: readonly (readonly StoredRecord[])[]
 }
 
@@ -33,7 +38,7 @@ type StoredRecord = {
   readonly record: ProducedRecord
   readonly offset: number
   readonly end: number
-  readonly row: number
+  readonly event: EventIndex
 }
 
 /** Cached by trace. Unless a record is lost, its `partition` is that of the longest gap. */
@@ -41,25 +46,25 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
   const run = failoverRun(trace, input)
   const { timePerRecord, partitions } = input.workload
   const recordEvery = usualGapOf(input)
-  const byPartition = groupBy(rowsOfKind(trace, DELIVERED), (row) => fieldOf(trace, row, 'partition'))
+  const byPartition = groupBy(eventsOfKind(trace, DELIVERED), (event) => fieldOf(trace, event, 'partition'))
   const batches = groupBy(run.records, ({ batch }) => batch)
   const sent = groupBy(run.records, ({ partition }) => partition)
   const deliveries = input.assignments.map((_, partition) => byPartition.get(partition) ?? [])
-  const stored = deliveries.map((rows, partition) =>
+  const stored = deliveries.map((events, partition) =>
     storedOf(
       trace,
-      rows,
+      events,
       finalLogOf(trace, partition).flatMap((batch) => batches.get(batch) ?? []),
     ),
   )
   const repeated = new Set(trace.series?.repeatedDeliveries)
   const all = deliveries.flatMap((own, partition) => {
-    const rows = own.filter((row) => !repeated.has(row))
-    const gaps = [...rows, -1].map((row, n) => ({
+    const events = own.filter((event) => !repeated.has(event))
+    const gaps = [...events, -1].map((event, n) => ({
       partition,
-      from: timeOfRow(trace, rows[n - 1] ?? 0),
-      to: endOfGap(trace, row),
-      row,
+      from: timeOf(trace, events[n - 1] ?? 0),
+      to: endOfGap(trace, event),
+      event,
     }))
     return trace.reduction || !input.workload.keys
       ? withRealStarts(trace, gaps, stored[partition], sent.get(partition) ?? [], input)
@@ -71,11 +76,11 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
   const longestUnread = longestOf(
     stored.flatMap((records, partition) =>
       unreadOf(
-        records.map(({ record, row }) => ({
+        records.map(({ record, event }) => ({
           partition,
-          from: timeOfRow(trace, record.ended),
-          to: endOfGap(trace, row),
-          row,
+          from: timeOf(trace, record.ended),
+          to: endOfGap(trace, event),
+          event,
         })),
       ),
     ),
@@ -84,7 +89,7 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
   return { gaps, longestGap, longestUnread, usualDelay, stored, ...run, input, partition }
 })
 
-const endOfGap = (trace: Trace, row: number): number => (row < 0 ? trace.until : timeOfRow(trace, row))
+const endOfGap = (trace: Trace, event: EventIndex): number => (event < 0 ? trace.until : timeOf(trace, event))
 
 /** The time in ms between 2 records of a partition, as far as the run can show it. */
 export const usualGapOf = ({ scale, workload }: GroupedInput): number =>
@@ -94,14 +99,15 @@ function storedOf(trace: Trace, deliveries: readonly number[], log: readonly Pro
   let end = 0
   const stored = log.map((record) => {
     end += record.size
-    return { record, offset: end - record.size, end, row: -1 }
+    return { record, offset: end - record.size, end, event: -1 }
   })
-  for (const row of deliveries) {
-    const [from, to] = [fieldOf(trace, row, 'newFrom'), fieldOf(trace, row, 'to')]
-    for (let n = countUpTo(stored, from - 1, ({ offset }) => offset); stored[n]?.offset < to; n++) stored[n].row = row
+  for (const event of deliveries) {
+    const [from, to] = [fieldOf(trace, event, 'newFrom'), fieldOf(trace, event, 'to')]
+    for (let n = countUpTo(stored, from - 1, ({ offset }) => offset); stored[n]?.offset < to; n++)
+      stored[n].event = event
   }
   // After a truncation, an offset can have been delivered with another record.
-  for (const each of stored) if (each.row <= each.record.sent) each.row = -1
+  for (const each of stored) if (each.event <= each.record.sent) each.event = -1
   return stored.filter(({ record }) => record.isAcknowledged)
 }
 
@@ -118,11 +124,11 @@ function withRealStarts(
   { scale }: GroupedInput,
 ): ReadGap[] {
   return gaps.map((gap, n) => {
-    const previous = gaps[n - 1]?.row
+    const previous = gaps[n - 1]?.event
     const end = previous === undefined ? 0 : fieldOf(trace, previous, 'to')
     const last = stored[countUpTo(stored, end - 1, ({ offset }) => offset) - 1]
     const next = sent[countUpTo(sent, last?.record.sent ?? -1, (record) => record.sent)]
-    const nextAt = next ? timeOfRow(trace, next.sent) : trace.until
+    const nextAt = next ? timeOf(trace, next.sent) : trace.until
     if (nextAt <= gap.from || (last?.end ?? 0) > end) return gap
     return { ...gap, from: Math.max(0, Math.min(nextAt, gap.to) - Math.ceil(scale.recordInterval)) }
   })

@@ -5,15 +5,16 @@ import { lengthOf } from '../../../../base/core/range.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   NO_EVENT,
   restFieldsOf,
-  rowsOfKind,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { GroupedInput } from '../../../../simulation/cluster/input/world.ts'
@@ -48,14 +49,14 @@ export function groupReadingsOf({
     wording: 'records stay unread',
     endlessWording: 'records never read',
   })
-  const repeats = rowsOfKind(trace, REPEATED)
-  const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
-  const commits = rowsOfKind(trace, COMMIT_FAILED)
+  const repeats = eventsOfKind(trace, REPEATED)
+  const rebalances = eventsOfKind(trace, STATE, TARGET).filter((event) => startsRebalance(trace, event))
+  const commits = eventsOfKind(trace, COMMIT_FAILED)
   const folded = input.scale.realConsumers / input.scale.consumers.length
   const { isRolling } = input.group
   // Only an earlier fault of a consumer is a reason to rebalance.
   const isMeantToRebalance = input.group.world.faults.some(({ at }) =>
-    rebalances.every((row) => at <= timeOfRow(trace, row)),
+    rebalances.every((event) => at <= timeOf(trace, event)),
   )
   return {
     readGap: gapReading(longestGap, usualGap, 'reads go on', {
@@ -73,12 +74,14 @@ export function groupReadingsOf({
       ...countReading(repeats, 'problem', 'processed twice', 'record'),
       value: roundedCount(
         trace,
-        repeats.reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
+        repeats.reduce((sum, event) => sum + repeatedIn(trace, input, event), 0),
       ),
     },
     skipped: {
       ...skippedReadingOf(trace),
-      value: Math.round(rowsOfKind(trace, RECORD_SKIPPED).reduce((sum, row) => sum + weightOf(input, trace, row), 0)),
+      value: Math.round(
+        eventsOfKind(trace, RECORD_SKIPPED).reduce((sum, event) => sum + weightOf(input, trace, event), 0),
+      ),
     },
     rebalances: {
       ...countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', 'group count', 'rebalance'),
@@ -93,7 +96,7 @@ export function groupReadingsOf({
       ),
       value: roundedCount(
         trace,
-        commits.reduce((sum, row) => sum + weightOf(input, trace, row), 0),
+        commits.reduce((sum, event) => sum + weightOf(input, trace, event), 0),
       ),
     },
   }
@@ -101,14 +104,14 @@ export function groupReadingsOf({
 
 /** The count is 0 unless a healthy broker holds a Fetch for longer than the consumer waits for it. */
 function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading<FailoverWordingId> {
-  const rows = rowsOfKind(trace, WAIT_EXPIRED).filter(
-    (row) => wordAt(trace, row, 'api') === 'Fetch' && !hasKind(trace, causeOf(trace, row), FAULT),
+  const events = eventsOfKind(trace, WAIT_EXPIRED).filter(
+    (event) => wordAt(trace, event, 'api') === 'Fetch' && !hasKind(trace, causeOf(trace, event), FAULT),
   )
   const { fetchMaxWait, clients } = input.group
   const { fetchesInBackground } = input.group.world.behavior
   // librdkafka adds the broker's wait to the timeout of a fetch.
   const isHeldTooLong = (fetchesInBackground ? 0 : fetchMaxWait) + 2 * input.latency >= clients[0].config.requestTimeout
-  return countReading(isHeldTooLong ? rows : [], 'problem', 'fetch timeouts', 'Fetch timeout')
+  return countReading(isHeldTooLong ? events : [], 'problem', 'fetch timeouts', 'Fetch timeout')
 }
 
 /** For how many real consumers one stands, by its real index. One that has a fault of its own stands for itself. */
@@ -116,29 +119,29 @@ export function consumerWeightOf({ scale, group: { named } }: GroupedInput, inde
   return named.includes(index) ? 1 : (scale.realConsumers - named.length) / (scale.consumers.length - named.length)
 }
 
-/** How many real consumers the consumer of a row counts as, in a reduced run. */
-function weightOf(input: GroupedInput, trace: Trace, row: number): number {
-  const { name } = subjectAt(trace, row)
+/** How many real consumers the consumer of an event counts as, in a reduced run. */
+function weightOf(input: GroupedInput, trace: Trace, event: EventIndex): number {
+  const { name } = subjectAt(trace, event)
   return consumerWeightOf(input, input.scale.consumers.find((index) => name === `consumer ${index + 1}`) ?? -1)
 }
 
-/** The real records of a REPEATED row. A consumer that stands only for itself had the records of several. */
-function repeatedIn(trace: Trace, input: GroupedInput, row: number): number {
-  const records = fieldOf(trace, row, 'records')
+/** The real records of a REPEATED event. A consumer that stands only for itself had the records of several. */
+function repeatedIn(trace: Trace, input: GroupedInput, event: EventIndex): number {
+  const records = fieldOf(trace, event, 'records')
   const { partitions, consumers, realConsumers } = input.scale
   if (consumers.length === realConsumers || input.group.named.length === 0) return records
-  const [partition] = restFieldsOf(trace, row)
+  const [partition] = restFieldsOf(trace, event)
   const isFirstDelivery = (each: number): boolean =>
     hasKind(trace, each, DELIVERED) &&
-    subjectOf(trace, each) !== subjectOf(trace, row) &&
+    subjectOf(trace, each) !== subjectOf(trace, event) &&
     fieldOf(trace, each, 'partition') === partition
-  let earlier = row
+  let earlier = event
   while (earlier > 0 && !isFirstDelivery(earlier)) earlier--
   const realPartitions = partitions.reduce((sum, each) => sum + each)
   const averageShare = Math.min(realConsumers, realPartitions) / Math.min(consumers.length, partitions.length)
   // The simulated partitions stand for different numbers of real ones.
   const share = (averageShare * partitions[partition] * partitions.length) / realPartitions
-  return weightOf(input, trace, earlier > 0 ? earlier : row) === 1 ? records / share : records
+  return weightOf(input, trace, earlier > 0 ? earlier : event) === 1 ? records / share : records
 }
 
 function gapReading(
@@ -148,13 +151,13 @@ function gapReading(
   words: Pick<Reading<FailoverWordingId>, 'wording' | 'endlessWording' | 'scope'>,
 ): Reading<FailoverWordingId> {
   const value = gap ? lengthOf(gap) : 0
-  const row = gap?.row ?? NO_EVENT
-  if (value <= usual) return { value, row, severity: 'none', wording: healthyWording }
-  const stillWaits = row === NO_EVENT
+  const event = gap?.event ?? NO_EVENT
+  if (value <= usual) return { value, event, severity: 'none', wording: healthyWording }
+  const stillWaits = event === NO_EVENT
   const severityIfNotable = stillWaits ? 'failure' : 'problem'
   return {
     value,
-    row,
+    event,
     atLeast: stillWaits,
     severity: value < usual + NOTABLE_MS ? 'ordinary' : severityIfNotable,
     ...words,
@@ -170,11 +173,14 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
   } = input.group
   const faultsEndAt = Math.max(brokerFaultsEndAt, ...faults.map(({ at, until }) => (until < Infinity ? until : at)))
   const ofCluster = progressOf(run, faultsEndAt)
-  const changes = [rowsOfKind(trace, STATE, ASSIGNED, REPEATED), rowsOfKind(trace, COORDINATOR_FOUND, COMMIT_FAILED)]
-  const changedAt = Math.max(faultsEndAt, ...changes.map((rows) => timeOfRow(trace, rows.at(-1) ?? 0)))
+  const changes = [
+    eventsOfKind(trace, STATE, ASSIGNED, REPEATED),
+    eventsOfKind(trace, COORDINATOR_FOUND, COMMIT_FAILED),
+  ]
+  const changedAt = Math.max(faultsEndAt, ...changes.map((events) => timeOf(trace, events.at(-1) ?? 0)))
   const readAt = stored.map((records) => {
-    const { row = -1 } = records.find(({ record }) => timeOfRow(trace, record.sent) > changedAt) ?? {}
-    return row < 0 ? Infinity : timeOfRow(trace, row)
+    const { event = -1 } = records.find(({ record }) => timeOf(trace, record.sent) > changedAt) ?? {}
+    return event < 0 ? Infinity : timeOf(trace, event)
   })
   const settledAt =
     gaps.reduce((at, { to }) => Math.max(at, to), Math.max(...readAt, changedAt + config.heartbeatInterval)) + TAIL_MS
@@ -194,7 +200,7 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
     longestTimer = 0,
   } = 'tryUntil' in ofCluster ? ofCluster : { ongoing: undefined, tryUntil: 0 }
   let ongoingInGroup: string | undefined
-  if (gaps.some(({ row }) => row === NO_EVENT)) ongoingInGroup = 'a partition is not read'
+  if (gaps.some(({ event }) => event === NO_EVENT)) ongoingInGroup = 'a partition is not read'
   else if (isChanging) ongoingInGroup = 'the group is still changing'
   return {
     ongoing: ongoing ?? ongoingInGroup,

@@ -1,7 +1,7 @@
 // What a run shows about the cause of each measure of the consumers. The words are those of the written explanations.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { rowsOfKind, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { POLL_TIMEOUT } from '../../../../simulation/group/trace/events.ts'
 import { explainConsumerPart } from '../../explanations/consumers.ts'
@@ -58,8 +58,8 @@ function readStatements(facts: GroupFacts, gap: ReadGap | undefined): Statement[
     return partStatement({ ...facts, part, parts, partition: gap.partition }) ?? []
   })
   // A consumer that misses its poll causes the rebalances that follow.
-  const missed = rowsOfKind(trace, POLL_TIMEOUT).find(
-    (row) => gap.from < timeOfRow(trace, row) && timeOfRow(trace, row) < gap.to,
+  const missed = eventsOfKind(trace, POLL_TIMEOUT).find(
+    (event) => gap.from < timeOf(trace, event) && timeOf(trace, event) < gap.to,
   )
   const hasSuccessor = input.group.world.consumers.length > 1
   const followsPoll = missed !== undefined && hasSuccessor && ['rebalance', 'processing'].includes(sorted[0]?.kind)

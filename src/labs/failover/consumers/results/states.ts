@@ -2,7 +2,7 @@
 
 import { detailed, labelText } from '../../../../base/core/lanes/label.ts'
 import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
-import { kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { kindOf, restFieldsOf, subjectOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { COORDINATOR_FOUND, COORDINATOR_LOST } from '../../../../simulation/cluster/trace/consumerEvents.ts'
 import { ACTIVITY, ADDED, READING, REMOVED } from '../../../../simulation/group/trace/events.ts'
 import { removesOldMember } from '../../../shared/group/trace/oldMembers.ts'
@@ -35,19 +35,19 @@ export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerSt
       ? { label: `partition${facts.partitions.includes(',') ? 's' : ''} ${facts.partitions}`, tone: 'healthy' }
       : { label: 'no partition', tone: 'plain' }
   }
-  const states: BrokerState[] = [{ at: 0, row: 0, ...styleOf() }]
-  for (let row = 0; row < trace.rows; row++) {
-    if (subjectOf(trace, row) !== subject) continue
-    const kind = kindOf(trace, row)
-    if (kind === ACTIVITY) facts.activity = wordAt(trace, row, 'activity')
-    else if (kind === READING) facts.partitions = restFieldsOf(trace, row).join(', ')
+  const states: BrokerState[] = [{ at: 0, event: 0, ...styleOf() }]
+  for (let event = 0; event < trace.eventCount; event++) {
+    if (subjectOf(trace, event) !== subject) continue
+    const kind = kindOf(trace, event)
+    if (kind === ACTIVITY) facts.activity = wordAt(trace, event, 'activity')
+    else if (kind === READING) facts.partitions = restFieldsOf(trace, event).join(', ')
     else if (kind === REMOVED || kind === ADDED)
-      facts.isRemoved = kind === REMOVED && facts.partitions !== '' && !removesOldMember(trace, row)
+      facts.isRemoved = kind === REMOVED && facts.partitions !== '' && !removesOldMember(trace, event)
     else if (kind === COORDINATOR_LOST || kind === COORDINATOR_FOUND) facts.hasCoordinator = kind === COORDINATOR_FOUND
-    else if ((kind === FAULT || kind === HEALED) && wordAt(trace, row, 'what') === 'cut link')
+    else if ((kind === FAULT || kind === HEALED) && wordAt(trace, event, 'what') === 'cut link')
       facts.cuts += kind === FAULT ? 1 : -1
     else continue
-    states.push({ at: timeOfRow(trace, row), row, ...styleOf() })
+    states.push({ at: timeOf(trace, event), event, ...styleOf() })
   }
   return withoutRepeats(states)
 }

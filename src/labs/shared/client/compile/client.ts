@@ -43,7 +43,7 @@ export function compileClient(
   scenario: Scenario,
   variantIndex: number,
   readSetting: EffectiveSettings,
-  rowLimit: number = limits.rows,
+  eventLimit: number = limits.events,
 ): ClientWorld {
   const variant = variantOf(scenario, variantIndex)
   const world = worldOf(scenario, variantIndex)
@@ -69,7 +69,7 @@ export function compileClient(
     caller: needsProducerId ? { ...caller, newProducer: producerBehaviorOf(variant) } : caller,
     calls: listInitialCalls(workload, hosts, behavior),
     // The most events that the trace may have.
-    rowLimit,
+    eventLimit,
   }
 }
 

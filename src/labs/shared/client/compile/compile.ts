@@ -14,7 +14,7 @@ export const withRandomness = (world: ClientWorld, scenario: Scenario, variant: 
 })
 
 /** The scenario must have passed `parse`. */
-export function compileConnections(scenario: Scenario, variant: number, rowLimit?: number): ClientInput {
+export function compileConnections(scenario: Scenario, variant: number, eventLimit?: number): ClientInput {
   const settings = effectiveSettings(variantOf(scenario, variant), 'producer')
-  return withRandomness(compileClient(scenario, variant, settings, rowLimit), scenario, variant)
+  return withRandomness(compileClient(scenario, variant, settings, eventLimit), scenario, variant)
 }

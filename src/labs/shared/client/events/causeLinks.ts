@@ -22,7 +22,7 @@ import {
   NO_EVENT,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
@@ -81,8 +81,8 @@ function createLink(
   citedRule: Rule,
 ): CauseLink {
   return {
-    row: event,
-    at: timeOfRow(trace, event),
+    event: event,
+    at: timeOf(trace, event),
     ...text,
     source: ruleTextIn(trace, citedRule).source || 'the scenario',
     owner: citedRule.owner,
@@ -111,7 +111,7 @@ export function isMetadataExpiredBy(trace: Trace, event: EventIndex, topEvent: E
   // For a successful update, `retryAt` is when the next one is due. The end of a call (UNBLOCKED) is never put down to
   // that.
   const isEndOfCall = kindOf(trace, topEvent) === kind.UNBLOCKED
-  return !isEndOfCall && timeOfRow(trace, topEvent) >= fieldOf(trace, event, 'retryAt')
+  return !isEndOfCall && timeOf(trace, topEvent) >= fieldOf(trace, event, 'retryAt')
 }
 
 /** Returns the rule to cite for an event. An event without a rule of its own uses that of what led to it. */
@@ -189,8 +189,8 @@ function findArmingRule(trace: Trace, event: EventIndex): Rule {
   // (SYN_RETRANSMITTED). The first delay and each doubled one are fixed in the kernel (SYN_DOUBLED).
   const isFirstSyn = fieldOf(trace, event, 'nth') === 0
   if (isFirstSyn) return ruleByNumber(rule.SYN_DOUBLED)
-  const sentAt = timeOfRow(trace, event)
-  const previousDelayMs = sentAt - timeOfRow(trace, armedByOf(trace, event))
+  const sentAt = timeOf(trace, event)
+  const previousDelayMs = sentAt - timeOf(trace, armedByOf(trace, event))
   const nextDelayMs = fieldOf(trace, event, 'nextAt') - sentAt
   return ruleByNumber(nextDelayMs === previousDelayMs ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED)
 }

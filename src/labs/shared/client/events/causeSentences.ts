@@ -8,16 +8,17 @@ import { code, linkedNumber, type RichText } from '../../../../base/core/text/ri
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
   hasRule,
   kindOf,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
@@ -35,8 +36,8 @@ import { metadataBackoffText, purposeOfChoice, textByRule } from './sentences.ts
 
 export type CauseText = Pick<CauseLink, 'label' | 'description' | 'details'>
 
-export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
-  kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 'what') === what
+export const isMetadata = (trace: Trace, event: EventIndex, what: Word): boolean =>
+  kindOf(trace, event) === kind.METADATA && wordAt(trace, event, 'what') === what
 
 const explained = (description: string, ...details: RichText): CauseText => ({
   description: [description],
@@ -47,44 +48,44 @@ const explained = (description: string, ...details: RichText): CauseText => ({
 export function describeEvent(
   sentence: LabEvents['sentence'],
   trace: Trace,
-  row: number,
+  event: EventIndex,
   ...more: RichText
 ): CauseText {
-  const [first = '', ...rest] = sentence(trace, row).split(/(?<=\.) (?=[A-Z])/)
+  const [first = '', ...rest] = sentence(trace, event).split(/(?<=\.) (?=[A-Z])/)
   if (rest.length === 0) return explained(first, ...more)
   return explained(first, rest.join(' '), ...(more.length > 0 ? [' ', ...more] : []))
 }
 
-const ruleSentence = (trace: Trace, row: number): string => ruleTextIn(trace, ruleOf(trace, row)).description
+const ruleSentence = (trace: Trace, event: EventIndex): string => ruleTextIn(trace, ruleOf(trace, event)).description
 
-export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
-  switch (kindOf(trace, row)) {
+export function describeCause(sentence: LabEvents['sentence'], trace: Trace, event: EventIndex): CauseText {
+  switch (kindOf(trace, event)) {
     case kind.CLOSE:
-      return describeClose(sentence, trace, row)
+      return describeClose(sentence, trace, event)
     case kind.KERNEL_TIMEOUT:
-      return describeKernelTimeout(trace, row)
+      return describeKernelTimeout(trace, event)
     case kind.SYN:
-      return describeSyn(trace, row)
+      return describeSyn(trace, event)
     case kind.FAULT: {
-      if (!hasFaultText(trace, row)) return describeEvent(sentence, trace, row)
-      const [what, ...effect] = faultText(trace, row)
+      if (!hasFaultText(trace, event)) return describeEvent(sentence, trace, event)
+      const [what, ...effect] = faultText(trace, event)
       return { label: 'Fault', ...explained(what, ...effect) }
     }
     case kind.CHOSEN:
       return explained(
-        `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for ${purposeOfChoice(trace, row)}.`,
+        `The client chooses ${nodeName(trace, fieldOf(trace, event, 'node'))} for ${purposeOfChoice(trace, event)}.`,
         ...(usesLibrdkafka(trace, 'producer')
           ? []
           : ['The client needs new metadata, and chooses a broker with ', code('leastLoadedNode'), '. ']),
-        ruleSentence(trace, row),
+        ruleSentence(trace, event),
       )
     case kind.METADATA:
-      return describeMetadataEvent(sentence, trace, row)
+      return describeMetadataEvent(sentence, trace, event)
     case kind.QUEUED:
     case kind.STATE:
-      return describeEvent(sentence, trace, row, ruleSentence(trace, row))
+      return describeEvent(sentence, trace, event, ruleSentence(trace, event))
     default:
-      return describeEvent(sentence, trace, row)
+      return describeEvent(sentence, trace, event)
   }
 }
 
@@ -92,19 +93,19 @@ export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row
 const LINEAR_ATTEMPT = { ms: 131_000, retries: 10 }
 
 /** The first such timeout also explains what surprises people who have read KIP-601. */
-function describeKernelTimeout(trace: Trace, row: number): CauseText {
-  const peer = peerOf(trace, row)
-  const isFirst = rowsOfKind(trace, kind.KERNEL_TIMEOUT)[0] === row
-  const next = isFirst ? rowsOfKind(trace, kind.CHOSEN).find((each) => each > row) : undefined
+function describeKernelTimeout(trace: Trace, event: EventIndex): CauseText {
+  const peer = peerOf(trace, event)
+  const isFirst = eventsOfKind(trace, kind.KERNEL_TIMEOUT)[0] === event
+  const next = isFirst ? eventsOfKind(trace, kind.CHOSEN).find((each) => each > event) : undefined
   const isChosenAgain =
     next !== undefined &&
     hasRule(trace, next, rule.CHOSEN_LAST_VISITED) &&
-    fieldOf(trace, next, 'node') === subjectAt(trace, row).node &&
+    fieldOf(trace, next, 'node') === subjectAt(trace, event).node &&
     trace.subjects.filter((subject) => subject.kind === 'broker').length > 1
   const isLinear =
     isFirst &&
-    timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row)) === LINEAR_ATTEMPT.ms &&
-    fieldOf(trace, causeOf(trace, row), 'nth') === LINEAR_ATTEMPT.retries
+    timeOf(trace, event) - timeOf(trace, armedByOf(trace, event)) === LINEAR_ATTEMPT.ms &&
+    fieldOf(trace, causeOf(trace, event), 'nth') === LINEAR_ATTEMPT.retries
   const sentences = [
     `The kernel gives up connecting to ${peer}.`,
     isLinear && 'Before Linux 6.5, it gave up after 127 s.',
@@ -116,31 +117,27 @@ function describeKernelTimeout(trace: Trace, row: number): CauseText {
   )
 }
 
-function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
-  const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return describeEvent(sentence, trace, row)
-  const age = linkedNumber(formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy)), armedBy)
+function describeClose(sentence: LabEvents['sentence'], trace: Trace, event: EventIndex): CauseText {
+  const armedBy = armedByOf(trace, event)
+  if (armedBy < 0) return describeEvent(sentence, trace, event)
+  const age = linkedNumber(formatMillis(timeOf(trace, event) - timeOf(trace, armedBy)), armedBy)
   const [what, timeout, limit] =
     kindOf(trace, armedBy) === kind.CONNECT
       ? ['The attempt to reach', 'setup timeout', fieldOf(trace, armedBy, 'setupTimeout')]
-      : [
-          'A request to',
-          termsOf(trace).requestTimeout,
-          fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy),
-        ]
+      : ['A request to', termsOf(trace).requestTimeout, fieldOf(trace, armedBy, 'expiresAt') - timeOf(trace, armedBy)]
   return {
-    description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
+    description: [`${what} ${peerOf(trace, event)} times out after `, age, '.'],
     details: [
-      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'The oldest record in the request expires after' : `The ${timeout} is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
+      `${hasRule(trace, event, PRODUCE_EXPIRED) ? 'The oldest record in the request expires after' : `The ${timeout} is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
     ],
   }
 }
 
-function describeSyn(trace: Trace, row: number): CauseText {
-  if (!isSynLost(trace, row)) return describeDeliveredSyn(trace, row)
-  const count = fieldOf(trace, row, 'nth') + 1
-  const peer = peerOf(trace, row)
-  const isIgnored = wordAt(trace, row, 'fate') === 'ignored'
+function describeSyn(trace: Trace, event: EventIndex): CauseText {
+  if (!isSynLost(trace, event)) return describeDeliveredSyn(trace, event)
+  const count = fieldOf(trace, event, 'nth') + 1
+  const peer = peerOf(trace, event)
+  const isIgnored = wordAt(trace, event, 'fate') === 'ignored'
   if (count === 1)
     return explained(
       isIgnored
@@ -148,16 +145,16 @@ function describeSyn(trace: Trace, row: number): CauseText {
         : `The SYN to ${peer} is lost.`,
     )
   const syns = `${formatCount(count, 'SYN')} to ${peer}`
-  const which = isLastSyn(trace, row) ? 'This is the last SYN of the attempt.' : 'The kernel keeps trying to connect.'
+  const which = isLastSyn(trace, event) ? 'This is the last SYN of the attempt.' : 'The kernel keeps trying to connect.'
   return isIgnored
     ? explained(`${syns} get no response.`, `The broker ignores this SYN because its listen backlog is full. ${which}`)
     : explained(`${syns} are lost.`, which)
 }
 
-function describeDeliveredSyn(trace: Trace, row: number): CauseText {
-  const which = `SYN ${fieldOf(trace, row, 'nth') + 1}`
-  const peer = peerOf(trace, row)
-  const before = armedByOf(trace, row)
+function describeDeliveredSyn(trace: Trace, event: EventIndex): CauseText {
+  const which = `SYN ${fieldOf(trace, event, 'nth') + 1}`
+  const peer = peerOf(trace, event)
+  const before = armedByOf(trace, event)
   if (hasKind(trace, before, kind.SYN) && !isSynLost(trace, before))
     return explained(`${which} also reaches ${peer}.`, 'The answer to an earlier SYN is still on its way.')
   return explained(
@@ -167,21 +164,21 @@ function describeDeliveredSyn(trace: Trace, row: number): CauseText {
 }
 
 /** Whether this is the last SYN of its attempt: no other was scheduled, or the attempt moved on before it was sent. */
-function isLastSyn(trace: Trace, row: number): boolean {
-  if (!Number.isFinite(fieldOf(trace, row, 'nextAt'))) return true
-  const subject = subjectOf(trace, row)
-  for (let r = row + 1; r < trace.rows; r++) {
+function isLastSyn(trace: Trace, event: EventIndex): boolean {
+  if (!Number.isFinite(fieldOf(trace, event, 'nextAt'))) return true
+  const subject = subjectOf(trace, event)
+  for (let r = event + 1; r < trace.eventCount; r++) {
     if (subjectOf(trace, r) === subject) return kindOf(trace, r) !== kind.SYN
   }
   return false
 }
 
-function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
-  if (!isMetadata(trace, row, 'failed')) return describeEvent(sentence, trace, row)
+function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, event: EventIndex): CauseText {
+  if (!isMetadata(trace, event, 'failed')) return describeEvent(sentence, trace, event)
   return {
     description: [
       'The metadata update fails, so the next update waits ',
-      linkedNumber(metadataBackoffText(trace, row), row),
+      linkedNumber(metadataBackoffText(trace, event), event),
       '.',
     ],
     details: [code('retry.backoff.ms'), ' sets this wait.'],
@@ -189,8 +186,8 @@ function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, ro
 }
 
 /** Explains that an update was due because the metadata had reached its maximum age. */
-export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
-  const age = formatSecondsOrMillis(fieldOf(trace, row, 'retryAt') - timeOfRow(trace, row))
+export function describeExpiredMetadata(trace: Trace, event: EventIndex): CauseText {
+  const age = formatSecondsOrMillis(fieldOf(trace, event, 'retryAt') - timeOf(trace, event))
   if (usesLibrdkafka(trace, 'producer'))
     return explained(
       `The client receives metadata ${age} before its next periodic update.`,
@@ -223,7 +220,7 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
   const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 'timeout')), poll)
   if (hasRule(trace, poll, rule.WAIT_BACKOFF)) {
     // A select can return later than its timeout.
-    const late = formatSecondsOrMillis(fieldOf(trace, poll, 'wakesAt') - timeOfRow(trace, poll))
+    const late = formatSecondsOrMillis(fieldOf(trace, poll, 'wakesAt') - timeOf(trace, poll))
     return {
       description: ['The client checks its connections every ', length, '.'],
       details: [code(setting), ` sets this interval. So the client can notice a timeout up to ${late} late.`],
@@ -238,49 +235,49 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
   }
 }
 
-/** Describes what a timer was waiting for, given the row that started it. */
-export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
-  switch (kindOf(trace, row)) {
+/** Describes what a timer was waiting for, given the event that started it. */
+export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace, event: EventIndex): CauseText {
+  switch (kindOf(trace, event)) {
     case kind.CONNECT:
-      return describeConnect(trace, row)
+      return describeConnect(trace, event)
     case kind.SEND: {
-      const timeout = fieldOf(trace, row, 'expiresAt') - timeOfRow(trace, row)
-      if (!Number.isFinite(timeout)) return describeEvent(sentence, trace, row, 'The request has no timeout.')
+      const timeout = fieldOf(trace, event, 'expiresAt') - timeOf(trace, event)
+      if (!Number.isFinite(timeout)) return describeEvent(sentence, trace, event, 'The request has no timeout.')
       return describeEvent(
         sentence,
         trace,
-        row,
+        event,
         `The ${termsOf(trace).requestTimeout} is `,
-        linkedNumber(formatSecondsOrMillis(timeout), row),
+        linkedNumber(formatSecondsOrMillis(timeout), event),
         '.',
       )
     }
     case kind.METADATA:
-      return describeMetadataEvent(sentence, trace, row)
+      return describeMetadataEvent(sentence, trace, event)
     case kind.SYN:
       return {
         description: [
-          `SYN ${fieldOf(trace, row, 'nth') + 1} gets no response by `,
-          linkedNumber(formatMillis(fieldOf(trace, row, 'nextAt')), row),
+          `SYN ${fieldOf(trace, event, 'nth') + 1} gets no response by `,
+          linkedNumber(formatMillis(fieldOf(trace, event, 'nextAt')), event),
           '.',
         ],
         details: ['The kernel then sends the SYN again.'],
       }
     case kind.STATE:
-      return describeBackoff(trace, row)
+      return describeBackoff(trace, event)
     default:
-      return describeEvent(sentence, trace, row)
+      return describeEvent(sentence, trace, event)
   }
 }
 
-function describeBackoff(trace: Trace, row: number): CauseText {
-  const peer = peerOf(trace, row)
-  const state = wordAt(trace, row, 'to')
+function describeBackoff(trace: Trace, event: EventIndex): CauseText {
+  const peer = peerOf(trace, event)
+  const state = wordAt(trace, event, 'to')
   if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${stateNameFor(trace, state)}.`)
   return {
     description: [
       `The reconnect backoff for ${peer} lasts until `,
-      linkedNumber(formatMillis(fieldOf(trace, row, 'until')), row),
+      linkedNumber(formatMillis(fieldOf(trace, event, 'until')), event),
       '.',
     ],
   }
@@ -288,12 +285,12 @@ function describeBackoff(trace: Trace, row: number): CauseText {
 
 const isDisconnected = (state: Word): boolean => state === 'DISCONNECTED' || state === 'AUTHENTICATION_FAILED'
 
-function describeConnect(trace: Trace, row: number): CauseText {
-  const cause = causeOf(trace, row)
+function describeConnect(trace: Trace, event: EventIndex): CauseText {
+  const cause = causeOf(trace, event)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
   const need = `The ${isProducerTrace(trace) || requestsProducerId(trace) ? termsOf(trace).sender : 'caller'} needs this broker.`
   return explained(
-    `The client opens a connection to ${peerOf(trace, row)}.`,
+    `The client opens a connection to ${peerOf(trace, event)}.`,
     byCaller ? need : 'The client needs metadata.',
   )
 }

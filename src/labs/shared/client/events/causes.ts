@@ -19,7 +19,7 @@ import {
   kindOf,
   NO_EVENT,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
@@ -65,19 +65,19 @@ export function causeChainOf(
 
 /** Keeps the first link of each event. The event that armed a timer can also be a cause, and would appear twice. */
 function removeRepeats(chain: readonly CauseLink[]): CauseLink[] {
-  return chain.filter((link, index) => chain.findIndex((other) => other.row === link.row) === index)
+  return chain.filter((link, index) => chain.findIndex((other) => other.event === link.event) === index)
 }
 
 /** Sorts the links after the first by descending event index, since a cause precedes its effect in the trace. */
 function sortNewestFirst(chain: readonly CauseLink[], rootCause: EventIndex): CauseLink[] {
   const sortKey = (link: CauseLink): number => {
     // The root cause is always last, even if the fault began after the timer was armed.
-    if (link.row === rootCause) return -1
+    if (link.event === rootCause) return -1
     const isDetectingPoll = link.link === 'looked'
-    if (!isDetectingPoll) return link.row
+    if (!isDetectingPoll) return link.event
     // A poll stays directly after the event that it detected, which is the link before it. Half an index below that
     // event sorts it there.
-    const detectedEvent = chain[chain.indexOf(link) - 1]?.row ?? 0
+    const detectedEvent = chain[chain.indexOf(link) - 1]?.event ?? 0
     return detectedEvent - 0.5
   }
   const [topLink, ...causes] = chain
@@ -156,7 +156,7 @@ function findLastFailureBefore(trace: Trace, timeoutEvent: EventIndex): EventInd
     // A consumer keeps requesting metadata while its partition has no leader. Those updates succeed, but do not help.
     if (needsLeader && isMetadata(trace, event, 'updated')) {
       const fault = faultBefore(trace, event, ['no leader'])
-      if (fault && fieldOf(trace, fault, 'until') > timeOfRow(trace, event)) return fault
+      if (fault && fieldOf(trace, fault, 'until') > timeOf(trace, event)) return fault
     }
   }
   return undefined

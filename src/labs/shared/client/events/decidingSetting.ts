@@ -19,7 +19,7 @@ import {
   NO_EVENT,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -84,7 +84,7 @@ function findDecidingRule(trace: Trace, event: EventIndex, records: RecordWaits 
   // Otherwise, a cause in the same ms has ended the wait, and this event only follows from it. So ask the same question
   // about that cause. The search stops at a fault, because no setting decides when that starts.
   const cause = causeOf(trace, event)
-  const hasImmediateCause = cause !== NO_EVENT && timeOfRow(trace, cause) === timeOfRow(trace, event)
+  const hasImmediateCause = cause !== NO_EVENT && timeOf(trace, cause) === timeOf(trace, event)
   if (!hasImmediateCause || kindOf(trace, cause) === kind.FAULT) return eventRule
   return findDecidingRule(trace, cause, records)
 }
@@ -107,19 +107,19 @@ function findSynRule(trace: Trace, syn: EventIndex): Rule {
   const isFirstRetransmission = fieldOf(trace, syn, 'nth') === 1
   if (isFirstRetransmission) return ruleByNumber(SYN_DOUBLED)
   const previousSyn = armedByOf(trace, syn)
-  const delayMs = timeOfRow(trace, syn) - timeOfRow(trace, previousSyn)
-  const previousDelayMs = timeOfRow(trace, previousSyn) - timeOfRow(trace, armedByOf(trace, previousSyn))
+  const delayMs = timeOf(trace, syn) - timeOf(trace, previousSyn)
+  const previousDelayMs = timeOf(trace, previousSyn) - timeOf(trace, armedByOf(trace, previousSyn))
   return ruleByNumber(delayMs === previousDelayMs ? SYN_RETRANSMITTED : SYN_DOUBLED)
 }
 
 /** Returns the length in ms of the reconnect backoff that ends with an event, or with a cause at the same instant, or 0. */
 function measureReconnectBackoff(trace: Trace, event: EventIndex): number {
-  const eventAt = timeOfRow(trace, event)
+  const eventAt = timeOf(trace, event)
   let current = event
-  while (current !== NO_EVENT && timeOfRow(trace, current) === eventAt) {
+  while (current !== NO_EVENT && timeOf(trace, current) === eventAt) {
     const armingEvent = armedByOf(trace, current)
     const startsBackoff = hasKind(trace, armingEvent, kind.STATE)
-    if (startsBackoff) return fieldOf(trace, armingEvent, 'until') - timeOfRow(trace, armingEvent)
+    if (startsBackoff) return fieldOf(trace, armingEvent, 'until') - timeOf(trace, armingEvent)
     current = causeOf(trace, current)
   }
   return 0

@@ -2,7 +2,15 @@
 
 import { formatSecondsOrMillis } from '../../../../base/core/text/duration.ts'
 import { capitalize, formatList } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  subjectAt,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { faultTargetOf } from '../faults.ts'
@@ -44,26 +52,28 @@ const faultStartTexts: { readonly [what in Word]?: FaultText } = {
   'no coordinator': ['is not available', 'Brokers report COORDINATOR_NOT_AVAILABLE.'],
 }
 
-function affectedBy(trace: Trace, row: number): string {
-  const target = faultTargetOf(wordAt(trace, row, 'what'))
-  return target ? `the ${target}` : peerOf(trace, row)
+function affectedBy(trace: Trace, event: EventIndex): string {
+  const target = faultTargetOf(wordAt(trace, event, 'what'))
+  return target ? `the ${target}` : peerOf(trace, event)
 }
 
 /** False for a kind that a lab adds and describes itself. */
-export const hasFaultText = (trace: Trace, row: number): boolean => wordAt(trace, row, 'what') in faultStartTexts
+export const hasFaultText = (trace: Trace, event: EventIndex): boolean =>
+  wordAt(trace, event, 'what') in faultStartTexts
 
 /** A sentence that starts with the broker's name as it is written, and what the fault means for the client. */
-export function faultText(trace: Trace, row: number): FaultText {
-  const what = wordAt(trace, row, 'what')
-  const until = fieldOf(trace, row, 'until')
+export function faultText(trace: Trace, event: EventIndex): FaultText {
+  const what = wordAt(trace, event, 'what')
+  const until = fieldOf(trace, event, 'until')
   const [does, ...effect] = faultStartTexts[what] ?? [what]
-  const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatSecondsOrMillis(until)}` : ''
-  const except = what === 'mute' ? responsiveApisText(trace, row) : ''
+  const ends = Number.isFinite(until) && until > timeOf(trace, event) ? ` until ${formatSecondsOrMillis(until)}` : ''
+  const except = what === 'mute' ? responsiveApisText(trace, event) : ''
   const stays = ends && what === 'stop' ? ' and is down' : ''
-  return [`${affectedBy(trace, row)} ${does}${stays}${ends}${except}.`, ...effect]
+  return [`${affectedBy(trace, event)} ${does}${stays}${ends}${except}.`, ...effect]
 }
 
-export const describeFaultStart = (trace: Trace, row: number): string => capitalize(faultText(trace, row).join(' '))
+export const describeFaultStart = (trace: Trace, event: EventIndex): string =>
+  capitalize(faultText(trace, event).join(' '))
 
 /**
  * Lists the APIs that an unresponsive broker still responded to during the fault. It may be stuck on some APIs only.
@@ -72,9 +82,9 @@ function responsiveApisText(trace: Trace, fault: number): string {
   const { host } = subjectAt(trace, fault)
   const answered = new Set<Word>()
   const until = fieldOf(trace, fault, 'until')
-  for (let row = fault + 1; row < trace.rows && timeOfRow(trace, row) < until; row++) {
-    if (kindOf(trace, row) !== kind.REACHED || subjectAt(trace, row).host !== host) continue
-    if (wordAt(trace, row, 'fate') === 'answers') answered.add(wordAt(trace, row, 'api'))
+  for (let event = fault + 1; event < trace.eventCount && timeOf(trace, event) < until; event++) {
+    if (kindOf(trace, event) !== kind.REACHED || subjectAt(trace, event).host !== host) continue
+    if (wordAt(trace, event, 'fate') === 'answers') answered.add(wordAt(trace, event, 'api'))
   }
   return answered.size > 0 ? `, except to ${formatList([...answered])}` : ''
 }
@@ -103,14 +113,14 @@ const faultEndTexts: { readonly [what in Word]?: string } = {
   'no coordinator': 'becomes available',
 }
 
-export function describeFaultEnd(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 'what')
-  return `${capitalize(affectedBy(trace, row))} ${faultEndTexts[what] ?? 'recovers'}.`
+export function describeFaultEnd(trace: Trace, event: EventIndex): string {
+  const what = wordAt(trace, event, 'what')
+  return `${capitalize(affectedBy(trace, event))} ${faultEndTexts[what] ?? 'recovers'}.`
 }
 
-/** The last fault of the given kinds that began before a row. */
+/** The last fault of the given kinds that began before an event. */
 export function faultBefore(trace: Trace, before: number, what: readonly Word[]): number | undefined {
-  for (let row = before - 1; row >= 0; row--)
-    if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 'what'))) return row
+  for (let event = before - 1; event >= 0; event--)
+    if (kindOf(trace, event) === kind.FAULT && what.includes(wordAt(trace, event, 'what'))) return event
   return undefined
 }

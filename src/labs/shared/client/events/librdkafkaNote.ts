@@ -1,7 +1,7 @@
 // The note that says how close a run of librdkafka is to the real client.
 
 import { type LabNote, LIBRDKAFKA_BASIS } from '../../../../analysis/results/notes/note.ts'
-import { rowsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { clientRoles, LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { FAULT } from '../../../../simulation/client/trace/events.ts'
 import { ASKED } from '../../../../simulation/client/trace/producerEvents.ts'
@@ -18,13 +18,14 @@ export function librdkafkaNotes(trace: Trace, ofLab: readonly (string | false)[]
 }
 
 function approximatedOfProducer(trace: Trace): (string | false)[] {
-  const calls = new Set(rowsOfKind(trace, ASKED).map((row) => wordAt(trace, row, 'what')))
+  const calls = new Set(eventsOfKind(trace, ASKED).map((event) => wordAt(trace, event, 'what')))
   const partitions = trace.subjects.filter(({ kind }) => kind === 'partition').length
   const brokers = trace.subjects.filter(({ kind }) => kind === 'broker').length
   return [
     partitions > brokers && 'several partitions on one broker',
     calls.has('partitionsFor') && 'partitionsFor()',
     calls.has('close') && 'close() and later calls',
-    rowsOfKind(trace, FAULT).some((row) => wordAt(trace, row, 'what') === 'new address') && 'the cache of addresses',
+    eventsOfKind(trace, FAULT).some((event) => wordAt(trace, event, 'what') === 'new address') &&
+      'the cache of addresses',
   ]
 }

@@ -5,14 +5,15 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasKind,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../../base/core/trace/words.ts'
@@ -83,52 +84,52 @@ const otherEndings: { readonly [rule: string]: string | undefined } = {
 /** The diagram has one state for all those in which there is no connection. */
 export const isOpenState = (state: string): boolean => !['ABSENT', CLOSED, 'AUTHENTICATION_FAILED'].includes(state)
 
-const isOpenIn = (trace: Trace, row: number): boolean => isOpenState(wordAt(trace, row, 'to'))
+const isOpenIn = (trace: Trace, event: EventIndex): boolean => isOpenState(wordAt(trace, event, 'to'))
 
 /** The connection with the broker's own id takes the place of the bootstrap connection while it is open. */
-function shownRows(trace: Trace, rows: readonly number[]): number[] {
+function shownEvents(trace: Trace, events: readonly EventIndex[]): EventIndex[] {
   let own = -1
-  return rows.filter((row) => {
-    if ((subjectAt(trace, row).node ?? 0) >= 0) own = row
-    return own === row || own < 0 || !isOpenIn(trace, own)
+  return events.filter((event) => {
+    if ((subjectAt(trace, event).node ?? 0) >= 0) own = event
+    return own === event || own < 0 || !isOpenIn(trace, own)
   })
 }
 
-/** What ends the attempt that is in progress at `row`, or would end it. `next` is the following STATE event. */
-function toneOfAttempt(trace: Trace, row: number, next: number | undefined, connects: readonly number[]): Tone {
+/** What ends the attempt that is in progress at `event`, or would end it. `next` is the following STATE event. */
+function toneOfAttempt(trace: Trace, event: EventIndex, next: number | undefined, connects: readonly number[]): Tone {
   if (next !== undefined) {
     const { owner } = ruleOf(trace, Math.max(causeOf(trace, next), 0))
     return !isOpenIn(trace, next) && (owner === 'kernel' || owner === 'setting') ? owner : 'pending'
   }
   const connect = connects.at(-1)
-  if (connect === undefined || wordAt(trace, row, 'to') !== 'CONNECTING') return 'setting'
-  const deadline = timeOfRow(trace, connect) + fieldOf(trace, connect, 'setupTimeout')
-  return deadline > timeOfRow(trace, connect) && deadline < fieldOf(trace, connect, 'kernelGivesUpAt')
+  if (connect === undefined || wordAt(trace, event, 'to') !== 'CONNECTING') return 'setting'
+  const deadline = timeOf(trace, connect) + fieldOf(trace, connect, 'setupTimeout')
+  return deadline > timeOf(trace, connect) && deadline < fieldOf(trace, connect, 'kernelGivesUpAt')
     ? 'setting'
     : 'kernel'
 }
 
 function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram, features: Features): MachineStep[] {
-  const steps: MachineStep[] = [{ at: 0, row: -1, state: CLOSED, tone: 'backoff' }]
-  const connects = all.filter((row) => hasKind(trace, row, CONNECT))
-  const rows = shownRows(
+  const steps: MachineStep[] = [{ at: 0, event: -1, state: CLOSED, tone: 'backoff' }]
+  const connects = all.filter((event) => hasKind(trace, event, CONNECT))
+  const events = shownEvents(
     trace,
-    all.filter((row) => hasKind(trace, row, STATE)),
+    all.filter((event) => hasKind(trace, event, STATE)),
   )
-  for (const [n, row] of rows.entries()) {
-    const [at, to, last] = [timeOfRow(trace, row), wordAt(trace, row, 'to'), steps[steps.length - 1]]
-    if (isOpenIn(trace, row)) {
-      const tone = isReadyState(to) ? 'healthy' : toneOfAttempt(trace, row, rows[n + 1], connects)
+  for (const [n, event] of events.entries()) {
+    const [at, to, last] = [timeOf(trace, event), wordAt(trace, event, 'to'), steps[steps.length - 1]]
+    if (isOpenIn(trace, event)) {
+      const tone = isReadyState(to) ? 'healthy' : toneOfAttempt(trace, event, events[n + 1], connects)
       // A second connection to the same broker starts from its own state.
-      const from = wordAt(trace, row, 'from').replace('ABSENT', CLOSED)
-      steps.push({ at, row, state: to, tone, from, label: diagram[from]?.[to] ?? 'connect' })
+      const from = wordAt(trace, event, 'from').replace('ABSENT', CLOSED)
+      steps.push({ at, event, state: to, tone, from, label: diagram[from]?.[to] ?? 'connect' })
     } else if (last.state !== CLOSED) {
-      const rule = ruleOf(trace, Math.max(causeOf(trace, row), 0)).id
+      const rule = ruleOf(trace, Math.max(causeOf(trace, event), 0)).id
       const timeout = timeoutsByRule[rule]
       const label = timeout ? nameTimeout(trace, timeout) : otherEndings[rule]
       const isUsualTimeout = timeout === usualTimeoutIn(last.state, features)
       const cause = { label: label ?? 'close', isFailure: label !== undefined, isUsualTimeout }
-      addStep(steps, diagram, { at, row, state: CLOSED, tone: 'backoff', ...cause })
+      addStep(steps, diagram, { at, event, state: CLOSED, tone: 'backoff', ...cause })
     }
   }
   return steps
@@ -151,7 +152,7 @@ function withStateNames(
 /** One machine for each broker. */
 export function connectionMachines(trace: Trace, features: Features): Machine[] {
   const diagram = diagramOf(features, trace)
-  const rows = groupBy(rowsOfKind(trace, STATE, CONNECT), (row) => trace.subjects[subjectOf(trace, row)].host)
+  const rows = groupBy(eventsOfKind(trace, STATE, CONNECT), (event) => trace.subjects[subjectOf(trace, event)].host)
   return trace.subjects.flatMap(({ kind, name, host }) =>
     kind === 'broker' && host !== undefined
       ? {

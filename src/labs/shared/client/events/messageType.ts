@@ -1,7 +1,7 @@
 // What a message between a client and a broker is.
 
 import type { MessageType } from '../../../../analysis/results/sequence.ts'
-import { hasFieldNamed, kindOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, hasFieldNamed, kindOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { CONNECTED, REFUSED, SYN } from '../../../../simulation/client/trace/events.ts'
 
 const apiLabels: { readonly [api: string]: string } = {
@@ -21,9 +21,9 @@ const segments = new Map<number, string>([
   [REFUSED, 'RST'],
 ])
 
-export function messageOf(trace: Trace, row: number, isBack: boolean): MessageType {
-  if (!hasFieldNamed(trace, row, 'api'))
-    return { api: segments.get(kindOf(trace, row)) ?? 'ICMP', kind: isBack ? 'tcp response' : 'tcp' }
-  const api = wordAt(trace, row, 'api')
+export function messageOf(trace: Trace, event: EventIndex, isBack: boolean): MessageType {
+  if (!hasFieldNamed(trace, event, 'api'))
+    return { api: segments.get(kindOf(trace, event)) ?? 'ICMP', kind: isBack ? 'tcp response' : 'tcp' }
+  const api = wordAt(trace, event, 'api')
   return { api: api === 'USER' ? '' : apiLabel(api), kind: isBack ? 'response' : 'request' }
 }

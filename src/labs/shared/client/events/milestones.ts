@@ -5,10 +5,11 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
 import {
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   type Trace,
@@ -26,13 +27,13 @@ import { overtakenBy } from '../results/overtaking.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import { notableOf } from './notable.ts'
 import { isProducerTrace, peerOf } from './peers.ts'
-import { isApiCallRow } from './requests/callSentences.ts'
+import { isApiCallEvent } from './requests/callSentences.ts'
 
-export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
-  const { name } = subjectAt(trace, row)
-  switch (kindOf(trace, row)) {
+export function clientMilestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  const { name } = subjectAt(trace, event)
+  switch (kindOf(trace, event)) {
     case kind.STATE: {
-      const [first, ...others] = overtakenBy(trace, row)
+      const [first, ...others] = overtakenBy(trace, event)
       if (first === undefined) return undefined
       const earlier = others.length > 0 ? `its ${others.length + 1} earlier attempts` : first
       return {
@@ -44,32 +45,32 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
     case kind.KERNEL_TIMEOUT:
       return { role: 'expiry' }
     case kind.DROPPED:
-      return ruleOf(trace, row).owner === 'kernel'
+      return ruleOf(trace, event).owner === 'kernel'
         ? { role: 'expiry' }
         : { role: 'change', effect: 'it closes the connection' }
     case kind.RETRANSMIT:
-      return followsIdleDrop(trace, row) ? { role: 'harm', repeats: lossBefore(trace, row) } : undefined
+      return followsIdleDrop(trace, event) ? { role: 'harm', repeats: lossBefore(trace, event) } : undefined
     case kind.LOST:
-      return followsIdleDrop(trace, row)
+      return followsIdleDrop(trace, event)
         ? {
             role: 'harm',
-            text: `A ${wordAt(trace, row, 'what') === 'request' ? 'request' : 'response'} is lost, because the idle connection to ${name} was dropped.`,
+            text: `A ${wordAt(trace, event, 'what') === 'request' ? 'request' : 'response'} is lost, because the idle connection to ${name} was dropped.`,
           }
         : undefined
     case producerKind.CALLBACK:
     case producerKind.THREW:
-      return outcomeOfRecord(trace, row)
+      return outcomeOfRecord(trace, event)
     case kind.UNBLOCKED: {
-      if (hasRule(trace, row, RECORD_TIMED_OUT))
+      if (hasRule(trace, event, RECORD_TIMED_OUT))
         return { role: 'end', effect: 'the record fails with _MSG_TIMED_OUT', isFailure: true }
-      if (wordAt(trace, row, 'outcome') !== 'TimeoutException') return undefined
-      const effect = isApiCallRow(trace, row)
-        ? `${wordAt(trace, row, 'what')} fails with a TimeoutException`
+      if (wordAt(trace, event, 'outcome') !== 'TimeoutException') return undefined
+      const effect = isApiCallEvent(trace, event)
+        ? `${wordAt(trace, event, 'what')} fails with a TimeoutException`
         : 'the record fails'
       return { role: 'end', effect, isFailure: true }
     }
     case kind.CLOSE:
-      return ruleOf(trace, row).owner === 'setting' ? { role: 'expiry', effect: closingOf(trace, row) } : undefined
+      return ruleOf(trace, event).owner === 'setting' ? { role: 'expiry', effect: closingOf(trace, event) } : undefined
     case kind.EXPIRED:
       return { role: 'expiry', effect: `the request to ${name} fails` }
     case producerKind.FORCE:
@@ -80,18 +81,18 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
     case producerKind.AWAITS_MEMORY:
       return { role: 'change' }
     case producerKind.KNOWN_AGAIN:
-      return { role: 'change', companion: firstWriteOf(trace, fieldOf(trace, row, 'batch')) }
+      return { role: 'change', companion: firstWriteOf(trace, fieldOf(trace, event, 'batch')) }
     case kind.METADATA:
-      if (hasRule(trace, row, REBOOTSTRAP_TRIGGERED))
+      if (hasRule(trace, event, REBOOTSTRAP_TRIGGERED))
         return { role: 'change', effect: 'the client returns to its bootstrap servers' }
-      return wordAt(trace, row, 'what') === 'updated' ? { role: 'end', text: 'The client gets metadata.' } : undefined
+      return wordAt(trace, event, 'what') === 'updated' ? { role: 'end', text: 'The client gets metadata.' } : undefined
     case producerKind.BATCH:
-      return hasRule(trace, row, BATCH_EXPIRED) || hasRule(trace, row, BATCH_EXPIRED_UNSENT)
-        ? { role: 'expiry', effect: `batch ${fieldOf(trace, row, 'batch')} fails` }
+      return hasRule(trace, event, BATCH_EXPIRED) || hasRule(trace, event, BATCH_EXPIRED_UNSENT)
+        ? { role: 'expiry', effect: `batch ${fieldOf(trace, event, 'batch')} fails` }
         : undefined
     case producerKind.APPENDED:
-      return fieldOf(trace, row, 'times') > 1
-        ? { role: 'harm', companion: firstWriteOf(trace, fieldOf(trace, row, 'batch')) }
+      return fieldOf(trace, event, 'times') > 1
+        ? { role: 'harm', companion: firstWriteOf(trace, fieldOf(trace, event, 'batch')) }
         : undefined
     default:
       return undefined
@@ -99,37 +100,37 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
 }
 
 /** Returns the outcome of a wait for a connection, if this event makes one ready. */
-export function readyConnectionAt(trace: Trace, row: number): LabMilestone | undefined {
-  if (kindOf(trace, row) !== kind.STATE || !isReadyState(wordAt(trace, row, 'to'))) return undefined
-  return { role: 'end', text: `The client is connected to ${subjectAt(trace, row).name}.` }
+export function readyConnectionAt(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  if (kindOf(trace, event) !== kind.STATE || !isReadyState(wordAt(trace, event, 'to'))) return undefined
+  return { role: 'end', text: `The client is connected to ${subjectAt(trace, event).name}.` }
 }
 
-function outcomeOfRecord(trace: Trace, row: number): LabMilestone {
-  const [record, outcome] = [fieldOf(trace, row, 'record'), wordAt(trace, row, 'outcome')]
+function outcomeOfRecord(trace: Trace, event: EventIndex): LabMilestone {
+  const [record, outcome] = [fieldOf(trace, event, 'record'), wordAt(trace, event, 'outcome')]
   if (outcome === 'ok') return { role: 'end', text: `Record ${record} succeeds.` }
   const effect = `record ${record} fails with ${errorPhrase(outcome)}`
-  const companion = firstWriteOf(trace, recordIndexOf(trace).batch[record], row)
+  const companion = firstWriteOf(trace, recordIndexOf(trace).batch[record], event)
   return { role: 'end', text: `${capitalize(effect)}.`, effect, isFailure: true, companion }
 }
 
 const writesByBatch = memoize((trace: Trace) =>
-  groupBy(rowsOfKind(trace, producerKind.APPENDED), (row) => fieldOf(trace, row, 'batch')),
+  groupBy(eventsOfKind(trace, producerKind.APPENDED), (event) => fieldOf(trace, event, 'batch')),
 )
 
-/** `failure` is the row at which the producer reports that the batch has failed. */
+/** `failure` is the event at which the producer reports that the batch has failed. */
 function firstWriteOf(trace: Trace, batch: number, failure = Infinity): LabMilestone['companion'] {
-  const row = writesByBatch(trace).get(batch)?.[0]
-  if (row === undefined) return undefined
-  return { row, text: `${capitalize(peerOf(trace, row))} ${row > failure ? 'still ' : ''}writes batch ${batch}.` }
+  const event = writesByBatch(trace).get(batch)?.[0]
+  if (event === undefined) return undefined
+  return { event, text: `${capitalize(peerOf(trace, event))} ${event > failure ? 'still ' : ''}writes batch ${batch}.` }
 }
 
-const lossesIn = memoize((trace: Trace) => rowsOfKind(trace, kind.LOST))
+const lossesIn = memoize((trace: Trace) => eventsOfKind(trace, kind.LOST))
 
-const lossBefore = (trace: Trace, row: number): number | undefined =>
-  lossesIn(trace).findLast((each) => each < row && subjectAt(trace, each) === subjectAt(trace, row))
+const lossBefore = (trace: Trace, event: EventIndex): number | undefined =>
+  lossesIn(trace).findLast((each) => each < event && subjectAt(trace, each) === subjectAt(trace, event))
 
 /** Undefined for a connection attempt, whose timeout says it all. */
-function closingOf(trace: Trace, row: number): string | undefined {
-  if (notableOf(trace, row) === 'setup timeout') return undefined
-  return `the ${isProducerTrace(trace) ? 'producer' : 'client'} disconnects from ${subjectAt(trace, row).name}`
+function closingOf(trace: Trace, event: EventIndex): string | undefined {
+  if (notableOf(trace, event) === 'setup timeout') return undefined
+  return `the ${isProducerTrace(trace) ? 'producer' : 'client'} disconnects from ${subjectAt(trace, event).name}`
 }

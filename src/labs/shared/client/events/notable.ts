@@ -1,7 +1,15 @@
 // The client events that are mentioned in the summary of a time range.
 
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { fieldOf, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasRule,
+  kindOf,
+  ruleOf,
+  type Trace,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../../base/core/trace/words.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -30,12 +38,12 @@ export const notable = [
 ] as const
 
 /** The singular label of an event, or undefined if the event is not notable. */
-export function notableOf(trace: Trace, row: number): string | undefined {
-  switch (kindOf(trace, row)) {
+export function notableOf(trace: Trace, event: EventIndex): string | undefined {
+  switch (kindOf(trace, event)) {
     case kind.FAULT:
       return 'fault started'
     case kind.SYN:
-      return wordAt(trace, row, 'fate') === 'lost' ? 'SYN lost' : undefined
+      return wordAt(trace, event, 'fate') === 'lost' ? 'SYN lost' : undefined
     case kind.KERNEL_TIMEOUT:
       return 'kernel timeout'
     case kind.REFUSED:
@@ -43,31 +51,31 @@ export function notableOf(trace: Trace, row: number): string | undefined {
     case kind.UNREACHABLE:
       return 'unreachable error'
     case kind.CLOSE:
-      return timeoutOf(trace, row)
+      return timeoutOf(trace, event)
     case kind.EXPIRED:
       return termsOf(trace).requestTimeout
     case kind.UNBLOCKED:
-      if (hasRule(trace, row, RECORD_TIMED_OUT)) return 'record failed'
-      return wordAt(trace, row, 'outcome') === 'TimeoutException' ? 'TimeoutException' : undefined
+      if (hasRule(trace, event, RECORD_TIMED_OUT)) return 'record failed'
+      return wordAt(trace, event, 'outcome') === 'TimeoutException' ? 'TimeoutException' : undefined
     case producerKind.CALLBACK:
-      return wordAt(trace, row, 'outcome') === 'ok' ? 'record succeeded' : 'record failed'
+      return wordAt(trace, event, 'outcome') === 'ok' ? 'record succeeded' : 'record failed'
     case producerKind.THREW:
       return 'record failed'
     case producerKind.BATCH:
-      return wordAt(trace, row, 'to') === 'RETRYING' ? 'attempt failed' : undefined
+      return wordAt(trace, event, 'to') === 'RETRYING' ? 'attempt failed' : undefined
     case producerKind.APPENDED:
-      return fieldOf(trace, row, 'times') > 1 ? 'duplicate batch written' : undefined
+      return fieldOf(trace, event, 'times') > 1 ? 'duplicate batch written' : undefined
     case producerKind.KNOWN_AGAIN:
       return 'duplicate batch detected'
     case kind.STATE:
-      return isReadyState(wordAt(trace, row, 'to')) ? 'connection ready' : undefined
+      return isReadyState(wordAt(trace, event, 'to')) ? 'connection ready' : undefined
     default:
       return undefined
   }
 }
 
-function timeoutOf(trace: Trace, row: number): string | undefined {
-  const why = ruleOf(trace, row)
+function timeoutOf(trace: Trace, event: EventIndex): string | undefined {
+  const why = ruleOf(trace, event)
   if (why === rules[SETUP_TIMED_OUT] || why === rules[SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
   return isRequestTimeout(why) ? termsOf(trace).requestTimeout : undefined
 }

@@ -1,15 +1,22 @@
 // The names of brokers in event descriptions.
 
 import { memoize } from '../../../../base/core/memoize.ts'
-import { rowsOfKind, type Subject, subjectAt, subjectOf, type Trace } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  type Subject,
+  subjectAt,
+  subjectOf,
+  type Trace,
+} from '../../../../base/core/trace/trace.ts'
 import { CONNECT } from '../../../../simulation/client/trace/events.ts'
 
 /**
- * The name of the broker that a row is about. A bootstrap server gets a second id once metadata lists it:
+ * The name of the broker that an event is about. A bootstrap server gets a second id once metadata lists it:
  * `broker 1 (node 1)`.
  */
-export function peerOf(trace: Trace, row: number): string {
-  const subject = subjectAt(trace, row)
+export function peerOf(trace: Trace, event: EventIndex): string {
+  const subject = subjectAt(trace, event)
   return subject.node === undefined ? subject.name : peerName(trace, subject)
 }
 
@@ -26,7 +33,7 @@ function peerName(trace: Trace, { name, node, host }: Subject): string {
 
 /** The hosts that the client connects to under both their bootstrap id and their broker id. */
 const hostsUsedTwice = memoize((trace: Trace): ReadonlySet<number | undefined> => {
-  const tried = new Set(rowsOfKind(trace, CONNECT).map((row) => subjectOf(trace, row)))
+  const tried = new Set(eventsOfKind(trace, CONNECT).map((event) => subjectOf(trace, event)))
   const once = new Set<number | undefined>()
   const twice = new Set<number | undefined>()
   for (const subject of tried) {

@@ -1,4 +1,4 @@
-import { kindOf, type Trace } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { POLL } from '../../../../simulation/client/trace/events.ts'
 
 /**
@@ -7,8 +7,8 @@ import { POLL } from '../../../../simulation/client/trace/events.ts'
  */
 export const MIN_DETECTION_DELAY_MS = 1
 
-/** The last POLL row before `row`, or -1. The loop handled the event when the select of that poll returned. */
-export function previousPoll(trace: Trace, row: number): number {
-  for (let r = row - 1; r >= 0; r--) if (kindOf(trace, r) === POLL) return r
+/** The last POLL event before `event`, or -1. The loop handled the event when the select of that poll returned. */
+export function previousPoll(trace: Trace, event: EventIndex): number {
+  for (let r = event - 1; r >= 0; r--) if (kindOf(trace, r) === POLL) return r
   return -1
 }

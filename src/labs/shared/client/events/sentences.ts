@@ -6,6 +6,7 @@ import { formatMillis, formatSecondsOrMillis } from '../../../../base/core/text/
 import { capitalize, formatCount, formatList } from '../../../../base/core/text/grammar.ts'
 import {
   armedByOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -13,7 +14,7 @@ import {
   restFieldsOf,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
@@ -31,18 +32,18 @@ import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
 import { ruleTextIn } from './ruleTextIn.ts'
 
-export type RowDescriber = (trace: Trace, row: number) => string
+export type EventDescriber = (trace: Trace, event: EventIndex) => string
 
 /** Describes an event, without its time. */
-export const describeClientEvent = (trace: Trace, row: number): string =>
-  describers.get(kindOf(trace, row))?.(trace, row) ?? ''
+export const describeClientEvent = (trace: Trace, event: EventIndex): string =>
+  describers.get(kindOf(trace, event))?.(trace, event) ?? ''
 
 /** The text that a table has for the rule of an event. */
 export const textByRule = (
   table: readonly (readonly [rule: number, text: string])[],
   trace: Trace,
-  row: number,
-): string | undefined => table.find(([number]) => hasRule(trace, row, number))?.[1]
+  event: EventIndex,
+): string | undefined => table.find(([number]) => hasRule(trace, event, number))?.[1]
 
 const callTexts: { readonly [what in Word]?: (node: string) => string } = {
   ready: (node) => `The caller checks whether ${node} is ready.`,
@@ -51,23 +52,23 @@ const callTexts: { readonly [what in Word]?: (node: string) => string } = {
   update: () => 'The caller requests a metadata update.',
 }
 
-function describeCall(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 'what')
-  return callTexts[what]?.(nodeName(trace, fieldOf(trace, row, 'node'))) ?? `The caller calls ${what}.`
+function describeCall(trace: Trace, event: EventIndex): string {
+  const what = wordAt(trace, event, 'what')
+  return callTexts[what]?.(nodeName(trace, fieldOf(trace, event, 'node'))) ?? `The caller calls ${what}.`
 }
 
-function describeBlocked(trace: Trace, row: number): string {
-  const limit = formatSecondsOrMillis(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
-  const waits = `waits for metadata for up to ${limit} (${keyFor(trace, ruleOf(trace, row).setting ?? '')}).`
-  return `${waiterOf(trace, row)} ${waits}`
+function describeBlocked(trace: Trace, event: EventIndex): string {
+  const limit = formatSecondsOrMillis(fieldOf(trace, event, 'deadline') - timeOf(trace, event))
+  const waits = `waits for metadata for up to ${limit} (${keyFor(trace, ruleOf(trace, event).setting ?? '')}).`
+  return `${waiterOf(trace, event)} ${waits}`
 }
 
-function describeUnblocked(trace: Trace, row: number): string {
-  const waited = formatSecondsOrMillis(fieldOf(trace, row, 'waited'))
-  const what = wordAt(trace, row, 'what')
-  if (hasRule(trace, row, RECORD_TIMED_OUT)) return `The record fails with _MSG_TIMED_OUT after ${waited}.`
+function describeUnblocked(trace: Trace, event: EventIndex): string {
+  const waited = formatSecondsOrMillis(fieldOf(trace, event, 'waited'))
+  const what = wordAt(trace, event, 'what')
+  if (hasRule(trace, event, RECORD_TIMED_OUT)) return `The record fails with _MSG_TIMED_OUT after ${waited}.`
   if (usesLibrdkafka(trace, 'producer')) return `The metadata for the record arrives after ${waited}.`
-  if (wordAt(trace, row, 'outcome') === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
+  if (wordAt(trace, event, 'outcome') === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
   return `${what} times out after ${waited}. Its future and callback get a TimeoutException.`
 }
 
@@ -102,23 +103,27 @@ const waitTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.WAIT_PRODUCER_ID, 'The producer waits for a producer ID (retry.backoff.ms)'],
 ]
 
-/** librdkafka has no poll loop. A POLL row is a time in which all its threads wait. */
-function describeThreadWait(trace: Trace, row: number): string {
-  const length = fieldOf(trace, row, 'timeout')
+/** librdkafka has no poll loop. A POLL event is a time in which all its threads wait. */
+function describeThreadWait(trace: Trace, event: EventIndex): string {
+  const length = fieldOf(trace, event, 'timeout')
   if (length === 0) return 'The client continues at once.'
   const most = Number.isFinite(length) ? `up to ${formatSecondsOrMillis(length)}` : 'for its next event'
-  return `The client waits ${most}. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.trim()
+  return `The client waits ${most}. ${ruleTextIn(trace, ruleOf(trace, event)).description}`.trim()
 }
 
 /** `why`: what the poll waits for, as a sentence without its period. */
-export function describePoll(trace: Trace, row: number, why: string = textByRule(waitTexts, trace, row) ?? ''): string {
-  if (usesLibrdkafka(trace, 'producer')) return describeThreadWait(trace, row)
-  if (hasRule(trace, row, rule.WAIT_SPIN))
+export function describePoll(
+  trace: Trace,
+  event: EventIndex,
+  why: string = textByRule(waitTexts, trace, event) ?? '',
+): string {
+  if (usesLibrdkafka(trace, 'producer')) return describeThreadWait(trace, event)
+  if (hasRule(trace, event, rule.WAIT_SPIN))
     return 'The poll timeout is 0 ms, so the client polls in a busy loop. The simulation runs the next poll 1 ms later.'
-  if (hasRule(trace, row, rule.WAIT_NOTHING)) return 'The network poll returns immediately because work is pending.'
-  const length = fieldOf(trace, row, 'timeout')
+  if (hasRule(trace, event, rule.WAIT_NOTHING)) return 'The network poll returns immediately because work is pending.'
+  const length = fieldOf(trace, event, 'timeout')
   const most =
-    Number.isFinite(length) && !hasRule(trace, row, rule.WAIT_RESPONSE)
+    Number.isFinite(length) && !hasRule(trace, event, rule.WAIT_RESPONSE)
       ? `up to ${formatSecondsOrMillis(length)}`
       : 'without a timeout'
   return `The network poll waits ${most}.${why && ` ${capitalize(why)}.`}`
@@ -130,53 +135,53 @@ const updateReasonTexts: readonly (readonly [rule: number, description: string])
   [rule.REBOOTSTRAP_REQUIRED, 'The broker tells the client to return to its bootstrap servers.'],
 ]
 
-function describeMetadata(trace: Trace, row: number): string {
-  const nodes = formatList(restFieldsOf(trace, row).map((node) => nodeName(trace, node)))
-  switch (wordAt(trace, row, 'what')) {
+function describeMetadata(trace: Trace, event: EventIndex): string {
+  const nodes = formatList(restFieldsOf(trace, event).map((node) => nodeName(trace, node)))
+  switch (wordAt(trace, event, 'what')) {
     case 'updated':
-      if (hasRule(trace, row, rule.TOPIC_UNKNOWN))
+      if (hasRule(trace, event, rule.TOPIC_UNKNOWN))
         return 'The client receives metadata with UNKNOWN_TOPIC_OR_PARTITION for its topic.'
-      return `The client receives metadata that lists ${formatList(brokersOf(trace, row)) || 'no brokers'}.`
+      return `The client receives metadata that lists ${formatList(brokersOf(trace, event)) || 'no brokers'}.`
     case 'failed':
-      return `The metadata update fails. The next update waits ${metadataBackoffText(trace, row)} (retry.backoff.ms).`
+      return `The metadata update fails. The next update waits ${metadataBackoffText(trace, event)} (retry.backoff.ms).`
     case 'fatal':
       return 'The client keeps the authentication error, and passes it to the code that waits for metadata.'
     case 'rebootstrap':
       return `The client returns to its bootstrap servers (${nodes}).`
     default:
       if (usesLibrdkafka(trace, 'producer'))
-        return `The client needs a metadata update. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.trim()
-      return textByRule(updateReasonTexts, trace, row) ?? 'The client needs a metadata update.'
+        return `The client needs a metadata update. ${ruleTextIn(trace, ruleOf(trace, event)).description}`.trim()
+      return textByRule(updateReasonTexts, trace, event) ?? 'The client needs a metadata update.'
   }
 }
 
 /**
- * The backoff after a failed metadata update. Since 3.7 each check draws new jitter, so the row only has the value
+ * The backoff after a failed metadata update. Since 3.7 each check draws new jitter, so the event only has the value
  * before jitter.
  */
 export function metadataBackoffText(trace: Trace, failed: number): string {
-  const nominal = fieldOf(trace, failed, 'retryAt') - timeOfRow(trace, failed)
-  for (let row = failed + 1; row < trace.rows && kindOf(trace, row) !== kind.POLL; row++) {
-    const isDrawn = kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 'name') === 'metadata'
-    if (isDrawn && fieldOf(trace, row, 'value') !== nominal) return `about ${formatMillis(nominal)}`
+  const nominal = fieldOf(trace, failed, 'retryAt') - timeOf(trace, failed)
+  for (let event = failed + 1; event < trace.eventCount && kindOf(trace, event) !== kind.POLL; event++) {
+    const isDrawn = kindOf(trace, event) === kind.DRAW && wordAt(trace, event, 'name') === 'metadata'
+    if (isDrawn && fieldOf(trace, event, 'value') !== nominal) return `about ${formatMillis(nominal)}`
   }
   return formatMillis(nominal)
 }
 
 /** The names of the brokers in a metadata response, ordered by id. */
-const brokersOf = (trace: Trace, row: number): string[] =>
-  restFieldsOf(trace, row)
+const brokersOf = (trace: Trace, event: EventIndex): string[] =>
+  restFieldsOf(trace, event)
     .sort((a, b) => a - b)
     .map((node) => trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`)
 
-/** What the node of a CHOSEN row is for. */
-export const purposeOfChoice = (trace: Trace, row: number): string =>
-  hasRule(trace, row, CHOSEN_UNTRIED) || hasRule(trace, row, CHOSEN_AT_RANDOM)
+/** What the node of a CHOSEN event is for. */
+export const purposeOfChoice = (trace: Trace, event: EventIndex): string =>
+  hasRule(trace, event, CHOSEN_UNTRIED) || hasRule(trace, event, CHOSEN_AT_RANDOM)
     ? 'a connection attempt'
     : 'a metadata request'
 
-const describeNodeChoice: RowDescriber = (trace, row) =>
-  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for ${purposeOfChoice(trace, row)}${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
+const describeNodeChoice: EventDescriber = (trace, event) =>
+  `The client chooses ${nodeName(trace, fieldOf(trace, event, 'node'))} for ${purposeOfChoice(trace, event)}${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
 
 const drawTexts: { readonly [what in Word]?: string } = {
   reconnect: 'reconnect backoff',
@@ -184,148 +189,151 @@ const drawTexts: { readonly [what in Word]?: string } = {
   metadata: 'metadata retry backoff',
 }
 
-function describeDraw(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 'name')
-  const node = fieldOf(trace, row, 'node')
+function describeDraw(trace: Trace, event: EventIndex): string {
+  const what = wordAt(trace, event, 'name')
+  const node = fieldOf(trace, event, 'node')
   if (what === 'shuffle') {
-    const first = fieldOf(trace, row, 'value')
+    const first = fieldOf(trace, event, 'value')
     return `The shuffled list of brokers ${first === kind.NONE ? 'is empty' : `starts with ${nodeName(trace, first)}`}.`
   }
-  const [base, value] = [fieldOf(trace, row, 'argument'), fieldOf(trace, row, 'value')]
+  const [base, value] = [fieldOf(trace, event, 'argument'), fieldOf(trace, event, 'value')]
   const whose = node === kind.NONE ? '' : ` for ${nodeName(trace, node)}`
   const name = what === 'retry' ? `retry backoff of a ${isProducerTrace(trace) ? 'batch' : 'call'}` : drawTexts[what]
   return `The ${name ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
 }
 
-const describeThrow: RowDescriber = (trace, row) =>
-  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${ruleTextIn(trace, ruleOf(trace, row)).description}`
+const describeThrow: EventDescriber = (trace, event) =>
+  `poll() throws ${wordAt(trace, event, 'class')}, and the client stops working. ${ruleTextIn(trace, ruleOf(trace, event)).description}`
 
-function describeStateChange(trace: Trace, row: number): string {
-  const to = wordAt(trace, row, 'to')
-  const until = fieldOf(trace, row, 'until')
-  const failures = fieldOf(trace, row, 'count')
-  const change = `The connection to ${peerOf(trace, row)} changes from ${stateNameFor(trace, wordAt(trace, row, 'from'))} to ${stateNameFor(trace, to)}`
+function describeStateChange(trace: Trace, event: EventIndex): string {
+  const to = wordAt(trace, event, 'to')
+  const until = fieldOf(trace, event, 'until')
+  const failures = fieldOf(trace, event, 'count')
+  const change = `The connection to ${peerOf(trace, event)} changes from ${stateNameFor(trace, wordAt(trace, event, 'from'))} to ${stateNameFor(trace, to)}`
   if (to === 'DISCONNECTED' || to === 'AUTHENTICATION_FAILED') {
-    return `${change}. ${reconnectText(trace, row, until)}.`
+    return `${change}. ${reconnectText(trace, event, until)}.`
   }
   if (to === 'CONNECTING' && failures > 0)
     return `${change} after ${formatCount(failures, 'failed attempt')}${failures > 1 ? ' in a row' : ''}.`
   return `${change}.`
 }
 
-function reconnectText(trace: Trace, row: number, until: number): string {
-  if (!hasRule(trace, row, rule.BACKOFF_FROM_START)) return `The reconnect backoff ends at ${formatMillis(until)}`
-  const ends = until > timeOfRow(trace, row) ? 'ends' : 'already ended'
+function reconnectText(trace: Trace, event: EventIndex, until: number): string {
+  if (!hasRule(trace, event, rule.BACKOFF_FROM_START)) return `The reconnect backoff ends at ${formatMillis(until)}`
+  const ends = until > timeOf(trace, event) ? 'ends' : 'already ended'
   return `The reconnect backoff counts from the start of the attempt, so it ${ends} at ${formatMillis(until)}`
 }
 
-function describeConnect(trace: Trace, row: number): string {
-  const at = timeOfRow(trace, row)
-  const timeout = fieldOf(trace, row, 'setupTimeout')
-  const kernel = fieldOf(trace, row, 'kernelGivesUpAt') - at
-  const address = fieldOf(trace, row, 'address')
-  const peer = `${peerOf(trace, row)}${address > 0 ? `, address ${address + 1}` : ''}`
+function describeConnect(trace: Trace, event: EventIndex): string {
+  const at = timeOf(trace, event)
+  const timeout = fieldOf(trace, event, 'setupTimeout')
+  const kernel = fieldOf(trace, event, 'kernelGivesUpAt') - at
+  const address = fieldOf(trace, event, 'address')
+  const peer = `${peerOf(trace, event)}${address > 0 ? `, address ${address + 1}` : ''}`
   const limit = (ms: number, name: string): string =>
     Number.isFinite(ms) ? `a ${name} of ${formatSecondsOrMillis(ms)}` : `no ${name}`
-  const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
+  const target = hasRule(trace, event, rule.OLD_ADDRESS_CACHED)
     ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
     : peer
   return `The client opens a connection to ${target}. The attempt has ${limit(timeout, 'setup timeout')}, and it has ${limit(kernel, 'kernel timeout')}.`
 }
 
-function describeSyn(trace: Trace, row: number): string {
-  const nth = fieldOf(trace, row, 'nth')
-  const fate = wordAt(trace, row, 'fate')
-  const nextAt = fieldOf(trace, row, 'nextAt')
+function describeSyn(trace: Trace, event: EventIndex): string {
+  const nth = fieldOf(trace, event, 'nth')
+  const fate = wordAt(trace, event, 'fate')
+  const nextAt = fieldOf(trace, event, 'nextAt')
   const what = nth === 0 ? 'The first SYN' : `SYN ${nth + 1}`
   const next = Number.isFinite(nextAt)
     ? `The kernel’s next SYN is due at ${formatMillis(nextAt)}`
     : 'The kernel will not send another SYN'
   if (fate === 'ignored')
-    return `${what} to ${peerOf(trace, row)} is ignored because the listen backlog is full. ${next}.`
-  if (fate !== 'lost') return `${what} reaches ${peerOf(trace, row)} and is ${fate === 'answered' ? 'accepted' : fate}.`
-  return `${what} to ${peerOf(trace, row)} is lost. ${next}.`
+    return `${what} to ${peerOf(trace, event)} is ignored because the listen backlog is full. ${next}.`
+  if (fate !== 'lost')
+    return `${what} reaches ${peerOf(trace, event)} and is ${fate === 'answered' ? 'accepted' : fate}.`
+  return `${what} to ${peerOf(trace, event)} is lost. ${next}.`
 }
 
-const describeConnected: RowDescriber = (trace, row) => `The TCP connection to ${peerOf(trace, row)} is established.`
-const describeStall: RowDescriber = (trace, row) =>
-  `The TLS or SASL handshake with ${peerOf(trace, row)} stalls. This connection never becomes ready.`
-const describeChannelReady: RowDescriber = (trace, row) => `The handshake with ${peerOf(trace, row)} completes.`
-const describeKernelTimeout: RowDescriber = (trace, row) =>
-  `The kernel gives up connecting to ${peerOf(trace, row)} (ETIMEDOUT).`
-const describeRefused: RowDescriber = (trace, row) =>
-  hasRule(trace, row, rule.ADVERTISED_REFUSED)
-    ? `The advertised address of ${peerOf(trace, row)} refuses the connection (RST).`
-    : `${capitalize(peerOf(trace, row))} refuses the connection (RST).`
-const describeUnreachable: RowDescriber = (trace, row) =>
-  hasRule(trace, row, rule.ARP_FAILED)
-    ? `The ARP requests for ${peerOf(trace, row)} get no response (${wordAt(trace, row, 'error')}).`
-    : `An ICMP error reports that ${peerOf(trace, row)} is unreachable (${wordAt(trace, row, 'error')}).`
+const describeConnected: EventDescriber = (trace, event) =>
+  `The TCP connection to ${peerOf(trace, event)} is established.`
+const describeStall: EventDescriber = (trace, event) =>
+  `The TLS or SASL handshake with ${peerOf(trace, event)} stalls. This connection never becomes ready.`
+const describeChannelReady: EventDescriber = (trace, event) => `The handshake with ${peerOf(trace, event)} completes.`
+const describeKernelTimeout: EventDescriber = (trace, event) =>
+  `The kernel gives up connecting to ${peerOf(trace, event)} (ETIMEDOUT).`
+const describeRefused: EventDescriber = (trace, event) =>
+  hasRule(trace, event, rule.ADVERTISED_REFUSED)
+    ? `The advertised address of ${peerOf(trace, event)} refuses the connection (RST).`
+    : `${capitalize(peerOf(trace, event))} refuses the connection (RST).`
+const describeUnreachable: EventDescriber = (trace, event) =>
+  hasRule(trace, event, rule.ARP_FAILED)
+    ? `The ARP requests for ${peerOf(trace, event)} get no response (${wordAt(trace, event, 'error')}).`
+    : `An ICMP error reports that ${peerOf(trace, event)} is unreachable (${wordAt(trace, event, 'error')}).`
 
-function describeDropped(trace: Trace, row: number): string {
-  const error = wordAt(trace, row, 'error')
-  const kernel = `The kernel gives up on the connection to ${peerOf(trace, row)} (${error}).`
+function describeDropped(trace: Trace, event: EventIndex): string {
+  const error = wordAt(trace, event, 'error')
+  const kernel = `The kernel gives up on the connection to ${peerOf(trace, event)} (${error}).`
   const unreachable = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
-  if (hasRule(trace, row, rule.BROKER_CLOSED_IDLE))
-    return `${capitalize(peerOf(trace, row))} closes the idle connection. The client connects again when it needs to.`
-  if (hasRule(trace, row, rule.BROKER_CLOSED_ON_ERROR))
-    return `${capitalize(peerOf(trace, row))} closes the connection, because it has rejected a record with acks=0.`
-  if (hasRule(trace, row, rule.TLS_MISMATCH))
-    return `${capitalize(peerOf(trace, row))} closes the connection, because only one end of the connection uses TLS.`
-  if (hasRule(trace, row, rule.DATA_GAVE_UP))
+  if (hasRule(trace, event, rule.BROKER_CLOSED_IDLE))
+    return `${capitalize(peerOf(trace, event))} closes the idle connection. The client connects again when it needs to.`
+  if (hasRule(trace, event, rule.BROKER_CLOSED_ON_ERROR))
+    return `${capitalize(peerOf(trace, event))} closes the connection, because it has rejected a record with acks=0.`
+  if (hasRule(trace, event, rule.TLS_MISMATCH))
+    return `${capitalize(peerOf(trace, event))} closes the connection, because only one end of the connection uses TLS.`
+  if (hasRule(trace, event, rule.DATA_GAVE_UP))
     return `${kernel} It sent the data again, but never got an acknowledgment.${unreachable}`
-  if (hasRule(trace, row, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
-  return `${capitalize(peerOf(trace, row))} resets the connection (RST).`
+  if (hasRule(trace, event, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
+  return `${capitalize(peerOf(trace, event))} resets the connection (RST).`
 }
-const describeAuthFailure: RowDescriber = (trace, row) => `${capitalize(peerOf(trace, row))} rejects the handshake.`
+const describeAuthFailure: EventDescriber = (trace, event) =>
+  `${capitalize(peerOf(trace, event))} rejects the handshake.`
 
-function describeClose(trace: Trace, row: number): string {
-  const what = `The client disconnects from ${peerOf(trace, row)}`
-  const armedBy = armedByOf(trace, row)
+function describeClose(trace: Trace, event: EventIndex): string {
+  const what = `The client disconnects from ${peerOf(trace, event)}`
+  const armedBy = armedByOf(trace, event)
   if (hasKind(trace, armedBy, kind.CONNECT)) {
-    return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 'setupTimeout'))} has expired, so the client disconnects from ${peerOf(trace, row)}.`
+    return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 'setupTimeout'))} has expired, so the client disconnects from ${peerOf(trace, event)}.`
   }
-  if (hasRule(trace, row, producerRule.PRODUCE_EXPIRED))
-    return `The oldest record of ${requestName(trace, armedBy)} has expired, so the client disconnects from ${peerOf(trace, row)}.`
+  if (hasRule(trace, event, producerRule.PRODUCE_EXPIRED))
+    return `The oldest record of ${requestName(trace, armedBy)} has expired, so the client disconnects from ${peerOf(trace, event)}.`
   if (hasKind(trace, armedBy, kind.SEND)) {
-    const limit = fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)
-    return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, row)}.`
+    const limit = fieldOf(trace, armedBy, 'expiresAt') - timeOf(trace, armedBy)
+    return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, event)}.`
   }
-  if (hasRule(trace, row, rule.REBOOTSTRAP_TRIGGERED))
+  if (hasRule(trace, event, rule.REBOOTSTRAP_TRIGGERED))
     return `${what} to start again from its bootstrap servers. It did not get metadata within metadata.recovery.rebootstrap.trigger.ms.`
-  if (hasRule(trace, row, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
-  if (hasRule(trace, row, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
-  return `${what}. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.replace(/\. $/, '.')
+  if (hasRule(trace, event, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
+  if (hasRule(trace, event, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
+  return `${what}. ${ruleTextIn(trace, ruleOf(trace, event)).description}`.replace(/\. $/, '.')
 }
 
-/** Names a request by API and correlation id, the first two fields of its rows: `METADATA request 4`. */
-const requestName = (trace: Trace, row: number): string => {
-  const api = wordAt(trace, row, 'api')
-  return `${api === 'USER' ? 'the caller’s' : api} request ${fieldOf(trace, row, 'correlation')}`
+/** Names a request by API and correlation id, the first two fields of its events: `METADATA request 4`. */
+const requestName = (trace: Trace, event: EventIndex): string => {
+  const api = wordAt(trace, event, 'api')
+  return `${api === 'USER' ? 'the caller’s' : api} request ${fieldOf(trace, event, 'correlation')}`
 }
 
 /** librdkafka can have hundreds in one request. A longer list is only counted. */
 const MAX_LISTED_BATCHES = 12
 
 /** The batches in a PRODUCE request: ` with batch 4`. Empty for other requests. */
-function requestBatchesText(trace: Trace, row: number): string {
-  const batches = restFieldsOf(trace, row)
+function requestBatchesText(trace: Trace, event: EventIndex): string {
+  const batches = restFieldsOf(trace, event)
   if (batches.length === 0) return ''
   if (batches.length > MAX_LISTED_BATCHES) return ` with ${formatCount(batches.length, 'batch', 'batches')}`
   return batches.length === 1 ? ` with batch ${batches[0]}` : ` with batches ${formatList(batches.map(String))}`
 }
 
-const describeSend: RowDescriber = (trace, row) =>
-  `The client sends ${requestName(trace, row)}${requestBatchesText(trace, row)} to ${peerOf(trace, row)}.`
+const describeSend: EventDescriber = (trace, event) =>
+  `The client sends ${requestName(trace, event)}${requestBatchesText(trace, event)} to ${peerOf(trace, event)}.`
 
-const describeQueuedRequest: RowDescriber = (trace, row) =>
-  `${capitalize(requestName(trace, row))} reaches ${peerOf(trace, row)} and waits for ${formatCount(fieldOf(trace, row, 'ahead'), 'earlier request')} on the connection.`
+const describeQueuedRequest: EventDescriber = (trace, event) =>
+  `${capitalize(requestName(trace, event))} reaches ${peerOf(trace, event)} and waits for ${formatCount(fieldOf(trace, event, 'ahead'), 'earlier request')} on the connection.`
 
-function describeRequestArrival(trace: Trace, row: number): string {
-  const wasQueued = kindOf(trace, armedByOf(trace, row)) === kind.QUEUED
-  const what = `${capitalize(peerOf(trace, row))} ${wasQueued ? 'reads' : 'receives'} ${requestName(trace, row)}`
-  const backAt = fieldOf(trace, row, 'arrivesAt')
-  switch (wordAt(trace, row, 'fate')) {
+function describeRequestArrival(trace: Trace, event: EventIndex): string {
+  const wasQueued = kindOf(trace, armedByOf(trace, event)) === kind.QUEUED
+  const what = `${capitalize(peerOf(trace, event))} ${wasQueued ? 'reads' : 'receives'} ${requestName(trace, event)}`
+  const backAt = fieldOf(trace, event, 'arrivesAt')
+  switch (wordAt(trace, event, 'fate')) {
     case 'swallowed':
       return `${what} and never responds.`
     case 'waits':
@@ -337,36 +345,36 @@ function describeRequestArrival(trace: Trace, row: number): string {
   }
 }
 
-const describeLoss: RowDescriber = (trace, row) =>
-  wordAt(trace, row, 'what') === 'request'
-    ? `${capitalize(requestName(trace, row))} to ${peerOf(trace, row)} is lost.`
-    : `The response from ${peerOf(trace, row)} to ${requestName(trace, row)} is lost.`
+const describeLoss: EventDescriber = (trace, event) =>
+  wordAt(trace, event, 'what') === 'request'
+    ? `${capitalize(requestName(trace, event))} to ${peerOf(trace, event)} is lost.`
+    : `The response from ${peerOf(trace, event)} to ${requestName(trace, event)} is lost.`
 
-function describeRetransmit(trace: Trace, row: number): string {
-  const peer = peerOf(trace, row)
-  const request = requestName(trace, row)
+function describeRetransmit(trace: Trace, event: EventIndex): string {
+  const peer = peerOf(trace, event)
+  const request = requestName(trace, event)
   const what =
-    wordAt(trace, row, 'half') === 'request' ? `${request} to ${peer}` : `the response from ${peer} to ${request}`
-  const again = `TCP retransmission ${fieldOf(trace, row, 'nth')} of ${what}`
-  if (wordAt(trace, row, 'fate') !== 'lost') return `${again} gets through.`
-  return `${again} is lost. The retransmission timer expires again at ${formatMillis(fieldOf(trace, row, 'nextAt'))}.`
+    wordAt(trace, event, 'half') === 'request' ? `${request} to ${peer}` : `the response from ${peer} to ${request}`
+  const again = `TCP retransmission ${fieldOf(trace, event, 'nth')} of ${what}`
+  if (wordAt(trace, event, 'fate') !== 'lost') return `${again} gets through.`
+  return `${again} is lost. The retransmission timer expires again at ${formatMillis(fieldOf(trace, event, 'nextAt'))}.`
 }
 
-function describeReceive(trace: Trace, row: number): string {
-  const what = `The response from ${peerOf(trace, row)} to ${requestName(trace, row)} arrives`
-  return hasExpired(trace, row) ? `${what} after the timeout. The client discards it.` : `${what}.`
+function describeReceive(trace: Trace, event: EventIndex): string {
+  const what = `The response from ${peerOf(trace, event)} to ${requestName(trace, event)} arrives`
+  return hasExpired(trace, event) ? `${what} after the timeout. The client discards it.` : `${what}.`
 }
 
 /** Whether the request had timed out before its response arrived. */
 function hasExpired(trace: Trace, received: number): boolean {
   const sent = armedByOf(trace, received)
-  for (let row = received - 1; row > sent; row--)
-    if (kindOf(trace, row) === kind.EXPIRED && armedByOf(trace, row) === sent) return true
+  for (let event = received - 1; event > sent; event--)
+    if (kindOf(trace, event) === kind.EXPIRED && armedByOf(trace, event) === sent) return true
   return false
 }
 
-const describeExpiry: RowDescriber = (trace, row) =>
-  `${capitalize(requestName(trace, row))} to ${peerOf(trace, row)} times out (request.timeout.ms). The connection stays open.`
+const describeExpiry: EventDescriber = (trace, event) =>
+  `${capitalize(requestName(trace, event))} to ${peerOf(trace, event)} times out (request.timeout.ms). The connection stays open.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
@@ -374,15 +382,15 @@ const outcomeTexts: { readonly [outcome in Word]?: string } = {
   timedOut: 'is canceled because the client closed the connection after a timeout',
 }
 
-function describeCompletion(trace: Trace, row: number): string {
-  const outcome = wordAt(trace, row, 'outcome')
-  if (hasRule(trace, row, rule.REQUEST_EXPIRED))
-    return `The caller’s request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)} times out. The connection stays open.`
+function describeCompletion(trace: Trace, event: EventIndex): string {
+  const outcome = wordAt(trace, event, 'outcome')
+  if (hasRule(trace, event, rule.REQUEST_EXPIRED))
+    return `The caller’s request ${fieldOf(trace, event, 'request')} to ${peerOf(trace, event)} times out. The connection stays open.`
   const whose = requestsProducerId(trace) ? 'INIT_PRODUCER_ID' : 'The caller’s'
-  return `${whose} request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
+  return `${whose} request ${fieldOf(trace, event, 'request')} to ${peerOf(trace, event)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
 }
 
-const describers = new Map<number, RowDescriber>([
+const describers = new Map<number, EventDescriber>([
   [kind.RUN, () => 'The run starts.'],
   [kind.FAULT, describeFaultStart],
   [kind.HEALED, describeFaultEnd],

@@ -4,13 +4,14 @@ import type { LabEvents } from '../../../../analysis/results/labModel.ts'
 import { formatSecondsOrMillis } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../../base/core/trace/trace.ts'
 import * as callKind from '../../../../simulation/client/trace/callEvents.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -21,20 +22,20 @@ type LineWriter = (at: number, who: string, text: string) => void
 
 export function transcript(sentence: LabEvents['sentence'], trace: Trace, line: LineWriter): void {
   const polls = new PollSeries(sentence, (at, text) => line(at, 'client', text))
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
-    if (what === kind.POLL) polls.add(trace, row)
+  for (let event = 0; event < trace.eventCount; event++) {
+    const what = kindOf(trace, event)
+    if (what === kind.DRAW || isImmediatePoll(trace, event)) continue
+    if (what === kind.POLL) polls.add(trace, event)
     else {
-      if (!externalKinds.has(what)) polls.end(timeOfRow(trace, row))
-      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
+      if (!externalKinds.has(what)) polls.end(timeOf(trace, event))
+      line(timeOf(trace, event), subjectAt(trace, event).name, sentence(trace, event))
     }
   }
   polls.end(trace.until)
 }
 
-const isImmediatePoll = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.POLL && hasRule(trace, row, WAIT_NOTHING)
+const isImmediatePoll = (trace: Trace, event: EventIndex): boolean =>
+  kindOf(trace, event) === kind.POLL && hasRule(trace, event, WAIT_NOTHING)
 
 /**
  * Consecutive polls with the same rule and timeout. Prints the first poll when it starts and the count when the series
@@ -51,19 +52,19 @@ class PollSeries {
     private readonly line: (at: number, text: string) => void,
   ) {}
 
-  add(trace: Trace, row: number): void {
-    const term = ruleOf(trace, row)
-    const length = fieldOf(trace, row, 'timeout')
+  add(trace: Trace, event: EventIndex): void {
+    const term = ruleOf(trace, event)
+    const length = fieldOf(trace, event, 'timeout')
     if (this.times > 0 && term === this.term && length === this.length) {
       this.times++
       return
     }
-    this.end(timeOfRow(trace, row))
+    this.end(timeOf(trace, event))
     this.times = 1
-    this.from = timeOfRow(trace, row)
+    this.from = timeOf(trace, event)
     this.term = term
     this.length = length
-    this.line(this.from, this.sentence(trace, row))
+    this.line(this.from, this.sentence(trace, event))
   }
 
   /** Ends the series, and prints its count if it had more than one poll. */

@@ -3,7 +3,7 @@
 import { formatMillis } from '../../../../base/core/text/duration.ts'
 import type { RichText } from '../../../../base/core/text/richText.ts'
 import { NO_RULE, type Rule, ruleByNumber } from '../../../../base/core/trace/rules.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { CONNECT, SEND, STATE } from '../../../../simulation/client/trace/events.ts'
@@ -14,17 +14,17 @@ import { ruleTextIn } from './ruleTextIn.ts'
 import { setupTimeoutRule } from './sysctlValue.ts'
 
 /**
- * What would end the wait that `row` started. Undefined unless that wait is still in progress at the end of the run.
+ * What would end the wait that `event` started. Undefined unless that wait is still in progress at the end of the run.
  */
 export function explainUnfinishedAttempt(
   trace: Trace,
-  row: number,
+  event: EventIndex,
   scenario: Scenario,
   variant: number,
 ): { readonly rule: Rule; readonly description: RichText } | undefined {
-  if (!beginsWait(trace, row) || lastRow(trace, subjectOf(trace, row), STATE) !== row) return undefined
-  const connect = lastRow(trace, subjectOf(trace, row), CONNECT)
-  const attempt = connectionAttemptsIn(trace, trace.rows).find((each) => each.row === connect)
+  if (!beginsWait(trace, event) || lastEvent(trace, subjectOf(trace, event), STATE) !== event) return undefined
+  const connect = lastEvent(trace, subjectOf(trace, event), CONNECT)
+  const attempt = connectionAttemptsIn(trace, trace.eventCount).find((each) => each.event === connect)
   if (attempt?.end !== 'open' || (attempt.readyAt !== undefined && !attempt.asking)) return undefined
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
@@ -48,16 +48,16 @@ export function explainUnfinishedAttempt(
 }
 
 /** Whether the connection enters a state in which it waits for a response. */
-function beginsWait(trace: Trace, row: number): boolean {
-  if (kindOf(trace, row) !== STATE) return false
-  const to = wordAt(trace, row, 'to')
+function beginsWait(trace: Trace, event: EventIndex): boolean {
+  if (kindOf(trace, event) !== STATE) return false
+  const to = wordAt(trace, event, 'to')
   return to === 'CONNECTING' || to === 'CHECKING_API_VERSIONS' || to === 'CONNECTED'
 }
 
-/** The last row of a kind about a subject, -1 for none. */
-function lastRow(trace: Trace, subject: number, what: number): number {
-  for (let row = trace.rows - 1; row >= 0; row--) {
-    if (kindOf(trace, row) === what && subjectOf(trace, row) === subject) return row
+/** The last event of a kind about a subject, -1 for none. */
+function lastEvent(trace: Trace, subject: number, what: number): EventIndex {
+  for (let event = trace.eventCount - 1; event >= 0; event--) {
+    if (kindOf(trace, event) === what && subjectOf(trace, event) === subject) return event
   }
   return -1
 }
@@ -65,5 +65,5 @@ function lastRow(trace: Trace, subject: number, what: number): number {
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt, ender: number): number {
   if (ender === KERNEL_GAVE_UP) return attempt.at + attempt.kernelGivesUpAfter
   if (ender !== attempt.expiryRule) return setupDeadlineOf(attempt)
-  return fieldOf(trace, lastRow(trace, subjectOf(trace, attempt.row), SEND), 'expiresAt')
+  return fieldOf(trace, lastEvent(trace, subjectOf(trace, attempt.event), SEND), 'expiresAt')
 }

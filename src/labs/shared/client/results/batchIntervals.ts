@@ -1,5 +1,5 @@
 // Builds the intervals in which a record or call waits for a connection or a response. Each has a kind, a deciding rule
-// and a row. The intervals are contiguous, so they add up exactly to the lifetime.
+// and an event. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
@@ -8,13 +8,14 @@ import { type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rule
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -23,7 +24,7 @@ import { isRequestTimeout } from '../../../../simulation/client/trace/timeoutRul
 import { MIN_DETECTION_DELAY_MS, previousPoll } from '../events/previousPoll.ts'
 import { stateAfter } from './backoffs.ts'
 import { attemptDeadlineOf, type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
-import { closingRowOf } from './recordIndex.ts'
+import { closingEventOf } from './recordIndex.ts'
 import { expectedEndRule } from './waits.ts'
 
 /**
@@ -54,14 +55,14 @@ export type WaitInterval = {
   /** The rule that ended the interval, or would end it. */
   readonly rule: Rule
   /** The event that explains the interval. */
-  readonly row: number
+  readonly event: EventIndex
   /** The batch number, or -1 if there is no batch yet. */
   readonly batch: number
   /** The number of the attempt in flight, or else of the next one. Starts at 1. */
   readonly attempt: number
   /** The batch ahead of it in its partition, if any. */
   readonly behind?: number
-  /** The row of another request whose timeout closed the connection and canceled this request. */
+  /** The event of another request whose timeout closed the connection and canceled this request. */
   readonly collateralOf?: number
   /** Set if the interval belongs to an attempt to fetch the metadata that the call needs first. */
   readonly forMetadata?: true
@@ -98,12 +99,12 @@ export class IntervalBuilder {
   }
 
   /**
-   * Adds the wait up to a deadline, then a `late` interval until the timeout is detected. `poll` is the POLL row that
+   * Adds the wait up to a deadline, then a `late` interval until the timeout is detected. `poll` is the POLL event that
    * detected it, or -1.
    */
   addTimeout(deadline: number, to: number, details: IntervalDetails, poll: number): void {
     this.add(to - deadline <= MIN_DETECTION_DELAY_MS ? to : deadline, details)
-    if (poll >= 0) this.add(to, { ...details, what: 'late', rule: this.pollRule(poll), row: poll })
+    if (poll >= 0) this.add(to, { ...details, what: 'late', rule: this.pollRule(poll), event: poll })
     else this.add(to, details)
   }
 
@@ -140,8 +141,8 @@ export class IntervalBuilder {
 
   private addConnectionAttempt(attempt: ConnectionAttempt, to: number, held: IntervalDetails): void {
     const { trace } = this
-    const { end, endRow, endAt, readyAt, synAt, synRow } = attempt
-    const by = (owner: Rule, row: number): IntervalDetails => ({ ...held, rule: owner, row })
+    const { end, endEvent, endAt, readyAt, synAt, synEvent } = attempt
+    const by = (owner: Rule, event: EventIndex): IntervalDetails => ({ ...held, rule: owner, event })
     const addAttemptTimeout = (until: number, details: IntervalDetails, poll: number): void => {
       const deadline = attemptDeadlineOf(trace, attempt)
       const isCutShort = until < Math.min(deadline, this.end)
@@ -149,18 +150,18 @@ export class IntervalBuilder {
     }
     if (readyAt !== undefined) {
       // The time until the successful SYN is attributed to the kernel's retransmission schedule.
-      this.add(Math.min(synAt, to), by(ruleOf(trace, synRow), synRow))
-      this.add(Math.min(readyAt, to), by(ruleByNumber(rule.LATENCY), attempt.readyRow))
+      this.add(Math.min(synAt, to), by(ruleOf(trace, synEvent), synEvent))
+      this.add(Math.min(readyAt, to), by(ruleByNumber(rule.LATENCY), attempt.readyEvent))
     } else if (end === 'setup timeout' || end === 'request timeout') {
-      const timeout = by(ruleOf(trace, endRow), endRow)
-      addAttemptTimeout(Math.min(endAt, to), timeout, previousPoll(trace, endRow))
+      const timeout = by(ruleOf(trace, endEvent), endEvent)
+      addAttemptTimeout(Math.min(endAt, to), timeout, previousPoll(trace, endEvent))
     } else if (end === 'open') {
       const ender = expectedEndRule(attempt, rule.SETUP_TIMED_OUT)
       if (ender === rule.NO_RULE) this.addUnboundedAttempt(attempt, to, by)
-      else addAttemptTimeout(to, by(ruleByNumber(ender), attempt.row), previousPoll(trace, trace.rows))
+      else addAttemptTimeout(to, by(ruleByNumber(ender), attempt.event), previousPoll(trace, trace.eventCount))
     } else {
       const turnedAway = end === 'refused' || end === 'reset' || end === 'rejected' || end === 'closed'
-      this.add(Math.min(endAt, to), by(turnedAway ? ruleByNumber(rule.LATENCY) : ruleOf(trace, endRow), endRow))
+      this.add(Math.min(endAt, to), by(turnedAway ? ruleByNumber(rule.LATENCY) : ruleOf(trace, endEvent), endEvent))
     }
   }
 
@@ -171,15 +172,15 @@ export class IntervalBuilder {
   private addUnboundedAttempt(
     attempt: ConnectionAttempt,
     to: number,
-    by: (owner: Rule, row: number) => IntervalDetails,
+    by: (owner: Rule, event: EventIndex) => IntervalDetails,
   ): void {
     const { trace } = this
-    const up = attempt.tcpUp ? connectedRow(trace, attempt) : -1
+    const up = attempt.tcpUp ? connectedEvent(trace, attempt) : -1
     if (up >= 0) {
-      this.add(Math.min(attempt.synAt, to), by(ruleOf(trace, attempt.synRow), attempt.synRow))
-      this.add(Math.min(timeOfRow(trace, up), to), by(ruleByNumber(rule.LATENCY), up))
+      this.add(Math.min(attempt.synAt, to), by(ruleOf(trace, attempt.synEvent), attempt.synEvent))
+      this.add(Math.min(timeOf(trace, up), to), by(ruleByNumber(rule.LATENCY), up))
     }
-    this.add(to, by(ruleByNumber(rule.UNBOUNDED_WAIT), attempt.row))
+    this.add(to, by(ruleByNumber(rule.UNBOUNDED_WAIT), attempt.event))
   }
 
   /** Adds the time between two attempts: the reconnect backoff, then the rest of the poll's wait. */
@@ -191,11 +192,16 @@ export class IntervalBuilder {
   ): void {
     const { trace } = this
     const until = Math.min(next?.at ?? to, to)
-    const state = before && before.endRow >= 0 ? stateAfter(trace, before) : -1
+    const state = before && before.endEvent >= 0 ? stateAfter(trace, before) : -1
     if (state < 0) this.add(until, held)
     else {
-      const backoff = { ...held, rule: ruleByNumber(rule.RECONNECT_BACKOFF), row: state }
-      this.addTimeout(fieldOf(trace, state, 'until'), until, backoff, previousPoll(trace, next?.row ?? trace.rows))
+      const backoff = { ...held, rule: ruleByNumber(rule.RECONNECT_BACKOFF), event: state }
+      this.addTimeout(
+        fieldOf(trace, state, 'until'),
+        until,
+        backoff,
+        previousPoll(trace, next?.event ?? trace.eventCount),
+      )
     }
   }
 
@@ -204,7 +210,7 @@ export class IntervalBuilder {
     const { trace } = this
     const expiresAt = fieldOf(trace, sent, 'expiresAt')
     if (!Number.isFinite(expiresAt)) this.add(to, { ...details, rule: ruleByNumber(rule.UNBOUNDED_WAIT) })
-    else this.addTimeout(expiresAt, to, details, previousPoll(trace, trace.rows))
+    else this.addTimeout(expiresAt, to, details, previousPoll(trace, trace.eventCount))
   }
 
   /** Adds the time from a request to its response, or to whatever else ended the wait. */
@@ -212,21 +218,21 @@ export class IntervalBuilder {
     const { trace } = this
     if (wordAt(trace, completed, 'outcome') === 'response') {
       const received = causeOf(trace, completed)
-      const response = { ...details, rule: responseWaitRule(trace, sent, received, to), row: received }
+      const response = { ...details, rule: responseWaitRule(trace, sent, received, to), event: received }
       this.addWaitAtBroker(sent, response)
       this.add(to, response)
-    } else this.addCanceledRequest(details, sent, closingRowOf(trace, completed), to)
+    } else this.addCanceledRequest(details, sent, closingEventOf(trace, completed), to)
   }
 
   /** If the request waited at the broker for earlier ones, adds its way there and that wait. */
   private addWaitAtBroker(sent: number, response: IntervalDetails): void {
     const { trace } = this
-    const reached = reachedRowOf(trace, sent, response.row)
+    const reached = reachedEventOf(trace, sent, response.event)
     const queued = reached < 0 ? -1 : armedByOf(trace, reached)
     if (!hasKind(trace, queued, kind.QUEUED)) return
     const way = response.rule === rules[rule.SERVICE_TIME] ? ruleByNumber(rule.LATENCY) : response.rule
-    this.add(timeOfRow(trace, queued), { ...response, rule: way, row: sent })
-    this.add(timeOfRow(trace, reached), { ...response, rule: ruleOf(trace, queued), row: queued })
+    this.add(timeOf(trace, queued), { ...response, rule: way, event: sent })
+    this.add(timeOf(trace, reached), { ...response, rule: ruleOf(trace, queued), event: queued })
   }
 
   /**
@@ -237,7 +243,7 @@ export class IntervalBuilder {
     const { trace } = this
     const by = ruleOf(trace, closing)
     const expired = armedByOf(trace, closing)
-    const own: IntervalDetails = { ...details, rule: by, row: closing }
+    const own: IntervalDetails = { ...details, rule: by, event: closing }
     if (kindOf(trace, closing) === kind.EXPIRED)
       this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
     else if (!isRequestTimeout(by) || expired < 0) this.add(to, own)
@@ -256,7 +262,7 @@ const isRefusedUntilEnd = (trace: Trace, attempts: readonly ConnectionAttempt[],
 /** Whether `details` continues the same wait as the last interval. */
 const isContinued = (last: WaitInterval, details: IntervalDetails): boolean =>
   last.rule === details.rule &&
-  last.row === details.row &&
+  last.event === details.event &&
   last.what === details.what &&
   last.attempt === details.attempt &&
   last.forMetadata === details.forMetadata &&
@@ -269,27 +275,28 @@ const lastStartedIndex = (attempts: readonly ConnectionAttempt[], at: number): n
 /** The attempts of a run, keyed by the subject index of their connection. */
 const attemptsBySubject = memoize(
   (trace: Trace): ReadonlyMap<number, readonly ConnectionAttempt[]> =>
-    groupBy(connectionAttemptsIn(trace, trace.rows), ({ row }) => subjectOf(trace, row)),
+    groupBy(connectionAttemptsIn(trace, trace.eventCount), ({ event }) => subjectOf(trace, event)),
 )
 
-/** The CONNECTED row of an attempt, or -1. */
-function connectedRow(trace: Trace, { row }: ConnectionAttempt): number {
-  const subject = subjectOf(trace, row)
-  for (let r = row + 1; r < trace.rows; r++)
+/** The CONNECTED event of an attempt, or -1. */
+function connectedEvent(trace: Trace, { event }: ConnectionAttempt): EventIndex {
+  const subject = subjectOf(trace, event)
+  for (let r = event + 1; r < trace.eventCount; r++)
     if (kindOf(trace, r) === kind.CONNECTED && subjectOf(trace, r) === subject) return r
   return -1
 }
 
 /** Whether a request had exceeded its own timeout when its connection was closed. */
 const hadTimedOut = (trace: Trace, sent: number, closing: number): boolean =>
-  sent === armedByOf(trace, closing) || timeOfRow(trace, closing) > fieldOf(trace, sent, 'expiresAt')
+  sent === armedByOf(trace, closing) || timeOf(trace, closing) > fieldOf(trace, sent, 'expiresAt')
 
-/** The REACHED row of a request, or -1 if a scripted broker responded. */
-function reachedRowOf(trace: Trace, sent: number, received: number): number {
-  const isOwn = (row: number): boolean =>
-    subjectOf(trace, row) === subjectOf(trace, sent) &&
-    fieldOf(trace, row, 'correlation') === fieldOf(trace, sent, 'correlation')
-  for (let row = received; row > sent; row--) if (kindOf(trace, row) === kind.REACHED && isOwn(row)) return row
+/** The REACHED event of a request, or -1 if a scripted broker responded. */
+function reachedEventOf(trace: Trace, sent: number, received: number): EventIndex {
+  const isOwn = (event: EventIndex): boolean =>
+    subjectOf(trace, event) === subjectOf(trace, sent) &&
+    fieldOf(trace, event, 'correlation') === fieldOf(trace, sent, 'correlation')
+  for (let event = received; event > sent; event--)
+    if (kindOf(trace, event) === kind.REACHED && isOwn(event)) return event
   return -1
 }
 
@@ -298,8 +305,8 @@ function reachedRowOf(trace: Trace, sent: number, received: number): number {
  * latency.
  */
 function responseWaitRule(trace: Trace, sent: number, received: number, to: number): Rule {
-  for (let row = received; row > sent; row = causeOf(trace, row))
-    if (kindOf(trace, row) === kind.RETRANSMIT) return ruleOf(trace, row)
-  const out = Math.min(fieldOf(trace, sent, 'arrivesAt'), to) - timeOfRow(trace, sent)
-  return ruleByNumber(to - timeOfRow(trace, sent) > 2 * out ? rule.SERVICE_TIME : rule.LATENCY)
+  for (let event = received; event > sent; event = causeOf(trace, event))
+    if (kindOf(trace, event) === kind.RETRANSMIT) return ruleOf(trace, event)
+  const out = Math.min(fieldOf(trace, sent, 'arrivesAt'), to) - timeOf(trace, sent)
+  return ruleByNumber(to - timeOf(trace, sent) > 2 * out ? rule.SERVICE_TIME : rule.LATENCY)
 }

@@ -4,15 +4,16 @@ import { memoize } from '../../../../base/core/memoize.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
-  rowsOfKind,
   ruleOf,
   subjectAt,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../../base/core/trace/words.ts'
@@ -26,23 +27,23 @@ export type ConnectionAttempt = {
   readonly name: string
   readonly host: number
   /** Its CONNECT event, and the time of that. */
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   readonly setupTimeout: number
   readonly kernelGivesUpAfter: number
   synsLost: number
-  /** The time and row of its last SYN. */
+  /** The time and event of its last SYN. */
   synAt: number
-  synRow: number
+  synEvent: EventIndex
   readyAt: number | undefined
-  /** The row at which it became ready, or -1. */
-  readyRow: number
+  /** The event at which it became ready, or -1. */
+  readyEvent: EventIndex
   /** `tcpUp`: TCP is connected. `checking`: the state is CHECKING_API_VERSIONS. `asking`: a request is in flight. */
   tcpUp: boolean
   checking: boolean
   asking: boolean
-  /** The row of its last request, or -1. */
-  requestRow: number
+  /** The event of its last request, or -1. */
+  requestEvent: EventIndex
   /** The TLS or SASL handshake never completes. */
   stalled: boolean
   /** The deadline of its last request (Infinity if there is none), and the rule that enforces it. */
@@ -53,20 +54,20 @@ export type ConnectionAttempt = {
   /** What has closed it. It is `open` if nothing has. */
   end: AttemptEnd
   /** The event that ended it, or -1, and the time of that. */
-  endRow: number
+  endEvent: EventIndex
   endAt: number
 }
 
-/** The attempts in the first `rows` rows, in order, each in its state after those rows. */
-export const connectionAttemptsIn = (trace: Trace, rows: number): ConnectionAttempt[] =>
-  rows === trace.rows ? [...allAttemptsOf(trace, rows)] : readAttempts(trace, rows)
+/** The attempts in the first `eventCount` events, in order, each in its state after those events. */
+export const connectionAttemptsIn = (trace: Trace, eventCount: number): ConnectionAttempt[] =>
+  eventCount === trace.eventCount ? [...allAttemptsOf(trace, eventCount)] : readAttempts(trace, eventCount)
 
 const allAttemptsOf = memoize(readAttempts)
 
-function readAttempts(trace: Trace, rows: number): ConnectionAttempt[] {
+function readAttempts(trace: Trace, eventCount: number): ConnectionAttempt[] {
   const all: ConnectionAttempt[] = []
   const open: (ConnectionAttempt | undefined)[] = []
-  for (let r = 0; r < rows; r++) {
+  for (let r = 0; r < eventCount; r++) {
     const what = kindOf(trace, r)
     if (what === kind.POLL || what === kind.DRAW) continue
     const subject = subjectOf(trace, r)
@@ -76,7 +77,7 @@ function readAttempts(trace: Trace, rows: number): ConnectionAttempt[] {
       open[subject] = attempt
     } else {
       const attempt = open[subject]
-      if (attempt && applyRow(trace, r, what, attempt)) open[subject] = undefined
+      if (attempt && applyEvent(trace, r, what, attempt)) open[subject] = undefined
     }
   }
   return all
@@ -87,88 +88,89 @@ function readAttempts(trace: Trace, rows: number): ConnectionAttempt[] {
  * Otherwise its connection is closed.
  */
 export const expiryRule = memoize((trace: Trace): number => {
-  for (let row = 0; row < trace.rows; row++) if (hasRule(trace, row, rule.WAIT_DEADLINE)) return rule.REQUEST_EXPIRED
+  for (let event = 0; event < trace.eventCount; event++)
+    if (hasRule(trace, event, rule.WAIT_DEADLINE)) return rule.REQUEST_EXPIRED
   return rule.REQUEST_TIMED_OUT
 })
 
-function newAttempt(trace: Trace, row: number): ConnectionAttempt {
-  const at = timeOfRow(trace, row)
-  const { name, host = -1 } = subjectAt(trace, row)
+function newAttempt(trace: Trace, event: EventIndex): ConnectionAttempt {
+  const at = timeOf(trace, event)
+  const { name, host = -1 } = subjectAt(trace, event)
   return {
     name,
     host,
-    row,
+    event,
     at,
-    setupTimeout: fieldOf(trace, row, 'setupTimeout'),
-    kernelGivesUpAfter: fieldOf(trace, row, 'kernelGivesUpAt') - at,
+    setupTimeout: fieldOf(trace, event, 'setupTimeout'),
+    kernelGivesUpAfter: fieldOf(trace, event, 'kernelGivesUpAt') - at,
     synsLost: 0,
     synAt: at,
-    synRow: row,
+    synEvent: event,
     readyAt: undefined,
-    readyRow: -1,
+    readyEvent: -1,
     tcpUp: false,
     checking: false,
     asking: false,
-    requestRow: -1,
+    requestEvent: -1,
     stalled: false,
     expiresAt: Number.POSITIVE_INFINITY,
     expiryRule: expiryRule(trace),
     setupCoversChecking: false,
     end: 'open',
-    endRow: -1,
+    endEvent: -1,
     endAt: trace.until,
   }
 }
 
-/** The SYN behind a CONNECTED row. On a slow link, that is an earlier one than the last. */
+/** The SYN behind a CONNECTED event. On a slow link, that is an earlier one than the last. */
 function successfulSynOf(trace: Trace, connected: number): number | undefined {
   const cause = causeOf(trace, connected)
   return cause >= 0 && kindOf(trace, cause) === kind.SYN ? cause : undefined
 }
 
-/** Updates an attempt with a row of its connection. Returns true if the row ends the attempt. */
-function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAttempt): boolean {
+/** Updates an attempt with an event of its connection. Returns true if the event ends the attempt. */
+function applyEvent(trace: Trace, event: EventIndex, what: number, attempt: ConnectionAttempt): boolean {
   if (what === kind.SYN) {
-    attempt.synAt = timeOfRow(trace, row)
-    attempt.synRow = row
-    if (isSynLost(trace, row)) attempt.synsLost++
+    attempt.synAt = timeOf(trace, event)
+    attempt.synEvent = event
+    if (isSynLost(trace, event)) attempt.synsLost++
     return false
   }
   if (what === kind.STATE) {
-    const to = wordAt(trace, row, 'to')
+    const to = wordAt(trace, event, 'to')
     if (isReadyState(to) && !attempt.stalled) {
-      attempt.readyAt = timeOfRow(trace, row)
-      attempt.readyRow = row
+      attempt.readyAt = timeOf(trace, event)
+      attempt.readyEvent = event
     }
     attempt.checking = to === 'CHECKING_API_VERSIONS'
-    if (attempt.checking) attempt.setupCoversChecking = fieldOf(trace, row, 'until') < Infinity
+    if (attempt.checking) attempt.setupCoversChecking = fieldOf(trace, event, 'until') < Infinity
     return false
   }
   if (what === kind.CONNECTED) {
     attempt.tcpUp = true
-    attempt.synRow = successfulSynOf(trace, row) ?? attempt.synRow
-    attempt.synAt = timeOfRow(trace, attempt.synRow)
+    attempt.synEvent = successfulSynOf(trace, event) ?? attempt.synEvent
+    attempt.synAt = timeOf(trace, attempt.synEvent)
   }
   if (what === kind.STALLED) attempt.stalled = true
   if (what === kind.SEND) {
-    attempt.requestRow = row
-    attempt.expiresAt = fieldOf(trace, row, 'expiresAt')
-    attempt.expiryRule = hasRule(trace, row, API_VERSIONS_LIMITED) ? API_VERSIONS_TIMED_OUT : expiryRule(trace)
+    attempt.requestEvent = event
+    attempt.expiresAt = fieldOf(trace, event, 'expiresAt')
+    attempt.expiryRule = hasRule(trace, event, API_VERSIONS_LIMITED) ? API_VERSIONS_TIMED_OUT : expiryRule(trace)
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
   // This timeout leaves the connection open. If it was the last request, none is in flight anymore.
-  if (what === kind.EXPIRED && armedByOf(trace, row) === attempt.requestRow) attempt.asking = false
-  const end = endOf(trace, row, what)
+  if (what === kind.EXPIRED && armedByOf(trace, event) === attempt.requestEvent) attempt.asking = false
+  const end = endOf(trace, event, what)
   if (end === undefined) return false
   attempt.end = end
-  attempt.endRow = row
-  attempt.endAt = timeOfRow(trace, row)
+  attempt.endEvent = event
+  attempt.endAt = timeOf(trace, event)
   return true
 }
 
-/** How a row of the kind `what` ends its connection. Undefined if it does not. */
-export const endOf = (trace: Trace, row: number, what: number): AttemptEnd | undefined =>
-  endByEvent(what, ruleOf(trace, row))
+/** How an event of the kind `what` ends its connection. Undefined if it does not. */
+export const endOf = (trace: Trace, event: EventIndex, what: number): AttemptEnd | undefined =>
+  endByEvent(what, ruleOf(trace, event))
 
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
@@ -179,8 +181,8 @@ export const setupDeadlineOf = ({ at, setupTimeout }: ConnectionAttempt): number
 
 /** The deadline of the setup timeout or request timeout that ended an attempt, or would end it. */
 export function attemptDeadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
-  const { end, endRow, asking, expiresAt } = attempt
-  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 'expiresAt')
+  const { end, endEvent, asking, expiresAt } = attempt
+  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endEvent), 'expiresAt')
   return end === 'open' && asking && !isSetupBeforeVersions(attempt) ? expiresAt : setupDeadlineOf(attempt)
 }
 
@@ -198,8 +200,8 @@ export const isSynLost = (trace: Trace, syn: number): boolean =>
 
 /** Selects the attempts to the leader. If it advertises a wrong address, its bootstrap connection does not count. */
 export function attemptsToLeader(trace: Trace, all: readonly ConnectionAttempt[], leader: string): ConnectionAttempt[] {
-  const isWrong = rowsOfKind(trace, kind.FAULT).some(
-    (row) => wordAt(trace, row, 'what') === 'wrong address' && subjectAt(trace, row).name === leader,
+  const isWrong = eventsOfKind(trace, kind.FAULT).some(
+    (event) => wordAt(trace, event, 'what') === 'wrong address' && subjectAt(trace, event).name === leader,
   )
-  return all.filter(({ name, row }) => name === leader && !(isWrong && (subjectAt(trace, row).node ?? 0) < 0))
+  return all.filter(({ name, event }) => name === leader && !(isWrong && (subjectAt(trace, event).node ?? 0) < 0))
 }

@@ -1,16 +1,17 @@
 // The states and requests of each client connection. Lanes, timer periods and cards are built from them. Times are in ms.
 //
-// For example, a request times out at 35 s. The request ends as `request timeout`, its READY state has the CLOSE row as
-// `lossRow`, and the next state is DISCONNECTED. Trials need only the attempts, so connectionAttempts.ts reads those.
+// For example, a request times out at 35 s. The request ends as `request timeout`, its READY state has the CLOSE event as
+// `lossEvent`, and the next state is DISCONNECTED. Trials need only the attempts, so connectionAttempts.ts reads those.
 
 import { memoize } from '../../../../base/core/memoize.ts'
 import {
+  type EventIndex,
   fieldOf,
   kindOf,
   type Subject,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../../base/core/trace/words.ts'
@@ -21,7 +22,7 @@ import { type ConnectionAttempt, connectionAttemptsIn, endOf } from './connectio
 
 export type ConnectionSnapshot = {
   readonly name: Word
-  readonly row: number
+  readonly event: EventIndex
   readonly at: number
   /** An old client is CONNECTED even if its handshake stalls. Such a state is still `opening`. */
   readonly stage: 'opening' | 'ready' | 'closed'
@@ -31,23 +32,23 @@ export type ConnectionSnapshot = {
   readonly hasFailed: boolean
   attempt: ConnectionAttempt | undefined
   /** The event that ends the connection in this state, or -1. */
-  lossRow: number
+  lossEvent: EventIndex
   next: ConnectionSnapshot | undefined
 }
 
 export type SentRequest = {
-  readonly row: number
+  readonly event: EventIndex
   /** `written`: it has acks=0. `expired`: it times out, and its connection stays open. */
   end: 'response' | 'written' | 'expired' | AttemptEnd
   /** Infinity while it is `open`. */
-  endRow: number
+  endEvent: EventIndex
 }
 
 /** A connection after one of its events. A request with acks=0 gets no response, so it is not counted. */
 export type ConnectionStep = {
-  readonly row: number
+  readonly event: EventIndex
   readonly state: ConnectionSnapshot
-  /** The SEND rows of the requests in flight, the oldest first. */
+  /** The SEND events of the requests in flight, the oldest first. */
   readonly inFlight: readonly number[]
   /** The number of missing responses, including those of expired requests. */
   readonly unanswered: number
@@ -68,55 +69,66 @@ export class ConnectionHistory {
     private readonly hasAcks: boolean,
   ) {}
 
-  /** `attempt` is the one that a CONNECT row starts. */
-  read(row: number, what: number, attempt: ConnectionAttempt | undefined): void {
-    const state = what === kind.STATE ? this.enterState(row) : this.states.at(-1)
+  /** `attempt` is the one that a CONNECT event starts. */
+  read(event: EventIndex, what: number, attempt: ConnectionAttempt | undefined): void {
+    const state = what === kind.STATE ? this.enterState(event) : this.states.at(-1)
     if (!state) return
-    const loss = endOf(this.trace, row, what)
+    const loss = endOf(this.trace, event, what)
     if (attempt) state.attempt = attempt
-    if (loss) state.lossRow = row
-    if (loss || state.stage === 'closed') for (const id of this.open.keys()) this.endRequest(id, row, loss ?? 'closed')
+    if (loss) state.lossEvent = event
+    if (loss || state.stage === 'closed')
+      for (const id of this.open.keys()) this.endRequest(id, event, loss ?? 'closed')
     if (loss || state.stage === 'closed') this.unanswered = 0
-    else this.readRequest(row, what)
-    this.steps.push({ row, state, inFlight: this.inFlight, unanswered: this.unanswered })
+    else this.readRequest(event, what)
+    this.steps.push({ event, state, inFlight: this.inFlight, unanswered: this.unanswered })
   }
 
-  private enterState(row: number): ConnectionSnapshot {
+  private enterState(event: EventIndex): ConnectionSnapshot {
     const { trace, states } = this
-    const [name, at, until] = [wordAt(trace, row, 'to'), timeOfRow(trace, row), fieldOf(trace, row, 'until')]
+    const [name, at, until] = [wordAt(trace, event, 'to'), timeOf(trace, event), fieldOf(trace, event, 'until')]
     const last = states.at(-1)
     const attempt = name === 'CONNECTING' ? undefined : last?.attempt
     const stage = findStage(name, attempt)
     const hasFailed = name === 'DISCONNECTED' ? last?.stage !== 'ready' : stage !== 'ready' && !!last?.hasFailed
-    const state: ConnectionSnapshot = { name, row, at, stage, until, hasFailed, attempt, lossRow: -1, next: undefined }
+    const state: ConnectionSnapshot = {
+      name,
+      event,
+      at,
+      stage,
+      until,
+      hasFailed,
+      attempt,
+      lossEvent: -1,
+      next: undefined,
+    }
     if (last) last.next = state
     states.push(state)
     return state
   }
 
-  private readRequest(row: number, what: number): void {
+  private readRequest(event: EventIndex, what: number): void {
     const { trace, hasAcks } = this
     if (what === kind.SEND) {
-      const request: SentRequest = { row, end: 'open', endRow: Infinity }
+      const request: SentRequest = { event, end: 'open', endEvent: Infinity }
       this.requests.push(request)
-      this.open.set(fieldOf(trace, row, 'correlation'), request)
-      if (!hasAcks && wordAt(trace, row, 'api') === 'PRODUCE') return
-      this.inFlight = [...this.inFlight, row]
+      this.open.set(fieldOf(trace, event, 'correlation'), request)
+      if (!hasAcks && wordAt(trace, event, 'api') === 'PRODUCE') return
+      this.inFlight = [...this.inFlight, event]
       this.unanswered++
     } else if (what === kind.RECEIVE) {
-      this.endRequest(fieldOf(trace, row, 'correlation'), row, 'response')
+      this.endRequest(fieldOf(trace, event, 'correlation'), event, 'response')
       this.unanswered--
-    } else if (what === kind.EXPIRED) this.endRequest(fieldOf(trace, row, 'correlation'), row, 'expired')
-    else if (what === kind.COMPLETED && !hasAcks) this.endRequest(fieldOf(trace, row, 'request'), row, 'written')
+    } else if (what === kind.EXPIRED) this.endRequest(fieldOf(trace, event, 'correlation'), event, 'expired')
+    else if (what === kind.COMPLETED && !hasAcks) this.endRequest(fieldOf(trace, event, 'request'), event, 'written')
   }
 
-  private endRequest(correlation: number, row: number, end: SentRequest['end']): void {
+  private endRequest(correlation: number, event: EventIndex, end: SentRequest['end']): void {
     const request = this.open.get(correlation)
     if (!request) return
     request.end = end
-    request.endRow = row
+    request.endEvent = event
     this.open.delete(correlation)
-    this.inFlight = this.inFlight.filter((sent) => sent !== request.row)
+    this.inFlight = this.inFlight.filter((sent) => sent !== request.event)
   }
 }
 
@@ -132,11 +144,11 @@ export const connectionsOf = memoize(
     const all = trace.subjects.map((each) =>
       each.kind === 'connection' ? new ConnectionHistory(trace, each, hasAcks) : undefined,
     )
-    const attempts = connectionAttemptsIn(trace, trace.rows)
-    for (let row = 0, started = 0; row < trace.rows; row++) {
-      const what = kindOf(trace, row)
+    const attempts = connectionAttemptsIn(trace, trace.eventCount)
+    for (let event = 0, started = 0; event < trace.eventCount; event++) {
+      const what = kindOf(trace, event)
       if (what === kind.DRAW || what === kind.POLL) continue
-      all[subjectOf(trace, row)]?.read(row, what, what === kind.CONNECT ? attempts[started++] : undefined)
+      all[subjectOf(trace, event)]?.read(event, what, what === kind.CONNECT ? attempts[started++] : undefined)
     }
     return all
   },

@@ -8,16 +8,16 @@ import * as kind from '../../../../simulation/client/trace/events.ts'
 import { attemptsToLeader, connectionAttemptsIn, firstEndedAttempt } from './connectionAttempts.ts'
 
 /** Returns the first event of a kind, at or after the event `from`. */
-export function firstRowOfKind(trace: Trace, eventKind: number, from: EventIndex = 0): EventIndex {
-  for (let event = from; event < trace.rows; event++) {
+export function firstEventOfKind(trace: Trace, eventKind: number, from: EventIndex = 0): EventIndex {
+  for (let event = from; event < trace.eventCount; event++) {
     if (kindOf(trace, event) === eventKind) return event
   }
   return NO_EVENT
 }
 
 /** Returns the first successful metadata update. */
-export function firstMetadataRow(trace: Trace): EventIndex {
-  for (let event = 0; event < trace.rows; event++) {
+export function firstMetadataEvent(trace: Trace): EventIndex {
+  for (let event = 0; event < trace.eventCount; event++) {
     if (kindOf(trace, event) === kind.METADATA && wordAt(trace, event, 'what') === 'updated') return event
   }
   return NO_EVENT
@@ -28,39 +28,39 @@ export function firstMetadataRow(trace: Trace): EventIndex {
  * are refused, or whose host is unreachable, are skipped.
  */
 export function findLeaderWaitEnd(trace: Trace, leader: string): EventIndex {
-  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
+  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.eventCount), leader)
   const readyAttempts = attempts.filter(({ readyAt }) => readyAt !== undefined)
   // The lost attempt is the first that has ended.
   const lostAttempt = firstEndedAttempt(attempts)
 
   // If nothing was lost, the wait ends when a connection is ready.
-  if (!lostAttempt) return readyAttempts[0]?.readyRow ?? NO_EVENT
+  if (!lostAttempt) return readyAttempts[0]?.readyEvent ?? NO_EVENT
   // If the attempt never became ready, the wait ends when it is abandoned.
-  if (lostAttempt.readyAt === undefined) return lostAttempt.endRow
+  if (lostAttempt.readyAt === undefined) return lostAttempt.endEvent
   // If a working connection was lost, the wait ends when another one is ready.
   const replacement = readyAttempts.find(({ at }) => at >= lostAttempt.endAt)
-  return replacement?.readyRow ?? NO_EVENT
+  return replacement?.readyEvent ?? NO_EVENT
 }
 
-/** A blocking call starts with `row`, and returns or throws with `end`. That is `NO_EVENT` if it still blocks. */
-type ApiCallEvents = { readonly row: EventIndex; end: EventIndex }
+/** A blocking call starts with `event`, and returns or throws with `end`. That is `NO_EVENT` if it still blocks. */
+type ApiCallEvents = { readonly event: EventIndex; end: EventIndex }
 
 /** Returns the blocking calls of a consumer or an admin client, in order. A producer's send() does not count. */
 export function apiCallsIn(trace: Trace): ApiCallEvents[] {
   const calls: ApiCallEvents[] = []
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     const eventKind = kindOf(trace, event)
     if (eventKind !== kind.BLOCKED && eventKind !== kind.UNBLOCKED) continue
     if (wordAt(trace, event, 'what') === 'send()') continue
     // One thread makes the calls, so an UNBLOCKED event always ends the latest one.
-    if (eventKind === kind.BLOCKED) calls.push({ row: event, end: NO_EVENT })
+    if (eventKind === kind.BLOCKED) calls.push({ event: event, end: NO_EVENT })
     else calls[calls.length - 1].end = event
   }
   return calls
 }
 
 /** Returns the event with which the main call starts. That is the call with the worst outcome, and the longest of those. */
-export const findMainCallStart = (trace: Trace): EventIndex => findMainCall(trace).row
+export const findMainCallStart = (trace: Trace): EventIndex => findMainCall(trace).event
 
 /** Returns the event with which the main call returns or throws. */
 export const findMainCallEnd = (trace: Trace): EventIndex => findMainCall(trace).end
@@ -69,7 +69,7 @@ const findMainCall = memoize((trace: Trace): ApiCallEvents => {
   const worstFirst = apiCallsIn(trace).sort(
     (a, b) => rankOutcome(trace, a) - rankOutcome(trace, b) || measureWaitMs(trace, b) - measureWaitMs(trace, a),
   )
-  return worstFirst[0] ?? { row: NO_EVENT, end: NO_EVENT }
+  return worstFirst[0] ?? { event: NO_EVENT, end: NO_EVENT }
 })
 
 /** The outcomes of a call, the worst first. */

@@ -10,7 +10,7 @@ import {
   kindOf,
   NO_EVENT,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -26,7 +26,7 @@ type ProducerIdEvents = {
 /** Returns the events on the way to the producer ID. */
 export const findProducerIdEvents = memoize((trace: Trace): ProducerIdEvents => {
   const steps: EventIndex[] = []
-  for (let event = 0; event < trace.rows; event++) {
+  for (let event = 0; event < trace.eventCount; event++) {
     const eventKind = kindOf(trace, event)
     if (eventKind === producerKind.PRODUCER_ID) return { steps, received: event }
 
@@ -59,7 +59,7 @@ export function isExpiryPostponed(trace: Trace, expiryEvent: EventIndex): boolea
   // The creation of a batch starts its timer, and records the deadline.
   const creationEvent = armedByOf(trace, expiryEvent)
   if (received === NO_EVENT || creationEvent === NO_EVENT) return false
-  return timeOfRow(trace, received) > fieldOf(trace, creationEvent, 'expiresAt')
+  return timeOf(trace, received) > fieldOf(trace, creationEvent, 'expiresAt')
 }
 
 /**

@@ -1,4 +1,4 @@
-// Indexes the records of a producer's run by number: the rows at which each is sent, appended to a batch and completed.
+// Indexes the records of a producer's run by number: the events at which each is sent, appended to a batch and completed.
 // Also tracks what blocked the first batch of each partition. A trace is read once, into columns. Intervals are
 // computed on demand (recordIntervals.ts).
 
@@ -7,13 +7,14 @@ import { kinds } from '../../../../base/core/trace/eventKinds.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   kindOf,
   restFieldsOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { type Word, word } from '../../../../base/core/trace/words.ts'
@@ -22,38 +23,38 @@ import * as producerKind from '../../../../simulation/client/trace/producerEvent
 import { BATCH_RETRIED } from '../../../../simulation/client/trace/producerRules.ts'
 
 /**
- * The history of the head of a partition's queue. From `rows[i]` on, the first batch is `batches[i]` (-1 if the queue
- * is empty), and row `why[i]` explains why it waits.
+ * The history of the head of a partition's queue. From `events[i]` on, the first batch is `batches[i]` (-1 if the queue
+ * is empty), and event `why[i]` explains why it waits.
  */
 export type QueueHeadHistory = {
-  readonly rows: readonly number[]
+  readonly events: readonly EventIndex[]
   readonly batches: readonly number[]
   readonly why: readonly number[]
 }
 
-/** A row or batch number is -1 if there is none. */
+/** An event or batch number is -1 if there is none. */
 export type RecordIndex = {
   readonly count: number
   // Indexed by record.
   readonly called: readonly number[]
   readonly awaits: readonly number[]
-  /** The row at which it starts to wait for memory. */
+  /** The event at which it starts to wait for memory. */
   readonly memory: readonly number[]
   readonly appended: readonly number[]
-  /** The row of its CALLBACK, or of the exception that send() threw. */
+  /** The event of its CALLBACK, or of the exception that send() threw. */
   readonly ended: readonly number[]
   readonly batch: readonly number[]
   // Indexed by batch.
   readonly opened: readonly number[]
   /** The number of records in the batch. */
   readonly size: readonly number[]
-  /** The row of its latest append to the log, and the number of copies in the log. */
+  /** The event of its latest append to the log, and the number of copies in the log. */
   readonly written: readonly number[]
   readonly copies: readonly number[]
-  /** The row at which a broker recognized it as a duplicate and did not append it. */
+  /** The event at which a broker recognized it as a duplicate and did not append it. */
   readonly knownAgain: readonly number[]
-  /** The rows of its state changes and PRODUCE requests, in ascending order. */
-  readonly rowsOf: (batch: number) => readonly number[]
+  /** The events of its state changes and PRODUCE requests, in ascending order. */
+  readonly eventsOf: (batch: number) => readonly number[]
   /** Keyed by the partition's subject index. */
   readonly fronts: ReadonlyMap<number, QueueHeadHistory>
 }
@@ -63,13 +64,13 @@ export const recordIndexOf = memoize((trace: Trace): RecordIndex => new RecordIn
 
 /** The outcome of a record, or undefined if it is unfinished at the end of the run. */
 export function recordOutcomeOf(trace: Trace, record: number): Word | undefined {
-  const row = recordIndexOf(trace).ended[record] ?? -1
-  return row < 0 ? undefined : wordAt(trace, row, 'outcome')
+  const event = recordIndexOf(trace).ended[record] ?? -1
+  return event < 0 ? undefined : wordAt(trace, event, 'outcome')
 }
 
 type PartitionQueue = {
   readonly queue: number[]
-  readonly rows: number[]
+  readonly events: EventIndex[]
   readonly batches: number[]
   readonly why: number[]
 }
@@ -86,9 +87,9 @@ function reenqueue(queue: number[], batch: number, inOrder: boolean): void {
   queue.splice(later < 0 ? queue.length : later, 0, batch)
 }
 
-const noRows: readonly number[] = []
+const noEvents: readonly EventIndex[] = []
 
-/** Indexed by row kind: 1 if the kind concerns records. */
+/** Indexed by event kind: 1 if the kind concerns records. */
 const isRecordKind = new Uint8Array(kinds.length)
 for (const what of [
   producerKind.ASKED,
@@ -117,23 +118,23 @@ class RecordIndexBuilder {
   private readonly written: number[] = []
   private readonly copies: number[] = []
   private readonly knownAgain: number[] = []
-  private readonly rows: number[][] = []
-  /** By batch, the row that explains why it waits: its last state change or HELD row. */
-  private readonly waitReasonRows: number[] = []
+  private readonly events: EventIndex[][] = []
+  /** By batch, the event that explains why it waits: its last state change or HELD event. */
+  private readonly waitReasonEvents: EventIndex[] = []
   private readonly queues = new Map<number, PartitionQueue>()
 
   constructor(private readonly trace: Trace) {}
 
   read(): RecordIndex {
     const { trace } = this
-    // Most rows are polls, random draws and network events. Reading the kind column directly is the fastest way to skip
+    // Most events are polls, random draws and network events. Reading the kind column directly is the fastest way to skip
     // them.
-    let row = 0
+    let event = 0
     for (const { kind: column } of trace.chunks)
       for (const what of column)
-        if (isRecordKind[what]) this.row(row++, what)
-        else row++
-    const { rows, called, opened } = this
+        if (isRecordKind[what]) this.readEvent(event++, what)
+        else event++
+    const { events, called, opened } = this
     return {
       count: called.length,
       called,
@@ -147,98 +148,98 @@ class RecordIndexBuilder {
       written: this.written,
       copies: this.copies,
       knownAgain: this.knownAgain,
-      rowsOf: (batch) => rows[batch] ?? noRows,
+      eventsOf: (batch) => events[batch] ?? noEvents,
       fronts: this.queues,
     }
   }
 
-  private row(row: number, what: number): void {
+  private readEvent(event: EventIndex, what: number): void {
     const { trace } = this
     switch (what) {
       case producerKind.ASKED:
-        if (fieldOf(trace, row, 'what') === SEND_WORD) this.addRecord(row)
+        if (fieldOf(trace, event, 'what') === SEND_WORD) this.addRecord(event)
         break
       case producerKind.AWAITS:
-        this.awaits[fieldOf(trace, row, 'record')] = row
+        this.awaits[fieldOf(trace, event, 'record')] = event
         break
       case producerKind.AWAITS_MEMORY:
-        this.memory[fieldOf(trace, row, 'record')] = row
+        this.memory[fieldOf(trace, event, 'record')] = event
         break
       case producerKind.APPEND:
-        this.append(row, fieldOf(trace, row, 'record'), fieldOf(trace, row, 'batch'))
+        this.append(event, fieldOf(trace, event, 'record'), fieldOf(trace, event, 'batch'))
         break
       case producerKind.CALLBACK:
       case producerKind.THREW:
-        this.ended[fieldOf(trace, row, 'record')] = row
+        this.ended[fieldOf(trace, event, 'record')] = event
         break
       case producerKind.BATCH:
-        this.onBatchChange(row, fieldOf(trace, row, 'batch'))
+        this.onBatchChange(event, fieldOf(trace, event, 'batch'))
         break
       case producerKind.HELD:
-        this.waitReasonRows[fieldOf(trace, row, 'batch')] = row
-        this.recordQueueHead(row, this.queueOf(row))
+        this.waitReasonEvents[fieldOf(trace, event, 'batch')] = event
+        this.recordQueueHead(event, this.queueOf(event))
         break
       case kind.SEND:
-        for (const batch of restFieldsOf(trace, row)) this.rows[batch]?.push(row)
+        for (const batch of restFieldsOf(trace, event)) this.events[batch]?.push(event)
         break
       case producerKind.APPENDED:
-        this.written[fieldOf(trace, row, 'batch')] = row
-        this.copies[fieldOf(trace, row, 'batch')] = fieldOf(trace, row, 'times')
+        this.written[fieldOf(trace, event, 'batch')] = event
+        this.copies[fieldOf(trace, event, 'batch')] = fieldOf(trace, event, 'times')
         break
       case producerKind.KNOWN_AGAIN:
-        this.knownAgain[fieldOf(trace, row, 'batch')] = row
+        this.knownAgain[fieldOf(trace, event, 'batch')] = event
         break
     }
   }
 
-  private addRecord(row: number): void {
-    this.called.push(row)
+  private addRecord(event: EventIndex): void {
+    this.called.push(event)
     for (const column of [this.awaits, this.memory, this.appended, this.ended, this.batch]) column.push(-1)
   }
 
-  private append(row: number, record: number, batch: number): void {
-    this.appended[record] = row
+  private append(event: EventIndex, record: number, batch: number): void {
+    this.appended[record] = event
     this.batch[record] = batch
     this.size[batch] = (this.size[batch] ?? 0) + 1
   }
 
   /** A batch enters or leaves the queue of its partition. */
-  private onBatchChange(row: number, batch: number): void {
-    const to = fieldOf(this.trace, row, 'to')
-    const line = this.queueOf(row)
+  private onBatchChange(event: EventIndex, batch: number): void {
+    const to = fieldOf(this.trace, event, 'to')
+    const line = this.queueOf(event)
     const { queue } = line
     if (this.opened[batch] === undefined) {
-      this.opened[batch] = row
+      this.opened[batch] = event
       this.size[batch] = 0
       this.written[batch] = -1
       this.copies[batch] = 0
       this.knownAgain[batch] = -1
-      this.rows[batch] = []
+      this.events[batch] = []
     }
-    this.rows[batch]?.push(row)
-    this.waitReasonRows[batch] = row
+    this.events[batch]?.push(event)
+    this.waitReasonEvents[batch] = event
     if (to === OPEN) queue.push(batch)
-    else if (to === RETRYING) reenqueue(queue, batch, ruleOf(this.trace, row) !== TO_THE_FRONT)
+    else if (to === RETRYING) reenqueue(queue, batch, ruleOf(this.trace, event) !== TO_THE_FRONT)
     else if (queue[0] === batch) queue.shift()
     else if (queue.includes(batch)) queue.splice(queue.indexOf(batch), 1)
-    this.recordQueueHead(row, line)
+    this.recordQueueHead(event, line)
   }
 
   /** Records the first batch of a partition and why it waits, if either has changed. */
-  private recordQueueHead(row: number, { queue, rows, batches, why }: PartitionQueue): void {
+  private recordQueueHead(event: EventIndex, { queue, events, batches, why }: PartitionQueue): void {
     const front = queue[0] ?? -1
-    const reason = front < 0 ? -1 : (this.waitReasonRows[front] ?? -1)
+    const reason = front < 0 ? -1 : (this.waitReasonEvents[front] ?? -1)
     if (batches.at(-1) === front && why.at(-1) === reason) return
-    rows.push(row)
+    events.push(event)
     batches.push(front)
     why.push(reason)
   }
 
-  private queueOf(row: number): PartitionQueue {
-    const subject = subjectOf(this.trace, row)
+  private queueOf(event: EventIndex): PartitionQueue {
+    const subject = subjectOf(this.trace, event)
     const known = this.queues.get(subject)
     if (known) return known
-    const line = { queue: [], rows: [], batches: [], why: [] }
+    const line = { queue: [], events: [], batches: [], why: [] }
     this.queues.set(subject, line)
     return line
   }
@@ -248,33 +249,37 @@ class RecordIndexBuilder {
 export function recordLifetimeOf(trace: Trace, record: number): { readonly from: number; readonly to: number } {
   const { called, ended } = recordIndexOf(trace)
   const end = ended[record] ?? -1
-  return { from: timeOfRow(trace, called[record] ?? 0), to: end < 0 ? trace.until : timeOfRow(trace, end) }
+  return { from: timeOf(trace, called[record] ?? 0), to: end < 0 ? trace.until : timeOf(trace, end) }
 }
 
 /**
- * The row that ended a connection, given the COMPLETED row of a canceled request: a CLOSE row, or the failure that the
+ * The event that ended a connection, given the COMPLETED event of a canceled request: a CLOSE event, or the failure that the
  * selector reported.
  */
-export function closingRowOf(trace: Trace, completed: number): number {
+export function closingEventOf(trace: Trace, completed: number): EventIndex {
   const state = causeOf(trace, completed)
   if (state < 0) return completed
   return kindOf(trace, state) === kind.STATE && causeOf(trace, state) >= 0 ? causeOf(trace, state) : state
 }
 
-/** The SEND row of the last PRODUCE request with this batch before a row, or -1. */
-export const lastSendRow = (trace: Trace, batch: number, before: number): number =>
+/** The SEND event of the last PRODUCE request with this batch before an event, or -1. */
+export const lastSendEvent = (trace: Trace, batch: number, before: number): EventIndex =>
   recordIndexOf(trace)
-    .rowsOf(batch)
-    .findLast((row) => row < before && kindOf(trace, row) === kind.SEND) ?? -1
+    .eventsOf(batch)
+    .findLast((event) => event < before && kindOf(trace, event) === kind.SEND) ?? -1
 
-/** The last BATCH row of a batch before a row, or undefined if it has none. */
-export const lastBatchRow = (trace: Trace, batch: number, before: number = trace.rows): number | undefined =>
+/** The last BATCH event of a batch before an event, or undefined if it has none. */
+export const lastBatchEvent = (
+  trace: Trace,
+  batch: number,
+  before: number = trace.eventCount,
+): EventIndex | undefined =>
   recordIndexOf(trace)
-    .rowsOf(batch)
-    .findLast((row) => row < before && kindOf(trace, row) === producerKind.BATCH)
+    .eventsOf(batch)
+    .findLast((event) => event < before && kindOf(trace, event) === producerKind.BATCH)
 
-/** Whether a batch had failed or was aborted before a row. */
-export function hasBatchFailed(trace: Trace, batch: number, before: number = trace.rows): boolean {
-  const last = lastBatchRow(trace, batch, before)
+/** Whether a batch had failed or was aborted before an event. */
+export function hasBatchFailed(trace: Trace, batch: number, before: number = trace.eventCount): boolean {
+  const last = lastBatchEvent(trace, batch, before)
   return last !== undefined && ['FAILED', 'ABORTED'].includes(wordAt(trace, last, 'to'))
 }

@@ -1,10 +1,11 @@
 // Splits a record's lifetime into intervals, from its send() to its callback or the end of the run. Each has a kind, a
-// deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
+// deciding rule and an event. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { type Rule, ruleByNumber } from '../../../../base/core/trace/rules.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -12,7 +13,7 @@ import {
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -29,22 +30,22 @@ import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from './record
 export function recordIntervalsOf(trace: Trace, record: number): WaitInterval[] {
   const { awaits, memory, appended, batch } = recordIndexOf(trace)
   const { from, to } = recordLifetimeOf(trace, record)
-  const appendedRow = appended[record] ?? -1
-  const appendedAt = appendedRow < 0 ? to : timeOfRow(trace, appendedRow)
-  const [metadataRow = -1, memoryRow = -1] = [awaits[record], memory[record]]
+  const appendedEvent = appended[record] ?? -1
+  const appendedAt = appendedEvent < 0 ? to : timeOf(trace, appendedEvent)
+  const [metadataEvent = -1, memoryEvent = -1] = [awaits[record], memory[record]]
   const builder = new BatchIntervalBuilder(trace, from, to)
-  const blocked = (what: IntervalKind, row: number, until: number) =>
-    builder.add(until, { what, rule: ruleOf(trace, row), row, batch: -1, attempt: 0 })
-  if (metadataRow >= 0) blocked('metadata', metadataRow, memoryRow < 0 ? appendedAt : timeOfRow(trace, memoryRow))
-  if (memoryRow >= 0) blocked('memory', memoryRow, appendedAt)
-  if (appendedRow >= 0) builder.addBatch(batch[record] ?? 0)
+  const blocked = (what: IntervalKind, event: EventIndex, until: number) =>
+    builder.add(until, { what, rule: ruleOf(trace, event), event, batch: -1, attempt: 0 })
+  if (metadataEvent >= 0) blocked('metadata', metadataEvent, memoryEvent < 0 ? appendedAt : timeOf(trace, memoryEvent))
+  if (memoryEvent >= 0) blocked('memory', memoryEvent, appendedAt)
+  if (appendedEvent >= 0) builder.addBatch(batch[record] ?? 0)
   return builder.finish()
 }
 
 /** The intervals of a batch, from its creation to its completion or the end of the run. */
 export function batchIntervalsOf(trace: Trace, batch: number): WaitInterval[] {
   const { opened } = recordIndexOf(trace)
-  const builder = new BatchIntervalBuilder(trace, timeOfRow(trace, opened[batch] ?? 0), trace.until)
+  const builder = new BatchIntervalBuilder(trace, timeOf(trace, opened[batch] ?? 0), trace.until)
   builder.addBatch(batch)
   return builder.finish()
 }
@@ -53,41 +54,46 @@ class BatchIntervalBuilder extends IntervalBuilder {
   addBatch(batch: number): void {
     const { trace } = this
     const changes = recordIndexOf(trace)
-      .rowsOf(batch)
-      .filter((row) => kindOf(trace, row) === producerKind.BATCH)
+      .eventsOf(batch)
+      .filter((event) => kindOf(trace, event) === producerKind.BATCH)
     let attempt = 1
-    changes.forEach((row, i) => {
+    changes.forEach((event, i) => {
       const next = changes[i + 1] ?? -1
-      const to = next < 0 ? trace.until : timeOfRow(trace, next)
-      const state = wordAt(trace, row, 'to')
-      if (state === 'OPEN' || state === 'RETRYING') this.addQueued(batch, attempt, row, to)
-      if (state === 'IN_FLIGHT') this.addInFlight(batch, attempt++, row, next, to)
+      const to = next < 0 ? trace.until : timeOf(trace, next)
+      const state = wordAt(trace, event, 'to')
+      if (state === 'OPEN' || state === 'RETRYING') this.addQueued(batch, attempt, event, to)
+      if (state === 'IN_FLIGHT') this.addInFlight(batch, attempt++, event, next, to)
     })
   }
 
   /** Adds time in the accumulator. Whatever blocks the first batch of a partition also blocks the batches behind it. */
-  private addQueued(batch: number, attempt: number, row: number, to: number): void {
+  private addQueued(batch: number, attempt: number, event: EventIndex, to: number): void {
     const { trace } = this
-    const front = recordIndexOf(trace).fronts.get(subjectOf(trace, row)) as QueueHeadHistory
-    for (let i = lastIndexAtOrBefore(trace, front.rows, this.at); i < front.rows.length && this.at < to; i++) {
-      const next = front.rows[i + 1]
-      const until = next === undefined ? to : Math.min(timeOfRow(trace, next), to)
+    const front = recordIndexOf(trace).fronts.get(subjectOf(trace, event)) as QueueHeadHistory
+    for (let i = lastIndexAtOrBefore(trace, front.events, this.at); i < front.events.length && this.at < to; i++) {
+      const next = front.events[i + 1]
+      const until = next === undefined ? to : Math.min(timeOf(trace, next), to)
       const first = front.batches[i] ?? batch
       const why = front.why[i] ?? -1
       const details = { batch, attempt, ...(first !== batch && first >= 0 && { behind: first }) }
-      if (why < 0) this.add(until, { ...details, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row })
+      if (why < 0) this.add(until, { ...details, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), event })
       else if (hasRule(trace, why, producerRule.HELD_WITHOUT_PRODUCER_ID))
-        this.addProducerIdWait(until, { ...details, what: 'producer ID', rule: ruleOf(trace, why), row: why })
+        this.addProducerIdWait(until, { ...details, what: 'producer ID', rule: ruleOf(trace, why), event: why })
       else if (hasRule(trace, why, producerRule.HELD_BY_CONNECTION)) {
         const cause = causeOf(trace, why)
-        const held: IntervalDetails = { ...details, what: 'connection', rule: ruleOf(trace, why), row: why }
+        const held: IntervalDetails = { ...details, what: 'connection', rule: ruleOf(trace, why), event: why }
         this.addConnectionWait(cause < 0 ? -1 : subjectOf(trace, cause), until, held)
       } else if (followsRebootstrap(trace, why)) {
         const timeout = firstRequestTimeoutIn(trace, why, until)
-        this.add(until, { ...details, what: 'metadata', rule: ruleOf(trace, timeout ?? causeOf(trace, why)), row: why })
-      } else this.add(until, { ...details, what: 'queued', rule: holdingRule(trace, why), row: why })
+        this.add(until, {
+          ...details,
+          what: 'metadata',
+          rule: ruleOf(trace, timeout ?? causeOf(trace, why)),
+          event: why,
+        })
+      } else this.add(until, { ...details, what: 'queued', rule: holdingRule(trace, why), event: why })
     }
-    this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row, batch, attempt })
+    this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), event, batch, attempt })
   }
 
   /** Splits the wait for the producer ID into the Sender's connection attempts, requests and sleeps. */
@@ -95,15 +101,15 @@ class BatchIntervalBuilder extends IntervalBuilder {
     const { trace } = this
     const { steps } = findProducerIdEvents(trace)
     for (let i = lastIndexAtOrBefore(trace, steps, this.at); i < steps.length && this.at < to; i++) {
-      const row = steps[i]
+      const event = steps[i]
       const next = steps.at(i + 1)
-      const until = next === undefined ? to : Math.min(timeOfRow(trace, next), to)
-      const step = { ...held, rule: ruleOf(trace, row), row }
-      const what = kindOf(trace, row)
-      if (what === producerKind.AWAITS_PRODUCER_ID) this.addConnectionWait(awaitedConnection(trace, row), until, step)
+      const until = next === undefined ? to : Math.min(timeOf(trace, next), to)
+      const step = { ...held, rule: ruleOf(trace, event), event }
+      const what = kindOf(trace, event)
+      if (what === producerKind.AWAITS_PRODUCER_ID) this.addConnectionWait(awaitedConnection(trace, event), until, step)
       else if (what !== kind.SEND) this.add(until, what === producerKind.SLEEP ? step : held)
-      else if (next === undefined) this.addPendingRequest(row, until, step)
-      else this.addCompletedRequest(row, next, until, step)
+      else if (next === undefined) this.addPendingRequest(event, until, step)
+      else this.addCompletedRequest(event, next, until, step)
     }
     this.add(to, held)
   }
@@ -112,50 +118,50 @@ class BatchIntervalBuilder extends IntervalBuilder {
    * Adds the time from a PRODUCE request to its response, or to whatever else ended the wait. `next` is the batch's
    * next state change, or -1.
    */
-  private addInFlight(batch: number, attempt: number, row: number, next: number, to: number): void {
+  private addInFlight(batch: number, attempt: number, event: EventIndex, next: number, to: number): void {
     const { trace } = this
     const sent = recordIndexOf(trace)
-      .rowsOf(batch)
-      .find((each) => each > row && kindOf(trace, each) === kind.SEND)
+      .eventsOf(batch)
+      .find((each) => each > event && kindOf(trace, each) === kind.SEND)
     if (sent === undefined) return
-    const details = { what: 'in flight', batch, attempt, row: sent, rule: ruleByNumber(expiryRule(trace)) } as const
+    const details = { what: 'in flight', batch, attempt, event: sent, rule: ruleByNumber(expiryRule(trace)) } as const
     const completed = next < 0 ? -1 : causeOf(trace, next)
     if (next < 0) this.addPendingRequest(sent, to, details)
     else if (!hasKind(trace, completed, kind.COMPLETED))
-      this.add(to, { ...details, rule: ruleOf(trace, next), row: next })
+      this.add(to, { ...details, rule: ruleOf(trace, next), event: next })
     else this.addCompletedRequest(sent, completed, to, details)
   }
 }
 
-/** A rebootstrap clears the known leaders, so the batch of this HELD row waits for metadata. */
-function followsRebootstrap(trace: Trace, row: number): boolean {
-  const cause = causeOf(trace, row)
+/** A rebootstrap clears the known leaders, so the batch of this HELD event waits for metadata. */
+function followsRebootstrap(trace: Trace, event: EventIndex): boolean {
+  const cause = causeOf(trace, event)
   return (
-    hasKind(trace, row, producerKind.HELD) &&
+    hasKind(trace, event, producerKind.HELD) &&
     hasKind(trace, cause, kind.METADATA) &&
     wordAt(trace, cause, 'what') === 'rebootstrap'
   )
 }
 
-/** The first row after `start` and up to `until` ms in which a request times out. */
+/** The first event after `start` and up to `until` ms in which a request times out. */
 function firstRequestTimeoutIn(trace: Trace, start: number, until: number): number | undefined {
-  for (let row = start; row < trace.rows && timeOfRow(trace, row) <= until; row++)
-    if (hasKind(trace, row, kind.CLOSE) && isRequestTimeout(ruleOf(trace, row))) return row
+  for (let event = start; event < trace.eventCount && timeOf(trace, event) <= until; event++)
+    if (hasKind(trace, event, kind.CLOSE) && isRequestTimeout(ruleOf(trace, event))) return event
   return undefined
 }
 
 /**
- * The rule that holds a batch back, given its HELD row. Before the Sender first checks the batch, its own linger or
+ * The rule that holds a batch back, given its HELD event. Before the Sender first checks the batch, its own linger or
  * backoff timer applies.
  */
-function holdingRule(trace: Trace, row: number): Rule {
-  if (kindOf(trace, row) === producerKind.HELD) return ruleOf(trace, row)
-  if (fieldOf(trace, row, 'until') <= timeOfRow(trace, row)) return ruleByNumber(rule.WAIT_NOTHING)
+function holdingRule(trace: Trace, event: EventIndex): Rule {
+  if (kindOf(trace, event) === producerKind.HELD) return ruleOf(trace, event)
+  if (fieldOf(trace, event, 'until') <= timeOf(trace, event)) return ruleByNumber(rule.WAIT_NOTHING)
   return ruleByNumber(
-    wordAt(trace, row, 'to') === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER,
+    wordAt(trace, event, 'to') === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER,
   )
 }
 
-/** The index of the last row at or before `at`, or 0 if there is none. `rows` must be ascending. */
-const lastIndexAtOrBefore = (trace: Trace, rows: readonly number[], at: number): number =>
-  Math.max(countUpTo(rows, at, (row) => timeOfRow(trace, row)) - 1, 0)
+/** The index of the last row at or before `at`, or 0 if there is none. `events` must be ascending. */
+const lastIndexAtOrBefore = (trace: Trace, events: readonly EventIndex[], at: number): number =>
+  Math.max(countUpTo(events, at, (event) => timeOf(trace, event)) - 1, 0)

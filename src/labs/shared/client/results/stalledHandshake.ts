@@ -2,9 +2,9 @@
 
 import {
   causeOf,
+  eventsOfKind,
   fieldOf,
   hasKind,
-  rowsOfKind,
   subjectOf,
   type Trace,
   wordAt,
@@ -15,12 +15,12 @@ import { FAULT, HEALED, STALLED, STATE } from '../../../../simulation/client/tra
 export function describeLastingStall(trace: Trace): string | undefined {
   /** By the subject of each stalled connection, the index of its fault. */
   const stalled = new Map<number, number>()
-  for (const row of rowsOfKind(trace, STALLED, STATE, HEALED)) {
-    if (hasKind(trace, row, STALLED) && hasKind(trace, causeOf(trace, row), FAULT))
-      stalled.set(subjectOf(trace, row), fieldOf(trace, causeOf(trace, row), 'fault'))
-    else if (hasKind(trace, row, STATE) && wordAt(trace, row, 'to') === 'DISCONNECTED')
-      stalled.delete(subjectOf(trace, row))
-    else if (hasKind(trace, row, HEALED) && [...stalled.values()].includes(fieldOf(trace, row, 'fault')))
+  for (const event of eventsOfKind(trace, STALLED, STATE, HEALED)) {
+    if (hasKind(trace, event, STALLED) && hasKind(trace, causeOf(trace, event), FAULT))
+      stalled.set(subjectOf(trace, event), fieldOf(trace, causeOf(trace, event), 'fault'))
+    else if (hasKind(trace, event, STATE) && wordAt(trace, event, 'to') === 'DISCONNECTED')
+      stalled.delete(subjectOf(trace, event))
+    else if (hasKind(trace, event, HEALED) && [...stalled.values()].includes(fieldOf(trace, event, 'fault')))
       return 'A connection stays stalled after the fault has ended. To simulate a handshake that continues when the fault ends, use the fault "pause".'
   }
   return undefined

@@ -1,6 +1,6 @@
 // Finds the faults that a client's run does not meet.
 
-import { rowsOfKind, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, subjectAt, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import type { Node } from '../../../../base/scenario/declared/nodes.ts'
 import { noEffect, type RemarkText } from '../../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
@@ -26,10 +26,10 @@ export function lacksNewConnection(
   if (!isOfNewConnections(kind)) return false
   // A handshake that has begun earlier can still meet the fault.
   return ![CONNECT, SYN, CONNECTED, CHANNEL_READY, STALLED, REFUSED, AUTH_FAILED]
-    .flatMap((each) => rowsOfKind(trace, each))
-    .some((row) => {
-      const time = timeOfRow(trace, row)
-      return time >= at && time <= until && subjectAt(trace, row).name === nodes[node].name
+    .flatMap((each) => eventsOfKind(trace, each))
+    .some((event) => {
+      const time = timeOf(trace, event)
+      return time >= at && time <= until && subjectAt(trace, event).name === nodes[node].name
     })
 }
 

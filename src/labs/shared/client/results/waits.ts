@@ -10,7 +10,7 @@
 
 import { endsAtLimit, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rules.ts'
-import { type EventIndex, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, ruleOf, subjectAt, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import type { AttemptEnd } from '../../../../simulation/client/trace/connectionEnds.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
 import { previousPoll } from '../events/previousPoll.ts'
@@ -43,7 +43,7 @@ export function divideConnectionWait(
   lostAttempt?: ConnectionAttempt,
 ): ConnectionPart[] {
   // A wait that has all events of the trace has not ended, so it lasts to the end of the run.
-  const endAt = eventCount < trace.rows ? timeOfRow(trace, eventCount - 1) : trace.until
+  const endAt = eventCount < trace.eventCount ? timeOf(trace, eventCount - 1) : trace.until
   const extent = { eventCount, endAt }
   const attempts = listAwaitedAttempts(trace, eventCount, lostAttempt)
   const attemptParts = attempts.flatMap((attempt) => divideAttempt(trace, attempt, extent, setupRule))
@@ -61,7 +61,7 @@ function listAwaitedAttempts(
 ): ConnectionAttempt[] {
   const attempts = connectionAttemptsIn(trace, eventCount)
   if (lostAttempt) return attempts.filter(({ name, at }) => name === lostAttempt.name && at >= lostAttempt.endAt)
-  const lastsWholeRun = eventCount === trace.rows
+  const lastsWholeRun = eventCount === trace.eventCount
   if (lastsWholeRun) return attempts
   // Another attempt has ended the wait, so nothing waited for one that is still connecting.
   return attempts.filter(({ end, readyAt }) => end !== 'open' || readyAt !== undefined)
@@ -74,12 +74,12 @@ function divideAttempt(
   extent: WaitExtent,
   setupRule: number | undefined,
 ): ConnectionPart[] {
-  const { at: from, readyAt, synAt, synRow, readyRow } = attempt
+  const { at: from, readyAt, synAt, synEvent, readyEvent } = attempt
   if (readyAt !== undefined) {
     // The time before the SYN that got through was spent on retransmissions.
     return [
-      { label: 'a SYN retry', from, to: synAt, row: synRow, rule: ruleOf(trace, synRow) },
-      { label: 'the network', from: synAt, to: readyAt, row: readyRow, rule: ruleByNumber(LATENCY) },
+      { label: 'a SYN retry', from, to: synAt, event: synEvent, rule: ruleOf(trace, synEvent) },
+      { label: 'the network', from: synAt, to: readyAt, event: readyEvent, rule: ruleByNumber(LATENCY) },
     ]
   }
   if (attempt.end === 'open') return divideUnfinishedAttempt(trace, attempt, extent, setupRule)
@@ -98,7 +98,7 @@ function divideUnfinishedAttempt(
     label: 'a connection',
     from: attempt.at,
     to: endAt,
-    row: attempt.row,
+    event: attempt.event,
     rule: ruleByNumber(endRule === NO_RULE ? UNBOUNDED_WAIT : endRule),
     state: 'open',
   }
@@ -108,11 +108,11 @@ function divideUnfinishedAttempt(
 }
 
 function divideFailedAttempt(trace: Trace, attempt: ConnectionAttempt): ConnectionPart[] {
-  const { end, endRow } = attempt
-  const span = { from: attempt.at, to: attempt.endAt, row: endRow }
-  const part: ConnectionPart = { label: 'a connection', ...span, rule: ruleOf(trace, endRow), state: 'ended' }
+  const { end, endEvent } = attempt
+  const span = { from: attempt.at, to: attempt.endAt, event: endEvent }
+  const part: ConnectionPart = { label: 'a connection', ...span, rule: ruleOf(trace, endEvent), state: 'ended' }
   if (end === 'setup timeout' || end === 'request timeout') {
-    return splitAtDeadline(trace, part, attemptDeadlineOf(trace, attempt), endRow)
+    return splitAtDeadline(trace, part, attemptDeadlineOf(trace, attempt), endEvent)
   }
   if (OTHER_TIMED_ENDS.includes(end)) return [part]
   // No timer has ended it. For example, a refusal takes one round trip.
@@ -153,9 +153,9 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
  * a timer has ended that connection, or if the wait itself fails at a deadline or runs out of retries.
  */
 export function withRespondingNode(trace: Trace, wait: Wait): Wait {
-  const lastPart = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
+  const lastPart = wait.parts.findLast(({ event }) => event >= 0 && subjectAt(trace, event).kind === 'connection')
   // A rule that the world owns, such as the latency of the network, is not a timer.
   if (lastPart?.rule.owner !== 'world') return wait
   if (endsAtLimit(wait) || wait.exhaustsRetries) return wait
-  return { ...wait, respondingNode: subjectAt(trace, lastPart.row).host }
+  return { ...wait, respondingNode: subjectAt(trace, lastPart.event).host }
 }

@@ -9,14 +9,14 @@ import { LATENCY, ruleByNumber } from '../../../../base/core/trace/rules.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   hasRule,
   kindOf,
   NO_EVENT,
-  rowsOfKind,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
 } from '../../../../base/core/trace/trace.ts'
 import { CHOSEN, POLL, SEND } from '../../../../simulation/client/trace/events.ts'
 import { SLEEP } from '../../../../simulation/client/trace/producerEvents.ts'
@@ -55,7 +55,7 @@ export function listBackoffParts(trace: Trace, attempts: readonly ConnectionAtte
       ...AS_BACKOFF,
       from: attempt.endAt,
       to: nextAttempt?.at ?? endAt,
-      row: nextAttempt?.row ?? attempt.endRow,
+      event: nextAttempt?.event ?? attempt.endEvent,
       rule: ruleByNumber(WAIT_RECONNECT),
     }
     // A backoff is dropped if it ends before its deadline, as when the client gets a new list of nodes.
@@ -67,15 +67,15 @@ export function listBackoffParts(trace: Trace, attempts: readonly ConnectionAtte
 
 /** Returns the event that starts the reconnect backoff after an attempt and has its deadline, or `NO_EVENT`. */
 function findBackoffStart(trace: Trace, attempt: ConnectionAttempt | undefined): EventIndex {
-  if (!attempt || attempt.endRow === NO_EVENT) return NO_EVENT
+  if (!attempt || attempt.endEvent === NO_EVENT) return NO_EVENT
   return stateAfter(trace, attempt)
 }
 
 /** Returns the polls and sleeps outside of `attemptParts`. Adjacent ones with the same rule become one part. */
 function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventCount, endAt }: WaitExtent): IdlePart[] {
-  const polls = rowsOfKind(trace, POLL, SLEEP).filter((event) => event < eventCount)
+  const polls = eventsOfKind(trace, POLL, SLEEP).filter((event) => event < eventCount)
   const sortedAttemptParts = attemptParts.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
-  const lastsWholeRun = eventCount >= trace.rows
+  const lastsWholeRun = eventCount >= trace.eventCount
   // This is when the client sent the request whose response ends the wait.
   const finalRequestAt = lastsWholeRun ? Infinity : findRequestTime(trace, eventCount - 1)
   const unfinishedAttempt = connectionAttemptsIn(trace, eventCount).find(
@@ -88,13 +88,13 @@ function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventC
   let attemptIndex = 0
   for (const [index, poll] of polls.entries()) {
     // The part starts with the poll, or after the attempts that cover that instant.
-    from = Math.max(from, timeOfRow(trace, poll))
+    from = Math.max(from, timeOf(trace, poll))
     while (attemptIndex < sortedAttemptParts.length && sortedAttemptParts[attemptIndex].from <= from) {
       from = Math.max(from, sortedAttemptParts[attemptIndex].to)
       attemptIndex += 1
     }
     const nextPoll = polls.at(index + 1)
-    const to = nextPoll === undefined ? endAt : timeOfRow(trace, nextPoll)
+    const to = nextPoll === undefined ? endAt : timeOf(trace, nextPoll)
     if (to <= from) continue
 
     // In three cases, the client has waited for the network, and not for the poll's timeout: a packet wakes the poll
@@ -112,7 +112,7 @@ function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventC
       continue
     }
     const words = isBackoffRule(rule) ? AS_BACKOFF : AS_RESPONSE
-    const part = { ...words, from, to, row: poll, rule }
+    const part = { ...words, from, to, event: poll, rule }
     parts.push(isOpen ? { ...part, state: 'open' } : part)
   }
   return parts
@@ -121,7 +121,7 @@ function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventC
 /** Returns when the client sent the request whose response caused an event, or Infinity if there is no such request. */
 function findRequestTime(trace: Trace, event: EventIndex): number {
   for (let cause = event; cause !== NO_EVENT; cause = causeOf(trace, cause)) {
-    if (kindOf(trace, cause) === SEND) return timeOfRow(trace, cause)
+    if (kindOf(trace, cause) === SEND) return timeOf(trace, cause)
   }
   return Infinity
 }
@@ -135,9 +135,9 @@ function mergeAttemptIntervals(trace: Trace, pollParts: IdlePart[]): IdlePart[] 
   if (!pollParts.some((part) => part.rule === intervalRule)) return pollParts
 
   // These are the times at which librdkafka chooses a broker that it has not tried yet.
-  const attemptTimes = rowsOfKind(trace, CHOSEN)
+  const attemptTimes = eventsOfKind(trace, CHOSEN)
     .filter((event) => hasRule(trace, event, CHOSEN_UNTRIED))
-    .map((event) => timeOfRow(trace, event))
+    .map((event) => timeOf(trace, event))
   const previousTimeByTime = new Map<number, number>()
   for (let index = 1; index < attemptTimes.length; index++) {
     previousTimeByTime.set(attemptTimes[index], attemptTimes[index - 1])
@@ -209,10 +209,10 @@ function replaceLastPolls(trace: Trace, parts: IdlePart[], backoffStart: EventIn
     ...AS_BACKOFF,
     from,
     to: backoffEndAt,
-    row: attempt.row,
+    event: attempt.event,
     rule: ruleByNumber(WAIT_RECONNECT),
     // This is the whole length of the backoff, which can have begun before the part.
-    backoff: backoffEndAt - timeOfRow(trace, backoffStart),
+    backoff: backoffEndAt - timeOf(trace, backoffStart),
   })
   parts.push(...partsWithin(replacedPolls, { from: backoffEndAt, to: attempt.at }))
 }

@@ -9,11 +9,11 @@
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   NO_EVENT,
-  rowsOfKind,
   subjectAt,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { isLocalMethod } from '../../../../simulation/client/input/consumerMethods.ts'
@@ -46,11 +46,11 @@ export class CallPeriods {
     const consumerCalls = apiCall?.consumer?.calls ?? []
     // A local method never blocks and has no BLOCKED event. Without those, the nth BLOCKED event is the nth call here.
     this.plannedCalls = consumerCalls.filter((call) => !isLocalMethod(call.what))
-    this.lastClientEvent = apiCall ? rowsOfKind(periods.trace, POLL, BLOCKED, UNBLOCKED).at(-1) : undefined
+    this.lastClientEvent = apiCall ? eventsOfKind(periods.trace, POLL, BLOCKED, UNBLOCKED).at(-1) : undefined
   }
 
   /** Reads the next event of the trace, which happens at `at` ms. */
-  row(event: EventIndex, at: number, eventKind: number, rule: number): void {
+  readEvent(event: EventIndex, at: number, eventKind: number, rule: number): void {
     const { apiCall } = this
     if (eventKind === BLOCKED) this.onCallStart(event, rule)
     else if (eventKind === UNBLOCKED) this.onCallEnd(event, at, rule)
@@ -137,11 +137,11 @@ export class CallPeriods {
    */
   private addExpiredMetadataCall(expiryEvent: EventIndex, expiredAt: number, requestTimeoutMs: number): void {
     const { periods, firstMetadataAttempt } = this
-    const firstAttemptAt = timeOfRow(periods.trace, firstMetadataAttempt)
+    const firstAttemptAt = timeOf(periods.trace, firstMetadataAttempt)
     const armedAt = Math.min(firstAttemptAt, expiredAt - 1 - requestTimeoutMs)
-    const armedRow = armedAt === firstAttemptAt ? firstMetadataAttempt : NO_EVENT
+    const armedEvent = armedAt === firstAttemptAt ? firstMetadataAttempt : NO_EVENT
     // `IN_HINDSIGHT` marks a period that only its end reveals, so no countdown is shown while it runs.
-    const start = { ...IN_HINDSIGHT, armedAt, armedRow }
+    const start = { ...IN_HINDSIGHT, armedAt, armedEvent }
     const period = periods.arm('request', firstMetadataAttempt, armedAt + requestTimeoutMs, 'metadata', start)
     periods.end(period, expiryEvent, 'expired')
   }

@@ -1,6 +1,6 @@
 // The periods of the timers of one connection: its attempts, its requests, its idle time and its backoffs.
 
-import { armedByOf, fieldOf, kindOf, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { armedByOf, type EventIndex, fieldOf, kindOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { ClientWorld, Host, IdleLimit } from '../../../../simulation/client/input/world.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { PRODUCE_SENT } from '../../../../simulation/client/trace/producerRules.ts'
@@ -19,8 +19,8 @@ export class ConnectionPeriods {
   private idleLimit: OpenPeriod | undefined
   private brokerIdle: OpenPeriod | undefined
   private readonly host: Host
-  /** The latest row that was read, the number of requests until then, and the row that ends the last of those. */
-  private readonly read = { row: -1, requests: 0, endRow: -1 }
+  /** The latest event that was read, the number of requests until then, and the event that ends the last of those. */
+  private readonly read = { event: -1, requests: 0, endEvent: -1 }
   /** The latest length in ms before jitter, by the name of its draw. */
   private readonly nominals = new Map<string, number>()
   private address = 0
@@ -37,37 +37,37 @@ export class ConnectionPeriods {
 
   /** Whether an attempt or a request is in progress. */
   get isBusy(): boolean {
-    return this.isConnecting || this.read.row < this.read.endRow
+    return this.isConnecting || this.read.event < this.read.endEvent
   }
 
-  row(row: number, at: number, what: number, why: number): void {
+  readEvent(event: EventIndex, at: number, what: number, why: number): void {
     const { list } = this
     const { trace } = list
-    this.read.row = row
-    this.kernel.row(row, at, what, why)
+    this.read.event = event
+    this.kernel.readEvent(event, at, what, why)
     switch (what) {
       case kind.DRAW:
-        this.nominals.set(wordAt(trace, row, 'name'), fieldOf(trace, row, 'argument'))
+        this.nominals.set(wordAt(trace, event, 'name'), fieldOf(trace, event, 'argument'))
         break
       case kind.STATE:
-        this.onState(row)
+        this.onState(event)
         break
       case kind.CONNECT:
-        this.onConnect(row, at)
+        this.onConnect(event, at)
         break
       case kind.CONNECTED:
       case kind.CHANNEL_READY:
       case kind.SEND:
       case kind.RECEIVE:
         if (what === kind.SEND) this.addRequest(why)
-        this.onTraffic(row, at)
+        this.onTraffic(event, at)
         break
       case kind.LOST:
         // A connection with retransmissions is not idle for a load balancer.
-        list.end(this.idleLimit, row)
+        list.end(this.idleLimit, event)
         break
       default:
-        if (endOf(trace, row, what)) this.onClose(row, why)
+        if (endOf(trace, event, what)) this.onClose(event, why)
     }
   }
 
@@ -77,28 +77,29 @@ export class ConnectionPeriods {
     return this.world.apiCall?.client === 'admin' && why !== rule.USER_SENT ? 'api-versions' : 'request'
   }
 
-  private onState(row: number): void {
+  private onState(event: EventIndex): void {
     const { list } = this
-    const state = wordAt(list.trace, row, 'to')
+    const state = wordAt(list.trace, event, 'to')
     this.isConnecting = state === 'CONNECTING' || state === 'CHECKING_API_VERSIONS'
     // The setup timeout of librdkafka also covers ApiVersions. That state then has a deadline.
-    if (state !== 'CHECKING_API_VERSIONS' || fieldOf(list.trace, row, 'until') === Infinity) list.end(this.setup, row)
-    list.end(this.backoff, row)
+    if (state !== 'CHECKING_API_VERSIONS' || fieldOf(list.trace, event, 'until') === Infinity)
+      list.end(this.setup, event)
+    list.end(this.backoff, event)
     if (state !== 'DISCONNECTED' && state !== 'AUTHENTICATION_FAILED') return
-    this.onClose(row, rule.NO_RULE)
+    this.onClose(event, rule.NO_RULE)
     const more = this.drawn('reconnect', this.world.config.reconnectBackoffMax, 'reconnect.backoff.max.ms')
-    this.backoff = list.arm('reconnect-backoff', row, fieldOf(list.trace, row, 'until'), 'the next attempt', more)
+    this.backoff = list.arm('reconnect-backoff', event, fieldOf(list.trace, event, 'until'), 'the next attempt', more)
   }
 
-  private onConnect(row: number, at: number): void {
+  private onConnect(event: EventIndex, at: number): void {
     const { list, world } = this
     const more = this.drawn('setup', world.config.setupTimeoutMax, 'socket.connection.setup.timeout.max.ms')
-    this.setup = list.arm('setup', row, at + fieldOf(list.trace, row, 'setupTimeout'), 'a connection', {
+    this.setup = list.arm('setup', event, at + fieldOf(list.trace, event, 'setupTimeout'), 'a connection', {
       ...more,
       losses: this.kernel.lostSyns,
     })
-    this.address = fieldOf(list.trace, row, 'address')
-    this.idle = list.arm('idle', row, at + (world.config.maxIdle ?? Infinity), 'traffic')
+    this.address = fieldOf(list.trace, event, 'address')
+    this.idle = list.arm('idle', event, at + (world.config.maxIdle ?? Infinity), 'traffic')
     this.idleLimit = undefined
     this.brokerIdle = undefined
   }
@@ -114,30 +115,30 @@ export class ConnectionPeriods {
   private addRequest(why: number): void {
     const { list, read } = this
     const { trace } = list
-    const { row, end, endRow } = this.history.requests[read.requests++]
-    const expiresAt = fieldOf(trace, row, 'expiresAt')
+    const { event, end, endEvent } = this.history.requests[read.requests++]
+    const expiresAt = fieldOf(trace, event, 'expiresAt')
     // A Produce request of librdkafka ends with its oldest record, if that is sooner.
-    const isShortened = why === PRODUCE_SENT && expiresAt - timeOfRow(trace, row) < this.world.config.requestTimeout
+    const isShortened = why === PRODUCE_SENT && expiresAt - timeOf(trace, event) < this.world.config.requestTimeout
     const more = isShortened ? { input: 'delivery.timeout.ms', shortenedBy: 'ends with its record' } : undefined
-    const period = list.arm(this.timerOfRequest(why), row, expiresAt, 'a response', more)
-    read.endRow = Math.max(read.endRow, endRow)
+    const period = list.arm(this.timerOfRequest(why), event, expiresAt, 'a response', more)
+    read.endEvent = Math.max(read.endEvent, endEvent)
     if (!period || end === 'open') return
-    const isDue = period.deadline < timeOfRow(trace, endRow) || row === armedByOf(trace, endRow)
+    const isDue = period.deadline < timeOf(trace, endEvent) || event === armedByOf(trace, endEvent)
     list.end(
       period,
-      endRow,
-      end === 'expired' || (isDue && kindOf(trace, endRow) === kind.CLOSE) ? 'expired' : 'stopped',
+      endEvent,
+      end === 'expired' || (isDue && kindOf(trace, endEvent) === kind.CLOSE) ? 'expired' : 'stopped',
     )
   }
 
-  private onTraffic(row: number, at: number): void {
+  private onTraffic(event: EventIndex, at: number): void {
     const { list, host, world } = this
-    list.end(this.idle, row, 'reset')
-    this.idle = list.arm('idle', row, at + (world.config.maxIdle ?? Infinity), 'traffic')
+    list.end(this.idle, event, 'reset')
+    this.idle = list.arm('idle', event, at + (world.config.maxIdle ?? Infinity), 'traffic')
     // Keepalive probes are traffic for a load balancer, but not for a broker.
     const limits = host.idleLimits?.filter(({ idleFor }) => idleFor <= world.kernel.keepalive.idle)
-    if (limits) this.idleLimit = this.resetLimit('idle-limit', this.idleLimit, limits, row)
-    if (host.ownIdleLimits) this.brokerIdle = this.resetLimit('broker-idle', this.brokerIdle, host.ownIdleLimits, row)
+    if (limits) this.idleLimit = this.resetLimit('idle-limit', this.idleLimit, limits, event)
+    if (host.ownIdleLimits) this.brokerIdle = this.resetLimit('broker-idle', this.brokerIdle, host.ownIdleLimits, event)
   }
 
   /** Restarts the idle timer at the broker's end, unless it has already ended the connection. */
@@ -145,19 +146,19 @@ export class ConnectionPeriods {
     timer: 'idle-limit' | 'broker-idle',
     last: OpenPeriod | undefined,
     limits: readonly IdleLimit[],
-    row: number,
+    event: EventIndex,
   ): OpenPeriod | undefined {
     const { list, host, address } = this
-    list.end(last, row, 'reset')
+    list.end(last, event, 'reset')
     if (last?.end === 'expired') return last
-    const now = timeOfRow(list.trace, row)
+    const now = timeOf(list.trace, event)
     const deadlineOf = ({ at, idleFor }: IdleLimit): number => Math.max(now + idleFor, at)
     const candidates = limits
       .filter((each) => now < each.until && (each.address ?? address) === address)
       .sort((a, b) => deadlineOf(a) - deadlineOf(b))
     const limit = candidates.find((each) => deadlineOf(each) < each.until) ?? candidates.at(0)
     if (!limit) return undefined
-    const period = list.arm(timer, row, deadlineOf(limit), 'traffic', {
+    const period = list.arm(timer, event, deadlineOf(limit), 'traffic', {
       node: host.name,
       peer: list.client,
       armedAt: deadlineOf(limit) - limit.idleFor,
@@ -168,13 +169,13 @@ export class ConnectionPeriods {
     return period
   }
 
-  private onClose(row: number, why: number): void {
+  private onClose(event: EventIndex, why: number): void {
     const { list } = this
     const isSetup = why === rule.SETUP_TIMED_OUT || why === rule.SETUP_TIMED_OUT_LAZY
-    this.kernel.onClose(row, why)
-    list.end(this.setup, row, isSetup ? 'expired' : 'stopped')
-    list.end(this.idle, row, why === rule.IDLE_EXPIRED ? 'expired' : 'stopped')
-    list.end(this.idleLimit, row)
-    list.end(this.brokerIdle, row)
+    this.kernel.onClose(event, why)
+    list.end(this.setup, event, isSetup ? 'expired' : 'stopped')
+    list.end(this.idle, event, why === rule.IDLE_EXPIRED ? 'expired' : 'stopped')
+    list.end(this.idleLimit, event)
+    list.end(this.brokerIdle, event)
   }
 }

@@ -15,7 +15,7 @@ import {
   hasKind,
   NO_EVENT,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -83,7 +83,7 @@ function findExchange(
     // A setup timeout waits for the SYN. That of librdkafka then also waits for ApiVersions. So if a request is sent
     // during the period, the timer is waiting for that request.
     const lastRequestIndex = events.findLastIndex(
-      (event) => hasKind(trace, event, kind.SEND) && timeOfRow(trace, event) < period.endedAt,
+      (event) => hasKind(trace, event, kind.SEND) && timeOf(trace, event) < period.endedAt,
     )
     if (lastRequestIndex < 0) return followSyn(trace, events, link)
     return followRequest(trace, events.slice(lastRequestIndex), link)
@@ -95,36 +95,36 @@ function findExchange(
 function findPeriodEvents(
   trace: Trace,
   { steps }: ConnectionHistory,
-  { armedAt, armedRow, endedAt }: TimerPeriod,
+  { armedAt, armedEvent, endedAt }: TimerPeriod,
   startKind: number,
 ): PeriodEvents | undefined {
   // A step is one event of the connection, with the state after it. Its `attempt` identifies the socket, so that the
   // events of a later reconnect can be left out.
-  const timeOfStep = (step: ConnectionStep): number => timeOfRow(trace, step.row)
+  const timeOfStep = (step: ConnectionStep): number => timeOf(trace, step.event)
   const stepsInPeriod = steps.slice(countUpTo(steps, armedAt - 1, timeOfStep), countUpTo(steps, endedAt, timeOfStep))
 
   const firstStep = stepsInPeriod.find((step) => {
-    if (!hasKind(trace, step.row, startKind)) return false
+    if (!hasKind(trace, step.event, startKind)) return false
     // If the period does not name the event that starts it, that is found by its time.
-    return armedRow === NO_EVENT ? timeOfStep(step) === armedAt : step.row === armedRow
+    return armedEvent === NO_EVENT ? timeOfStep(step) === armedAt : step.event === armedEvent
   })
   const attempt = firstStep?.state.attempt
   if (!attempt) return undefined
 
-  const stepsOfAttempt = stepsInPeriod.filter((step) => step.row >= firstStep.row && step.state.attempt === attempt)
-  return { events: stepsOfAttempt.map((step) => step.row), address: fieldOf(trace, attempt.row, 'address') }
+  const stepsOfAttempt = stepsInPeriod.filter((step) => step.event >= firstStep.event && step.state.attempt === attempt)
+  return { events: stepsOfAttempt.map((step) => step.event), address: fieldOf(trace, attempt.event, 'address') }
 }
 
 /** Returns the exchange of the first SYN that is not lost. */
 function followSyn(trace: Trace, events: readonly EventIndex[], link: Link): TimerExchange {
   const syn = events.find((event) => hasKind(trace, event, kind.SYN) && !isSynLost(trace, event))
-  const sentAt = timeOfRow(trace, syn ?? events[0])
+  const sentAt = timeOf(trace, syn ?? events[0])
   if (syn === undefined) return { request: 'SYN', sentAt, arrivedAt: undefined, ...NO_RESPONSE }
 
   const response = events.find((event) => hasKind(trace, event, kind.CONNECTED) || hasKind(trace, event, kind.REFUSED))
   const dueAtBroker = sentAt + activeCondition(link, sentAt).latencyOut
   const dueAtClient = dueAtBroker + activeCondition(link, dueAtBroker).latencyBack
-  const receivedAt = response === undefined ? dueAtClient : timeOfRow(trace, response)
+  const receivedAt = response === undefined ? dueAtClient : timeOf(trace, response)
   // If the link gets faster, a later SYN can overtake this one.
   const arrivedAt = Math.min(dueAtBroker, receivedAt)
   return { request: 'SYN', sentAt, arrivedAt, respondedAt: arrivedAt, receivedAt }
@@ -144,7 +144,7 @@ function followRequest(trace: Trace, events: readonly EventIndex[], link: Link):
   const receivedAt = timeOfOptionalEvent(trace, receiveEvent)
   const outbound = {
     request: apiLabel(wordAt(trace, sendEvent, 'api')),
-    sentAt: timeOfRow(trace, sendEvent),
+    sentAt: timeOf(trace, sendEvent),
     arrivedAt: timeOfOptionalEvent(trace, queuedEvent ?? reachedEvent),
   }
   if (reachedEvent === undefined) return { ...outbound, ...NO_RESPONSE }
@@ -161,7 +161,7 @@ function followRequest(trace: Trace, events: readonly EventIndex[], link: Link):
   if (dueAtClient === Infinity) return { ...outbound, ...NO_RESPONSE }
 
   const wayBack = findConditionOfResponse(link, dueAtClient)
-  const respondedAt = Math.max(timeOfRow(trace, reachedEvent), dueAtClient - wayBack.latencyBack)
+  const respondedAt = Math.max(timeOf(trace, reachedEvent), dueAtClient - wayBack.latencyBack)
   // `returns` is false while packets from the broker are dropped.
   const wouldBeReceivedAt = wayBack.returns ? dueAtClient : undefined
   return { ...outbound, respondedAt, receivedAt: receivedAt ?? wouldBeReceivedAt }
@@ -178,5 +178,5 @@ function findConditionOfResponse(link: Link, dueAtClient: number): HostCondition
 }
 
 function timeOfOptionalEvent(trace: Trace, event: EventIndex | undefined): number | undefined {
-  return event === undefined ? undefined : timeOfRow(trace, event)
+  return event === undefined ? undefined : timeOf(trace, event)
 }

@@ -1,6 +1,6 @@
 // The periods of the timers that decide when a client updates its metadata.
 
-import { fieldOf, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
 import { CHOSEN, METADATA, SEND } from '../../../../simulation/client/trace/events.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../../../../simulation/client/trace/rules.ts'
@@ -25,51 +25,51 @@ export class MetadataPeriods {
     this.fixedInterval = 'sparseConnections' in behavior ? config.metadataMaxAge : undefined
   }
 
-  row(row: number, at: number, what: number, why: number): void {
-    if (this.fixedInterval !== undefined) return this.librdkafkaRow(row, at, what, why, this.fixedInterval)
-    if (what === CHOSEN) this.armRebootstrap(row, at)
+  readEvent(event: EventIndex, at: number, what: number, why: number): void {
+    if (this.fixedInterval !== undefined) return this.readLibrdkafkaEvent(event, at, what, why, this.fixedInterval)
+    if (what === CHOSEN) this.armRebootstrap(event, at)
     if (what !== METADATA) return
     const { list } = this
-    const retryAt = fieldOf(list.trace, row, 'retryAt')
-    switch (wordAt(list.trace, row, 'what')) {
+    const retryAt = fieldOf(list.trace, event, 'retryAt')
+    switch (wordAt(list.trace, event, 'what')) {
       case 'failed':
-        list.end(this.backoff, row, 'reset')
-        this.backoff = list.arm('retry-backoff', row, retryAt, 'the next metadata update')
+        list.end(this.backoff, event, 'reset')
+        this.backoff = list.arm('retry-backoff', event, retryAt, 'the next metadata update')
         break
       case 'updated':
-        list.end(this.backoff, row)
-        list.end(this.rebootstrap, row)
-        list.end(this.age, row, 'reset')
-        this.age = list.arm('metadata-age', row, retryAt, 'the next metadata update')
+        list.end(this.backoff, event)
+        list.end(this.rebootstrap, event)
+        list.end(this.age, event, 'reset')
+        this.age = list.arm('metadata-age', event, retryAt, 'the next metadata update')
         break
       case 'rebootstrap':
-        list.end(this.rebootstrap, row, why === REBOOTSTRAP_TRIGGERED ? 'expired' : 'reset')
-        list.end(this.age, row)
-        this.armRebootstrap(row, at)
+        list.end(this.rebootstrap, event, why === REBOOTSTRAP_TRIGGERED ? 'expired' : 'reset')
+        list.end(this.age, event)
+        this.armRebootstrap(event, at)
         break
       case 'requested':
-        list.end(this.age, row)
+        list.end(this.age, event)
     }
   }
 
   /** Its rebootstrap timeout starts with a request, and ends with any response. */
-  private librdkafkaRow(row: number, at: number, what: number, why: number, interval: number): void {
+  private readLibrdkafkaEvent(event: EventIndex, at: number, what: number, why: number, interval: number): void {
     const { list } = this
-    if (what === SEND && wordAt(list.trace, row, 'api') === 'METADATA') this.armRebootstrap(row, at)
+    if (what === SEND && wordAt(list.trace, event, 'api') === 'METADATA') this.armRebootstrap(event, at)
     if (what !== METADATA) return
-    if (why === QUERY_PERIODIC) list.end(this.age, row, 'expired')
-    const change = wordAt(list.trace, row, 'what')
-    if (change !== 'requested') list.end(this.rebootstrap, row, why === REBOOTSTRAP_TRIGGERED ? 'expired' : 'stopped')
-    const refreshAt = fieldOf(list.trace, row, 'retryAt')
+    if (why === QUERY_PERIODIC) list.end(this.age, event, 'expired')
+    const change = wordAt(list.trace, event, 'what')
+    if (change !== 'requested') list.end(this.rebootstrap, event, why === REBOOTSTRAP_TRIGGERED ? 'expired' : 'stopped')
+    const refreshAt = fieldOf(list.trace, event, 'retryAt')
     if (change !== 'updated' || refreshAt === this.age?.deadline) return
-    list.end(this.age, row)
+    list.end(this.age, event)
     // A period that began before the run is left out.
     const armedAt = refreshAt - interval
-    if (armedAt >= 0) this.age = list.arm('metadata-age', row, refreshAt, 'the next metadata update', { armedAt })
+    if (armedAt >= 0) this.age = list.arm('metadata-age', event, refreshAt, 'the next metadata update', { armedAt })
   }
 
-  private armRebootstrap(row: number, at: number): void {
+  private armRebootstrap(event: EventIndex, at: number): void {
     if (this.rebootstrap?.end !== 'running')
-      this.rebootstrap = this.list.arm('rebootstrap', row, at + this.trigger, 'metadata')
+      this.rebootstrap = this.list.arm('rebootstrap', event, at + this.trigger, 'metadata')
   }
 }

@@ -4,11 +4,12 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { PeriodStop } from '../../../../base/core/timers.ts'
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   hasKind,
   kindOf,
-  rowsOfKind,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { isError } from '../../../../base/kafka/vocabulary.ts'
@@ -27,20 +28,20 @@ const timersThatCauseErrors = new Set([...connectionTimers, 'keepalive', 'delive
 /** Sets `stoppedBy`, `getsErrorResponse` and `outcome` of all periods of a run. */
 export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void {
   for (const period of periods)
-    if (period.end === 'stopped' && period.endRow >= 0) period.stoppedBy = stopOf(trace, period)
+    if (period.end === 'stopped' && period.endEvent >= 0) period.stoppedBy = stopOf(trace, period)
   markErrorResponses(trace, periods)
   const expired = groupBy(
     periods.filter(({ end }) => end === 'expired'),
-    ({ endRow }) => endRow,
+    ({ endEvent }) => endEvent,
   )
   const counts = new Map<number, number>()
-  for (const row of [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)]) {
-    const error = wordAt(trace, row, 'outcome')
+  for (const event of [...eventsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...eventsOfKind(trace, UNBLOCKED)]) {
+    const error = wordAt(trace, event, 'outcome')
     if (!isError(error)) continue
     // Follow only the causes at the time of the error. An earlier timeout caused a retry, not this error.
     for (
-      let cause = row;
-      cause >= 0 && timeOfRow(trace, cause) === timeOfRow(trace, row);
+      let cause = event;
+      cause >= 0 && timeOf(trace, cause) === timeOf(trace, event);
       cause = causeOf(trace, cause)
     ) {
       const timeouts = expired.get(cause)?.filter(({ timer }) => timersThatCauseErrors.has(timer))
@@ -48,48 +49,52 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
       const count = (counts.get(cause) ?? 0) + 1
       counts.set(cause, count)
       for (const period of timeouts)
-        Object.assign(period, { error, outcome: `${failureOf(trace, row, count)} ${error}` })
+        Object.assign(period, { error, outcome: `${failureOf(trace, event, count)} ${error}` })
       break
     }
   }
 }
 
 function markErrorResponses(trace: Trace, periods: readonly OpenPeriod[]): void {
-  const failedRequests = rowsOfKind(trace, COMPLETED).filter((row) => isErrorResponse(trace, row))
+  const failedRequests = eventsOfKind(trace, COMPLETED).filter((event) => isErrorResponse(trace, event))
   if (failedRequests.length === 0) return
-  const errorResponses = new Set(failedRequests.map((row) => findResponse(trace, row)))
+  const errorResponses = new Set(failedRequests.map((event) => findResponse(trace, event)))
   errorResponses.delete(undefined)
   for (const period of periods)
-    if (period.stoppedBy === 'response' && errorResponses.has(findResponse(trace, period.endRow)))
+    if (period.stoppedBy === 'response' && errorResponses.has(findResponse(trace, period.endEvent)))
       period.getsErrorResponse = true
 }
 
 /** Returns the response that an event is, or that causes it at the same instant. */
-function findResponse(trace: Trace, event: number): number | undefined {
-  const at = timeOfRow(trace, event)
-  for (let row = event; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row))
-    if (hasKind(trace, row, RECEIVE)) return row
+function findResponse(trace: Trace, event: EventIndex): number | undefined {
+  const at = timeOf(trace, event)
+  for (
+    let eventIndex = event;
+    eventIndex >= 0 && timeOf(trace, eventIndex) === at;
+    eventIndex = causeOf(trace, eventIndex)
+  )
+    if (hasKind(trace, eventIndex, RECEIVE)) return eventIndex
   return undefined
 }
 
 /** After max.block.ms, send() returns a future that has failed (KafkaProducer.doSend catches each ApiException). */
-function failureOf(trace: Trace, row: number, records: number): string {
-  if (hasKind(trace, row, THREW)) return 'send() throws'
-  if (hasKind(trace, row, PARTITIONS)) return 'partitionsFor() throws'
-  const call = hasKind(trace, row, UNBLOCKED) ? wordAt(trace, row, 'what') : 'send()'
+function failureOf(trace: Trace, event: EventIndex, records: number): string {
+  if (hasKind(trace, event, THREW)) return 'send() throws'
+  if (hasKind(trace, event, PARTITIONS)) return 'partitionsFor() throws'
+  const call = hasKind(trace, event, UNBLOCKED) ? wordAt(trace, event, 'what') : 'send()'
   if (call !== 'send()') return `${call} fails with`
   return records > 1 ? 'the records fail with' : 'the record fails with'
 }
 
-function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {
+function stopOf(trace: Trace, { timer, endEvent }: OpenPeriod): PeriodStop | undefined {
   if (!timersThatCauseErrors.has(timer)) return undefined
-  const at = timeOfRow(trace, endRow)
-  for (let row = endRow; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row)) {
-    const what = kindOf(trace, row)
+  const at = timeOf(trace, endEvent)
+  for (let event = endEvent; event >= 0 && timeOf(trace, event) === at; event = causeOf(trace, event)) {
+    const what = kindOf(trace, event)
     if (what === RECEIVE) return 'response'
     if (what === CONNECTED) return 'connection'
     if (what === STALLED) return 'TCP connection'
-    const end = endOf(trace, row, what)
+    const end = endOf(trace, event, what)
     if (end) return stops[end]
     // The timer of a batch or a call stops indirectly, so its causes are searched further. The timer of a connection
     // stops at the event itself, or at the state change that follows it.

@@ -1,7 +1,7 @@
 // Collects the periods of a client's timers while its trace is read.
 
 import type { PeriodEnd, TimerPeriod } from '../../../../base/core/timers.ts'
-import { subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, subjectAt, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
 import { MIN_DETECTION_DELAY_MS } from '../events/previousPoll.ts'
 
 /** Kafka varies a timeout or backoff that grows by up to this fraction (ExponentialBackoff). */
@@ -45,7 +45,7 @@ export function revise(period: OpenPeriod, at: number, deadline: number): OpenPe
 
 export class PeriodList {
   private readonly periods: OpenPeriod[] = []
-  /** The periods of intervals, by the row that arms them. */
+  /** The periods of intervals, by the event that arms them. */
   private readonly intervals = new Map<number, OpenPeriod>()
   private readonly stops = new Map<OpenPeriod, number>()
 
@@ -60,14 +60,14 @@ export class PeriodList {
   /** Starts a period at an event. A timer without a finite deadline has none. */
   arm(
     timer: ClientTimerId,
-    row: number,
+    event: EventIndex,
     deadline: number,
     waitsFor: string,
     more?: Partial<TimerPeriod>,
   ): OpenPeriod | undefined {
     if (!Number.isFinite(deadline)) return undefined
-    const { kind, name } = subjectAt(this.trace, row)
-    const armedAt = more?.armedAt ?? timeOfRow(this.trace, row)
+    const { kind, name } = subjectAt(this.trace, event)
+    const armedAt = more?.armedAt ?? timeOf(this.trace, event)
     const period: OpenPeriod = {
       timer,
       node: this.client,
@@ -78,24 +78,24 @@ export class PeriodList {
       endedAt: this.trace.until,
       end: 'running',
       stoppedBy: undefined,
-      armedRow: row,
-      endRow: -1,
+      armedEvent: event,
+      endEvent: -1,
     }
     this.periods.push(more ? Object.assign(period, more) : period)
-    if (silentIds.has(timer)) this.intervals.set(row, period)
+    if (silentIds.has(timer)) this.intervals.set(event, period)
     return period
   }
 
-  intervalArmedBy(timer: ClientTimerId, row: number): OpenPeriod | undefined {
-    const period = this.intervals.get(row)
+  intervalArmedBy(timer: ClientTimerId, event: EventIndex): OpenPeriod | undefined {
+    const period = this.intervals.get(event)
     return period?.timer === timer ? period : undefined
   }
 
   /** Ends a period at an event, unless it has already ended. */
-  end(period: OpenPeriod | undefined, row: number, end: PeriodEnd = 'stopped'): void {
+  end(period: OpenPeriod | undefined, event: EventIndex, end: PeriodEnd = 'stopped'): void {
     if (period?.end !== 'running') return
-    period.endedAt = timeOfRow(this.trace, row)
-    period.endRow = row
+    period.endedAt = timeOf(this.trace, event)
+    period.endEvent = event
     period.end = end
     if (end === 'expired') revise(period, period.endedAt, Math.min(period.deadline, period.endedAt))
     else this.expireSilently(period)
@@ -107,8 +107,8 @@ export class PeriodList {
   }
 
   /** Stops the timers of a client that has closed. A blocked send() has its own thread, and goes on. */
-  stopAll(row: number): void {
-    for (const period of this.periods) if (period.timer !== 'max-block') this.end(period, row)
+  stopAll(event: EventIndex): void {
+    for (const period of this.periods) if (period.timer !== 'max-block') this.end(period, event)
   }
 
   /** The periods in the order in which they are armed. Of those that take no time, only expired timeouts count. */
@@ -122,11 +122,11 @@ export class PeriodList {
   /** The client's trace has no event for the expiry of another node's timer either. */
   private expireSilently(period: OpenPeriod): void {
     const stop = this.stops.get(period) ?? Infinity
-    if (stop <= period.endedAt) return void Object.assign(period, { end: 'stopped', endedAt: stop, endRow: -1 })
+    if (stop <= period.endedAt) return void Object.assign(period, { end: 'stopped', endedAt: stop, endEvent: -1 })
     if (period.endedAt < period.deadline || (period.node === this.client && !silentIds.has(period.timer))) return
     period.end = 'expired'
     if (period.endedAt - period.deadline <= MIN_DETECTION_DELAY_MS) return
-    period.endRow = -1
+    period.endEvent = -1
     period.endedAt = period.deadline
   }
 }

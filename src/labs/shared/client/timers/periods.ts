@@ -27,21 +27,21 @@ export function clientPeriods(trace: Trace, { world, jitter }: ClientInput, clie
   const calls = new CallPeriods(list, world.apiCall)
   const metadata = new MetadataPeriods(list, world)
   const polls = new PollPeriods(list, () => connections.some((each) => each?.isBusy))
-  let row = 0
+  let event = 0
   for (const { at, subject, kind, rule } of trace.chunks)
-    for (let slot = 0; slot < kind.length; slot++, row++) {
+    for (let slot = 0; slot < kind.length; slot++, event++) {
       if (at[slot] >= polls.wakesAt) polls.onWake()
-      if (kind[slot] === POLL) polls.onPoll(row, rule[slot])
-      connections[subject[slot]]?.row(row, at[slot], kind[slot], rule[slot])
-      producer.row(row, at[slot], kind[slot], rule[slot])
-      calls.row(row, at[slot], kind[slot], rule[slot])
-      metadata.row(row, at[slot], kind[slot], rule[slot])
+      if (kind[slot] === POLL) polls.onPoll(event, rule[slot])
+      connections[subject[slot]]?.readEvent(event, at[slot], kind[slot], rule[slot])
+      producer.readEvent(event, at[slot], kind[slot], rule[slot])
+      calls.readEvent(event, at[slot], kind[slot], rule[slot])
+      metadata.readEvent(event, at[slot], kind[slot], rule[slot])
     }
   const periods: OpenPeriod[] = list.finish()
   explainEnds(trace, periods)
   for (const period of periods)
     if (period.timer === 'request') period.purpose = purposeOf(trace, period)
-    else if (period.timer === 'retry-backoff' && period.armedRow >= 0 && hasKind(trace, period.armedRow, BATCH))
+    else if (period.timer === 'retry-backoff' && period.armedEvent >= 0 && hasKind(trace, period.armedEvent, BATCH))
       period.purpose = PURPOSES.PRODUCE
   return periods
 }
@@ -53,9 +53,9 @@ const PURPOSES: { readonly [api: string]: string | undefined } = {
   USER: 'the request',
 }
 
-function purposeOf(trace: Trace, { armedRow, waitsFor }: OpenPeriod): string {
-  if (armedRow < 0 || !hasKind(trace, armedRow, SEND)) return waitsFor
-  const api = wordAt(trace, armedRow, 'api')
+function purposeOf(trace: Trace, { armedEvent, waitsFor }: OpenPeriod): string {
+  if (armedEvent < 0 || !hasKind(trace, armedEvent, SEND)) return waitsFor
+  const api = wordAt(trace, armedEvent, 'api')
   return PURPOSES[api] ?? apiLabel(api)
 }
 

@@ -2,7 +2,7 @@
 // also has the true deadline, because Kafka draws new jitter for the retry backoff at each check. A poll that waits
 // for a backoff which no event has started, as when no broker is available, is a period of its own.
 
-import { armedByOf, fieldOf, hasRule, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { armedByOf, type EventIndex, fieldOf, hasRule, timeOf } from '../../../../base/core/trace/trace.ts'
 import { WAIT_ATTEMPT } from '../../../../simulation/client/trace/callRules.ts'
 import { WAIT_BATCH_BACKOFF, WAIT_LINGER, WAIT_PRODUCER_ID } from '../../../../simulation/client/trace/producerRules.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
@@ -38,10 +38,10 @@ export class PollPeriods {
     private readonly isBusy: () => boolean,
   ) {}
 
-  onPoll(row: number, why: number): void {
-    this.poll = row
+  onPoll(event: EventIndex, why: number): void {
+    this.poll = event
     this.timer = timersByRule.get(why)
-    this.wakesAt = this.timer ? fieldOf(this.list.trace, row, 'wakesAt') : Infinity
+    this.wakesAt = this.timer ? fieldOf(this.list.trace, event, 'wakesAt') : Infinity
   }
 
   /** Call it before the first event at or after `wakesAt`. */
@@ -50,7 +50,7 @@ export class PollPeriods {
     const { trace } = list
     this.wakesAt = Infinity
     if (!timer) return
-    const deadline = timeOfRow(trace, poll) + fieldOf(trace, poll, 'timeout')
+    const deadline = timeOf(trace, poll) + fieldOf(trace, poll, 'timeout')
     const expiry = { deadline, endedAt: wakesAt, end: 'expired' } as const
     const known = list.intervalArmedBy(timer, armedByOf(trace, poll))
     const nominal = known ? (known.nominal ?? known.deadline - known.armedAt) : 0

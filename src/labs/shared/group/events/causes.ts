@@ -6,13 +6,14 @@ import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT, type Rule, type RuleText } from '../../../../base/core/trace/rules.ts'
 import {
   causeOf,
+  type EventIndex,
   hasKind,
   hasRule,
   kindOf,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/group/trace/events.ts'
@@ -32,18 +33,18 @@ const MAX_LINKS = 24
 const NOTABLE_WAIT = 100
 
 /** Whether an event is a quick step that every rebalance has, and so explains nothing. */
-function isProtocolStep(trace: Trace, row: number): boolean {
-  if (waitBefore(trace, row) >= NOTABLE_WAIT) return false
-  switch (kindOf(trace, row)) {
+function isProtocolStep(trace: Trace, event: EventIndex): boolean {
+  if (waitBefore(trace, event) >= NOTABLE_WAIT) return false
+  switch (kindOf(trace, event)) {
     case kind.REQUEST:
       return true
     case kind.RESPONSE:
-      return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, row, 'error'))
+      return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, event, 'error'))
     case kind.STATE:
-      if (hasRule(trace, row, ALL_JOINED)) return !hasKind(trace, causeOf(trace, row), kind.REMOVED)
-      return hasRule(trace, row, ASSIGNMENT_COMPLETE) || hasRule(trace, row, INJECTED_FAULT)
+      if (hasRule(trace, event, ALL_JOINED)) return !hasKind(trace, causeOf(trace, event), kind.REMOVED)
+      return hasRule(trace, event, ASSIGNMENT_COMPLETE) || hasRule(trace, event, INJECTED_FAULT)
     case kind.REVOKED:
-      return hasRule(trace, row, EAGER_REVOKE)
+      return hasRule(trace, event, EAGER_REVOKE)
     default:
       return false
   }
@@ -54,14 +55,14 @@ type Texts = { readonly eventText: EventDescriber; readonly textOf: (rule: Rule)
 function eventLink(
   { eventText, textOf }: Texts,
   trace: Trace,
-  row: number,
-  label: CauseLink['label'] = kindOf(trace, row) === FAULT ? 'Fault' : undefined,
+  event: EventIndex,
+  label: CauseLink['label'] = kindOf(trace, event) === FAULT ? 'Fault' : undefined,
 ): CauseLink {
-  const rule = ruleOf(trace, row)
-  const [brief, more] = eventText(trace, row)
+  const rule = ruleOf(trace, event)
+  const [brief, more] = eventText(trace, event)
   return {
-    row,
-    at: timeOfRow(trace, row),
+    event,
+    at: timeOf(trace, event),
     label,
     description: [label ? lowerFirst(brief) : brief],
     ...(more && { details: [more] }),
@@ -72,39 +73,46 @@ function eventLink(
 }
 
 /** The last event of a kind between `after` and the given one, with the same subject, or -1. */
-function lastOwnRow(trace: Trace, event: number, what: number, after: number): number {
-  for (let row = event - 1; row > after; row--)
-    if (kindOf(trace, row) === what && subjectOf(trace, row) === subjectOf(trace, event)) return row
+function lastOwnEvent(trace: Trace, event: EventIndex, what: number, after: number): EventIndex {
+  for (let eventIndex = event - 1; eventIndex > after; eventIndex--)
+    if (kindOf(trace, eventIndex) === what && subjectOf(trace, eventIndex) === subjectOf(trace, event))
+      return eventIndex
   return -1
 }
 
 /** The start of the long batch that an event had to wait for, or -1. */
-export function batchBefore(trace: Trace, event: number): number {
+export function batchBefore(trace: Trace, event: EventIndex): number {
   if (!hasRule(trace, event, PROCESSING)) return -1
-  const done = lastOwnRow(trace, event, kind.BATCH_DONE, causeOf(trace, event))
+  const done = lastOwnEvent(trace, event, kind.BATCH_DONE, causeOf(trace, event))
   return done < 0 ? -1 : causeOf(trace, done)
 }
 
 /** For a session that expires after a new coordinator has restarted it, the consumer's latest fault. Otherwise -1. */
-function faultBeforeMove(trace: Trace, event: number): number {
+function faultBeforeMove(trace: Trace, event: EventIndex): number {
   if (!hasRule(trace, event, SESSION_TIMEOUT) || !hasKind(trace, causeOf(trace, event), kind.STATE)) return -1
-  return lastOwnRow(trace, event, FAULT, 0)
+  return lastOwnEvent(trace, event, FAULT, 0)
 }
 
 /**
  * The event itself, then its causes back to a fault or the start of the run, newest first. The chain of a timeout ends
  * with the commit that fails later, because that is the error which the application sees.
  */
-function chainOf(texts: Texts, trace: Trace, event: number): readonly CauseLink[] {
+function chainOf(texts: Texts, trace: Trace, event: EventIndex): readonly CauseLink[] {
   const chain = [event]
-  for (let row = event; kindOf(trace, row) !== FAULT && causeOf(trace, row) >= 0; ) {
-    row = causeOf(trace, row)
-    if (!isProtocolStep(trace, row)) chain[Math.min(chain.length, MAX_LINKS - 1)] = row
+  for (let eventIndex = event; kindOf(trace, eventIndex) !== FAULT && causeOf(trace, eventIndex) >= 0; ) {
+    eventIndex = causeOf(trace, eventIndex)
+    if (!isProtocolStep(trace, eventIndex)) chain[Math.min(chain.length, MAX_LINKS - 1)] = eventIndex
   }
   const earlier = chain
-    .flatMap((row) => [batchBefore(trace, row), timeoutBehind(trace, row), faultBeforeMove(trace, row)])
-    .filter((row) => row >= 0)
-  const links = [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(texts, trace, row))
+    .flatMap((eventIndex) => [
+      batchBefore(trace, eventIndex),
+      timeoutBehind(trace, eventIndex),
+      faultBeforeMove(trace, eventIndex),
+    ])
+    .filter((eventIndex) => eventIndex >= 0)
+  const links = [...new Set([...chain, ...earlier])]
+    .sort((a, b) => b - a)
+    .map((eventIndex) => eventLink(texts, trace, eventIndex))
   const failed = failedCommitAfter(trace, event)
   return failed < 0 ? links : [...links, eventLink(texts, trace, failed, 'Later')]
 }
@@ -112,5 +120,5 @@ function chainOf(texts: Texts, trace: Trace, event: number): readonly CauseLink[
 /** For a lab with these texts of events and rules. */
 export const causesWith =
   (eventText: Texts['eventText'], textOf: Texts['textOf']) =>
-  (trace: Trace, event: number): readonly CauseLink[] =>
+  (trace: Trace, event: EventIndex): readonly CauseLink[] =>
     chainOf({ eventText, textOf }, trace, event)

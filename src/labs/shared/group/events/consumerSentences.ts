@@ -2,7 +2,14 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, restFieldsOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasRule,
+  restFieldsOf,
+  type Trace,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import * as kind from '../../../../simulation/group/trace/events.ts'
@@ -13,8 +20,8 @@ import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } 
 const MAX_LISTED = 6
 
 /** `partition 3`, `partitions 0 and 1`, `partitions 0 to 9`, `12 partitions`, `no partitions`. */
-function partitionsAt(trace: Trace, row: number): string {
-  const partitions = restFieldsOf(trace, row)
+function partitionsAt(trace: Trace, event: EventIndex): string {
+  const partitions = restFieldsOf(trace, event)
   const { length, 0: first } = partitions
   const last = partitions[length - 1]
   if (length > 2 && last - first === length - 1) return `partitions ${first} to ${last}`
@@ -22,15 +29,15 @@ function partitionsAt(trace: Trace, row: number): string {
   return `${length === 1 ? 'partition' : 'partitions'} ${formatList(partitions.map(String))}`
 }
 
-export const hasPartitions = (trace: Trace, row: number): boolean => restFieldsOf(trace, row).length > 0
-const recordsAt = (trace: Trace, row: number): string => formatCount(fieldOf(trace, row, 'records'), 'record')
+export const hasPartitions = (trace: Trace, event: EventIndex): boolean => restFieldsOf(trace, event).length > 0
+const recordsAt = (trace: Trace, event: EventIndex): string => formatCount(fieldOf(trace, event, 'records'), 'record')
 
 /** Turns a text that starts with a verb into one about the consumer. */
 const withName =
   (describer: EventDescriber): EventDescriber =>
-  (trace, row) => {
-    const [action, more] = describer(trace, row)
-    return [subjectDoes(trace, row, action), more]
+  (trace, event) => {
+    const [action, more] = describer(trace, event)
+    return [subjectDoes(trace, event, action), more]
   }
 
 /** The call that commits and waits for the result, in the consumers of a run. */
@@ -46,30 +53,30 @@ const activitiesOf = (trace: Trace): Record<kind.ConsumerActivity, string> => ({
   down: 'is not running',
 })
 
-const assigned: EventDescriber = (trace, row) => {
-  if (hasRule(trace, row, rule.AT_START)) return [`owns ${partitionsAt(trace, row)}`]
-  return [hasPartitions(trace, row) ? `is assigned ${partitionsAt(trace, row)}` : 'does not get any new partitions']
+const assigned: EventDescriber = (trace, event) => {
+  if (hasRule(trace, event, rule.AT_START)) return [`owns ${partitionsAt(trace, event)}`]
+  return [hasPartitions(trace, event) ? `is assigned ${partitionsAt(trace, event)}` : 'does not get any new partitions']
 }
 
-const revoked: EventDescriber = (trace, row) => {
-  if (!hasPartitions(trace, row)) return ['has no partitions to revoke']
-  const action = `revokes ${partitionsAt(trace, row)}`
-  if (hasRule(trace, row, rule.EAGER_REVOKE))
+const revoked: EventDescriber = (trace, event) => {
+  if (!hasPartitions(trace, event)) return ['has no partitions to revoke']
+  const action = `revokes ${partitionsAt(trace, event)}`
+  if (hasRule(trace, event, rule.EAGER_REVOKE))
     return [action, 'In an eager rebalance, each consumer first gives up all its partitions.']
-  return [hasRule(trace, row, rule.PROCESSING) ? `${action} after its batch` : action]
+  return [hasRule(trace, event, rule.PROCESSING) ? `${action} after its batch` : action]
 }
 
-const lost: EventDescriber = (trace, row) => [
-  `loses ${partitionsAt(trace, row)}`,
+const lost: EventDescriber = (trace, event) => [
+  `loses ${partitionsAt(trace, event)}`,
   usesLibrdkafka(trace, 'consumers')
     ? 'The consumer tells its rebalance callback that the assignment is lost.'
     : 'If the application has a rebalance listener, the consumer calls its onPartitionsLost().',
 ]
 
-const batch: EventDescriber = (trace, row) => {
-  const takes = fieldOf(trace, row, 'takes')
-  const what = `a batch of ${recordsAt(trace, row)}`
-  if (hasRule(trace, row, rule.SKIPPED_POLL_EVENT))
+const batch: EventDescriber = (trace, event) => {
+  const takes = fieldOf(trace, event, 'takes')
+  const what = `a batch of ${recordsAt(trace, event)}`
+  if (hasRule(trace, event, rule.SKIPPED_POLL_EVENT))
     return [
       `starts ${what} that takes ${formatDuration(takes)}`,
       'This call of poll() does not restart the timer of max.poll.interval.ms.',
@@ -77,11 +84,11 @@ const batch: EventDescriber = (trace, row) => {
   return [Number.isFinite(takes) ? `starts ${what} that takes ${formatDuration(takes)}` : `hangs in ${what}`]
 }
 
-const pollTimeout: EventDescriber = (trace, row) => {
-  const since = formatDuration(fieldOf(trace, row, 'since'))
+const pollTimeout: EventDescriber = (trace, event) => {
+  const since = formatDuration(fieldOf(trace, event, 'since'))
   if (usesLibrdkafka(trace, 'consumers'))
     return [`has not polled for ${since}: “Application maximum poll interval exceeded”`]
-  return hasRule(trace, row, rule.SKIPPED_POLL_EVENT)
+  return hasRule(trace, event, rule.SKIPPED_POLL_EVENT)
     ? [
         `reports “consumer poll timeout has expired” after ${since}`,
         'The application called poll() in time, but that call did not restart the timer. This may be a bug in Kafka.',
@@ -89,14 +96,14 @@ const pollTimeout: EventDescriber = (trace, row) => {
     : [`has not polled for ${since}: “consumer poll timeout has expired”`]
 }
 
-const sessionLost: EventDescriber = (trace, row) => [
-  `ends its own session after ${formatDuration(fieldOf(trace, row, 'since'))} without a successful heartbeat`,
+const sessionLost: EventDescriber = (trace, event) => [
+  `ends its own session after ${formatDuration(fieldOf(trace, event, 'since'))} without a successful heartbeat`,
   'It stops reading and forgets its member ID.',
 ]
 
 /** librdkafka reports the broker's code, or one of its own if it has no response. `commit` starts the sentence. */
-function librdkafkaCommitError(trace: Trace, row: number, commit: string): EventText {
-  const error = wordAt(trace, row, 'error')
+function librdkafkaCommitError(trace: Trace, event: EventIndex, commit: string): EventText {
+  const error = wordAt(trace, event, 'error')
   if (error === 'TimeoutException' || error === 'disconnected')
     return [`${commit}.`, 'The coordinator has not responded.']
   // The code depends on whether the consumer or the coordinator notices first.
@@ -104,10 +111,10 @@ function librdkafkaCommitError(trace: Trace, row: number, commit: string): Event
   return [`${commit} with ${error}.`, `${capitalize(errorMeanings[error])}.`]
 }
 
-const commitFailed: EventDescriber = (trace, row) => {
-  const error = wordAt(trace, row, 'error')
-  const commit = `The ${fieldOf(trace, row, 'sync') ? `${commitCallOf(trace)} call` : 'auto-commit'} of ${nameAt(trace, row)} fails`
-  if (usesLibrdkafka(trace, 'consumers')) return librdkafkaCommitError(trace, row, commit)
+const commitFailed: EventDescriber = (trace, event) => {
+  const error = wordAt(trace, event, 'error')
+  const commit = `The ${fieldOf(trace, event, 'sync') ? `${commitCallOf(trace)} call` : 'auto-commit'} of ${nameAt(trace, event)} fails`
+  if (usesLibrdkafka(trace, 'consumers')) return librdkafkaCommitError(trace, event, commit)
   if (error === 'TimeoutException') return [`${commit} with a TimeoutException.`, 'The coordinator has not responded.']
   if (error === 'REBALANCE_IN_PROGRESS') return [`${commit} because the group is rebalancing.`]
   return [
@@ -118,40 +125,40 @@ const commitFailed: EventDescriber = (trace, row) => {
   ]
 }
 
-const repeated: EventDescriber = (trace, row) => [
-  `gets ${recordsAt(trace, row)} of ${partitionsAt(trace, row)} that ${fieldOf(trace, row, 'records') === 1 ? 'was' : 'were'} already read`,
-  hasRule(trace, row, rule.PREFETCHED)
+const repeated: EventDescriber = (trace, event) => [
+  `gets ${recordsAt(trace, event)} of ${partitionsAt(trace, event)} that ${fieldOf(trace, event, 'records') === 1 ? 'was' : 'were'} already read`,
+  hasRule(trace, event, rule.PREFETCHED)
     ? 'The consumer does not know yet that it was removed from the group.'
     : 'The consumer starts at the last committed offset, which is before those records.',
 ]
 
-/** Why a consumer sends the ConsumerGroupHeartbeat of a REQUEST row. */
-export function heartbeatPurpose(trace: Trace, row: number): 'acknowledge' | 'leave' | 'join' {
-  if (hasRule(trace, row, rule.ACKNOWLEDGE)) return 'acknowledge'
-  return hasRule(trace, row, rule.CLOSING) || hasRule(trace, row, rule.MAX_POLL_INTERVAL) ? 'leave' : 'join'
+/** Why a consumer sends the ConsumerGroupHeartbeat of a REQUEST event. */
+export function heartbeatPurpose(trace: Trace, event: EventIndex): 'acknowledge' | 'leave' | 'join' {
+  if (hasRule(trace, event, rule.ACKNOWLEDGE)) return 'acknowledge'
+  return hasRule(trace, event, rule.CLOSING) || hasRule(trace, event, rule.MAX_POLL_INTERVAL) ? 'leave' : 'join'
 }
 
-const request: EventDescriber = (trace, row) => {
-  const api = wordAt(trace, row, 'api')
+const request: EventDescriber = (trace, event) => {
+  const api = wordAt(trace, event, 'api')
   if (api !== 'ConsumerGroupHeartbeat')
-    return [`sends ${api}${hasRule(trace, row, rule.PROCESSING) ? ' after its batch' : ''}`]
-  const purpose = heartbeatPurpose(trace, row)
+    return [`sends ${api}${hasRule(trace, event, rule.PROCESSING) ? ' after its batch' : ''}`]
+  const purpose = heartbeatPurpose(trace, event)
   if (purpose === 'acknowledge') return ['acknowledges its assignment with a heartbeat']
   return [`sends a heartbeat to ${purpose} the group`]
 }
 
-function reading(trace: Trace, row: number): EventText {
-  const isCommit = hasRule(trace, row, rule.SLOW_COMMIT)
-  if (hasRule(trace, row, rule.POLL_BLOCKS))
+function reading(trace: Trace, event: EventIndex): EventText {
+  const isCommit = hasRule(trace, event, rule.SLOW_COMMIT)
+  if (hasRule(trace, event, rule.POLL_BLOCKS))
     return ['stops reading', 'Before Kafka 2.5, poll() does not return records during a rebalance.']
-  if (hasRule(trace, row, rule.NO_COORDINATOR) && !hasPartitions(trace, row))
+  if (hasRule(trace, event, rule.NO_COORDINATOR) && !hasPartitions(trace, event))
     return [
       'gives up on its coordinator and stops reading',
       'Before Kafka 2.5, poll() does not return records while the consumer has no coordinator.',
     ]
-  if (!hasPartitions(trace, row))
+  if (!hasPartitions(trace, event))
     return [isCommit ? `waits in ${commitCallOf(trace)} and stops reading` : 'stops reading']
-  return [`${isCommit ? `returns from ${commitCallOf(trace)} and ` : ''}reads ${partitionsAt(trace, row)}`]
+  return [`${isCommit ? `returns from ${commitCallOf(trace)} and ` : ''}reads ${partitionsAt(trace, event)}`]
 }
 
 const errorMeanings: { readonly [error: string]: string } = {
@@ -165,8 +172,8 @@ const errorMeanings: { readonly [error: string]: string } = {
   INVALID_SESSION_TIMEOUT: 'its session timeout is outside the broker’s limits',
 }
 
-function response(trace: Trace, row: number): EventText {
-  const [api, error] = [wordAt(trace, row, 'api'), wordAt(trace, row, 'error')]
+function response(trace: Trace, event: EventIndex): EventText {
+  const [api, error] = [wordAt(trace, event, 'api'), wordAt(trace, event, 'error')]
   if (error === 'disconnected') return [`does not get a response to its ${api} request`]
   if (error !== 'NONE') return [`learns that ${errorMeanings[error]}`, `${api} returns ${error}.`]
   return [
@@ -176,20 +183,20 @@ function response(trace: Trace, row: number): EventText {
   ]
 }
 
-const closed: EventDescriber = (trace, row) =>
-  hasRule(trace, row, rule.REMAIN_IN_GROUP)
+const closed: EventDescriber = (trace, event) =>
+  hasRule(trace, event, rule.REMAIN_IN_GROUP)
     ? ['is closed, but stays a member', 'The coordinator removes the consumer only when its session times out.']
     : ['is closed']
 
-const recordSkipped: EventDescriber = (trace, row) => [
-  `had committed a record of partition ${fieldOf(trace, row, 'partition')} before it finished processing it, so the group skips that record`,
+const recordSkipped: EventDescriber = (trace, event) => [
+  `had committed a record of partition ${fieldOf(trace, event, 'partition')} before it finished processing it, so the group skips that record`,
 ]
 
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
   [
     kind.ACTIVITY,
-    withName((trace, row) => [activitiesOf(trace)[wordAt(trace, row, 'activity') as kind.ConsumerActivity]]),
+    withName((trace, event) => [activitiesOf(trace)[wordAt(trace, event, 'activity') as kind.ConsumerActivity]]),
   ],
   [kind.READING, withName(reading)],
   [kind.ASSIGNED, withName(assigned)],
@@ -197,7 +204,10 @@ export const consumerDescribers: readonly (readonly [number, EventDescriber])[] 
   [kind.LOST, withName(lost)],
   [kind.BATCH, withName(batch)],
   [kind.LONG_BATCH, withName(batch)],
-  [kind.BATCH_DONE, withName((trace, row) => [`finishes its batch after ${formatDuration(waitBefore(trace, row))}`])],
+  [
+    kind.BATCH_DONE,
+    withName((trace, event) => [`finishes its batch after ${formatDuration(waitBefore(trace, event))}`]),
+  ],
   [kind.POLL_TIMEOUT, withName(pollTimeout)],
   [kind.SESSION_LOST, withName(sessionLost)],
   [kind.COMMIT_FAILED, commitFailed],

@@ -2,14 +2,14 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { fieldOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { endsProcess, type GroupFaultKind } from '../../../../simulation/group/input/world.ts'
 import { groupFaults } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 
-export const describeFault: EventDescriber = (trace, row) => {
-  const name = nameAt(trace, row)
-  const length = fieldOf(trace, row, 'until') - timeOfRow(trace, row)
+export const describeFault: EventDescriber = (trace, event) => {
+  const name = nameAt(trace, event)
+  const length = fieldOf(trace, event, 'until') - timeOf(trace, event)
   const lasting = Number.isFinite(length) ? ` for ${formatDuration(length)}` : ''
   const texts: Partial<Record<GroupFaultKind, EventText>> = {
     crash: [`${name} is killed.`, 'It does not commit or leave the group.'],
@@ -25,14 +25,14 @@ export const describeFault: EventDescriber = (trace, row) => {
       `The consumers can still fetch records, but they cannot commit offsets or join the group${lasting}.`,
     ],
   }
-  const kind = wordAt(trace, row, 'what') as GroupFaultKind
+  const kind = wordAt(trace, event, 'what') as GroupFaultKind
   const [brief, more] = texts[kind] ?? [`${name} ${groupFaults[kind].label}${lasting}.`]
   return [capitalize(brief), more]
 }
 
-export const describeFaultEnd: EventDescriber = (trace, row) => {
-  const name = nameAt(trace, row)
-  const what = wordAt(trace, row, 'what')
+export const describeFaultEnd: EventDescriber = (trace, event) => {
+  const name = nameAt(trace, event)
+  const what = wordAt(trace, event, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
   if (what === 'pause') return [`${capitalize(name)} resumes.`]
   if (endsProcess(what)) return [`${capitalize(name)} starts again.`]

@@ -5,12 +5,13 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
 import {
   causeOf,
+  type EventIndex,
+  eventsOfKind,
   hasKind,
-  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { ACTIVITY, ADDED, REMOVED } from '../../../../simulation/group/trace/events.ts'
@@ -41,7 +42,7 @@ const consumerDiagram: Diagram = {
   Stable: { Assigning: 'members change', Empty: 'no members' },
 }
 
-/** By the rule of a REMOVED or STATE row, or of its cause. */
+/** By the rule of a REMOVED or STATE event, or of its cause. */
 const timeouts: { readonly [rule: string]: string | undefined } = {
   'session-timeout': 'session timeout',
   'rebalance-timeout': 'rebalance timeout',
@@ -50,8 +51,8 @@ const timeouts: { readonly [rule: string]: string | undefined } = {
   'skipped-poll-event': 'poll timeout',
 }
 
-const timeoutBehind = (trace: Trace, row: number): string | undefined =>
-  timeouts[ruleOf(trace, row).id] ?? timeouts[ruleOf(trace, Math.max(causeOf(trace, row), 0)).id]
+const timeoutBehind = (trace: Trace, event: EventIndex): string | undefined =>
+  timeouts[ruleOf(trace, event).id] ?? timeouts[ruleOf(trace, Math.max(causeOf(trace, event), 0)).id]
 
 /** By activity: its state, its tone, and what starts it if the diagram does not say that. */
 const activities: { readonly [activity: string]: readonly [state: string, tone: Tone, label?: string] } = {
@@ -64,42 +65,42 @@ const activities: { readonly [activity: string]: readonly [state: string, tone: 
   down: ['not polling', 'failed', 'crash'],
 }
 
-function memberSteps(trace: Trace, rows: readonly number[], diagram: Diagram, leave: string): MachineStep[] {
-  const steps: MachineStep[] = [{ at: 0, row: -1, state: OUT, tone: 'backoff' }]
+function memberSteps(trace: Trace, events: readonly EventIndex[], diagram: Diagram, leave: string): MachineStep[] {
+  const steps: MachineStep[] = [{ at: 0, event: -1, state: OUT, tone: 'backoff' }]
   let [isMember, activity] = [false, 'down']
-  for (const row of rows) {
-    const [at, why, last] = [timeOfRow(trace, row), ruleOf(trace, row).id, steps[steps.length - 1]]
-    if (hasKind(trace, row, ACTIVITY)) activity = wordAt(trace, row, 'activity')
-    else isMember = hasKind(trace, row, ADDED) || removesOldMember(trace, row)
+  for (const event of events) {
+    const [at, why, last] = [timeOf(trace, event), ruleOf(trace, event).id, steps[steps.length - 1]]
+    if (hasKind(trace, event, ACTIVITY)) activity = wordAt(trace, event, 'activity')
+    else isMember = hasKind(trace, event, ADDED) || removesOldMember(trace, event)
     const [state, tone, own] = activities[activity]
     if (why === 'group-at-start') {
       isMember = true
-      steps[0] = { at, row: -1, state, tone }
+      steps[0] = { at, event: -1, state, tone }
     } else if (!isMember && last.state !== OUT) {
-      const timeout = timeoutBehind(trace, row)
-      const step = { at, row, state: OUT, label: timeout ?? leave, isFailure: !!timeout }
+      const timeout = timeoutBehind(trace, event)
+      const step = { at, event, state: OUT, label: timeout ?? leave, isFailure: !!timeout }
       addStep(steps, diagram, { ...step, tone: timeout ? 'failed' : 'backoff' })
     } else if (isMember && state !== last.state) {
       const isClose = activity === 'down' && why !== 'fault'
       const label = isClose ? 'close()' : (last.state !== OUT && own) || diagram[last.state][state]
       const isFailure = tone === 'failed' && !isClose
-      addStep(steps, diagram, { at, row, state, tone: isClose ? 'backoff' : tone, label, isFailure })
+      addStep(steps, diagram, { at, event, state, tone: isClose ? 'backoff' : tone, label, isFailure })
     }
   }
   return steps
 }
 
 function groupSteps(trace: Trace, diagram: Diagram): MachineStep[] {
-  const steps: MachineStep[] = [{ at: 0, row: -1, state: 'Empty', tone: 'backoff' }]
-  for (const { at, row, state } of groupStatesOf(trace)) {
-    const why = ruleOf(trace, row).id
+  const steps: MachineStep[] = [{ at: 0, event: -1, state: 'Empty', tone: 'backoff' }]
+  for (const { at, event, state } of groupStatesOf(trace)) {
+    const why = ruleOf(trace, event).id
     const tone = state === 'Stable' ? 'healthy' : 'changing'
     const from = steps[steps.length - 1].state
-    if (why === 'group-at-start') steps[0] = { at, row: -1, state, tone }
+    if (why === 'group-at-start') steps[0] = { at, event: -1, state, tone }
     else if (state !== from) {
-      const timeout = from === 'Assigning' && state === 'Reconciling' ? undefined : timeoutBehind(trace, row)
+      const timeout = from === 'Assigning' && state === 'Reconciling' ? undefined : timeoutBehind(trace, event)
       const label = timeout ?? (why === 'initial-rebalance-delay' ? 'initial delay' : diagram[from]?.[state])
-      addStep(steps, diagram, { at, row, state, tone, label, isFailure: !!timeout })
+      addStep(steps, diagram, { at, event, state, tone, label, isFailure: !!timeout })
     }
   }
   return steps
@@ -110,7 +111,7 @@ export function groupMachines(trace: Trace, protocol: string, coordinator: numbe
   const isClassic = protocol !== 'consumer'
   const ofMember = isClassic ? memberDiagram('JoinGroup', 'SyncGroup') : memberDiagram('Heartbeat', 'assignment')
   const ofGroup = isClassic ? classicDiagram : consumerDiagram
-  const rows = groupBy(rowsOfKind(trace, ACTIVITY, ADDED, REMOVED), (row) => subjectOf(trace, row))
+  const events = groupBy(eventsOfKind(trace, ACTIVITY, ADDED, REMOVED), (event) => subjectOf(trace, event))
   const members = trace.subjects.flatMap(({ name, kind, host }, subject) =>
     subject > coordinator && kind !== 'controller'
       ? {
@@ -119,7 +120,7 @@ export function groupMachines(trace: Trace, protocol: string, coordinator: numbe
           subjects: [subject],
           watchedBy: ['session', 'rebalance'],
           diagram: ofMember,
-          steps: memberSteps(trace, rows.get(subject) ?? [], ofMember, isClassic ? 'LeaveGroup' : 'leaves'),
+          steps: memberSteps(trace, events.get(subject) ?? [], ofMember, isClassic ? 'LeaveGroup' : 'leaves'),
         }
       : [],
   )

@@ -46,7 +46,7 @@ export const firstCallCheck: Check = {
       measure: (trace, _, { blocked }) => ({
         ...apiCallResult(trace),
         fails: blocked.fails,
-        attempts: connectionAttemptsIn(trace, trace.rows),
+        attempts: connectionAttemptsIn(trace, trace.eventCount),
       }),
       avoids: ['blocked'],
       isGood: ({ attempts }) => !attempts[0].tcpUp,
@@ -57,7 +57,7 @@ export const firstCallCheck: Check = {
     if (trial?.before.headline === undefined) return undefined
     const { scenario, before, after, fix } = trial
     const fails = before.fails
-    const movedOn = before.attempts.some(({ host, row }) => row < before.row && host !== before.attempts[0].host)
+    const movedOn = before.attempts.some(({ host, event }) => event < before.event && host !== before.attempts[0].host)
     // If the healthy servers fail too, the cause is another setting.
     if (fails && movedOn && !fix?.changes.every(({ value }) => value !== undefined)) return undefined
     return {

@@ -49,7 +49,7 @@ const describePair = (config: Configuration, [base, max]: Pair): RichText => [
 
 /** The attempts to connect to the broker that is tried first. */
 const attemptsOf = (trace: Trace): readonly ConnectionAttempt[] =>
-  connectionAttemptsIn(trace, trace.rows).filter(({ host }, _, all) => host === all[0].host)
+  connectionAttemptsIn(trace, trace.eventCount).filter(({ host }, _, all) => host === all[0].host)
 
 /** The time between a failure and the next attempt, in ms. */
 function pausesOf(trace: Trace): readonly number[] {

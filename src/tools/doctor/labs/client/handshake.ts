@@ -34,7 +34,7 @@ const firstTimeoutOf = (config: Configuration): number =>
 type Connecting = { readonly timedOut: number; readonly successAt: number | undefined }
 
 function measure(trace: Trace): Connecting {
-  const attempts = connectionAttemptsIn(trace, trace.rows)
+  const attempts = connectionAttemptsIn(trace, trace.eventCount)
   return {
     timedOut: attempts.filter(({ end }) => end === 'setup timeout').length,
     successAt: attempts.find(({ tcpUp }) => tcpUp)?.at,

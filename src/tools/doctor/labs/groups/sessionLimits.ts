@@ -1,7 +1,7 @@
 // Checks that the broker accepts a consumer's session timeout.
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
-import { rowsOfKind } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind } from '../../../../base/core/trace/trace.ts'
 import { formatUnread } from '../../../../labs/groups/results/amounts.ts'
 import { LEAST_SESSION_MS } from '../../../../labs/shared/group/remedies.ts'
 import { exceededSessionLimit } from '../../../../labs/shared/group/scenario/compile.ts'
@@ -53,7 +53,7 @@ export const sessionLimitsCheck: Check = {
       ...groupSetup('The broker rejects the session timeout', 15_000, startsAt(1000, 1000)),
       adapt: () => ({ knobs: { sessionLimits: true } }),
       measure: firstVariantRun,
-      isGood: ({ trace }) => rowsOfKind(trace, ASSIGNED).length > 0,
+      isGood: ({ trace }) => eventsOfKind(trace, ASSIGNED).length > 0,
       // Without the fix there is no group, so nothing in it gets worse.
       mayRise: ['rebalances', 'removals'],
       candidates: sessions.map((each) => withSessionTimeout(config, each)),

@@ -1,7 +1,14 @@
 // The group in which configurations are tried: 2 consumers with 1 partition each. Times are in ms.
 
 import { ceilToSeconds } from '../../../../base/core/time.ts'
-import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  subjectOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { simulatedAssignorOf } from '../../../../base/kafka/settings/settings.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
@@ -103,13 +110,13 @@ export const withSessionTimeout = (config: Configuration, timeout: number): Sett
 /** A topic without new records, so that commitSync() does not restart the session timer. */
 export const idleTopic: Partial<Group> = { recordEvery: 3_600_000 }
 
-/** The rows in which a consumer's heartbeats reach the coordinator. */
-export const heartbeatRows = (trace: Trace, consumer: number): number[] =>
-  rowsOfKind(trace, SESSION).filter(
-    (row) =>
-      subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + consumer &&
-      timeOfRow(trace, row) > 0 &&
-      wordAt(trace, row, 'api') === 'Heartbeat',
+/** The events in which a consumer's heartbeats reach the coordinator. */
+export const heartbeatEvents = (trace: Trace, consumer: number): EventIndex[] =>
+  eventsOfKind(trace, SESSION).filter(
+    (event) =>
+      subjectOf(trace, event) === FIRST_CONSUMER_SUBJECT + consumer &&
+      timeOf(trace, event) > 0 &&
+      wordAt(trace, event, 'api') === 'Heartbeat',
   )
 
 /** When the second consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
@@ -117,8 +124,8 @@ export async function heartbeatTime(config: Configuration, run: CheckRunner, set
   const scenario = scenarioOf(setup, { given: config })
   if (!scenario) return FAULT_AT
   const [trace] = (await run(scenario)).traces
-  const row = heartbeatRows(trace, 1).at(1)
-  return row === undefined ? FAULT_AT : timeOfRow(trace, row)
+  const event = heartbeatEvents(trace, 1).at(1)
+  return event === undefined ? FAULT_AT : timeOf(trace, event)
 }
 
 /** A pause that starts this long before a heartbeat's arrival keeps it from being sent. */

@@ -87,13 +87,13 @@ export function worstRecordOf(trace: Trace): RecordResult {
 }
 
 function recordResultOf(trace: Trace, record: number): RecordResult {
-  const row = recordIndexOf(trace).ended[record]
+  const event = recordIndexOf(trace).ended[record]
   return {
     outcome: recordOutcomeOf(trace, record),
     took: durationOf(trace, record),
     attempts: attemptCountOf(trace, record),
     copies: copiesOf(trace, record),
-    endedBy: row < 0 ? undefined : endRule(trace, row).setting,
+    endedBy: event < 0 ? undefined : endRule(trace, event).setting,
   }
 }
 

@@ -7,7 +7,7 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { rowsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { eventsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { Workload } from '../../../../base/scenario/scenario.ts'
 import { world } from '../../../../labs/client/presets/world.ts'
 import { produceWorkload, sendAt } from '../../../../labs/client/requests/presets/parts.ts'
@@ -66,7 +66,7 @@ export function firstCallTest(kind: ClientKind): SmokeTest {
 }
 
 function hasTimedOutConnection(trace: Trace): boolean {
-  const attempts = connectionAttemptsIn(trace, trace.rows)
+  const attempts = connectionAttemptsIn(trace, trace.eventCount)
   return attempts.some(({ end }) => end === 'setup timeout' || end === 'request timeout')
 }
 
@@ -106,8 +106,8 @@ function steadyTrafficTest(kind: ClientKind): SmokeTest {
 }
 
 function judgeSteadyTraffic(trace: Trace, kind: ClientKind): SmokeResult {
-  const connectionCount = connectionAttemptsIn(trace, trace.rows).length
-  const metadataRequests = rowsOfKind(trace, SEND).filter((event) => wordAt(trace, event, 'api') === 'METADATA')
+  const connectionCount = connectionAttemptsIn(trace, trace.eventCount).length
+  const metadataRequests = eventsOfKind(trace, SEND).filter((event) => wordAt(trace, event, 'api') === 'METADATA')
   const client = kind === 'producer' ? 'the producer' : 'a producer with the same value'
   return {
     works: connectionCount === 1 && metadataRequests.length < RECORD_COUNT,

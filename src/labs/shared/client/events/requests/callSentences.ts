@@ -3,12 +3,13 @@
 import { formatDuration, formatMillis } from '../../../../../base/core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../../base/core/text/grammar.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
   ruleOf,
   type Trace,
-  timeOfRow,
+  timeOf,
   wordAt,
 } from '../../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../../base/core/trace/words.ts'
@@ -16,17 +17,17 @@ import * as callKind from '../../../../../simulation/client/trace/callEvents.ts'
 import * as callRule from '../../../../../simulation/client/trace/callRules.ts'
 import { BLOCKED } from '../../../../../simulation/client/trace/events.ts'
 import { nodeName } from '../peers.ts'
-import type { RowDescriber } from '../sentences.ts'
+import type { EventDescriber } from '../sentences.ts'
 
-/** Whether a BLOCKED or UNBLOCKED row belongs to a consumer or admin client call rather than to send(). */
-export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace, row, 'what') !== 'send()'
+/** Whether a BLOCKED or UNBLOCKED event belongs to a consumer or admin client call rather than to send(). */
+export const isApiCallEvent = (trace: Trace, event: EventIndex): boolean => wordAt(trace, event, 'what') !== 'send()'
 
-export function describeCallStart(trace: Trace, row: number): string {
-  const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
-  const { setting } = ruleOf(trace, row)
-  if (!Number.isFinite(most)) return `The application calls ${wordAt(trace, row, 'what')}, which has no timeout.`
+export function describeCallStart(trace: Trace, event: EventIndex): string {
+  const most = fieldOf(trace, event, 'deadline') - timeOf(trace, event)
+  const { setting } = ruleOf(trace, event)
+  if (!Number.isFinite(most)) return `The application calls ${wordAt(trace, event, 'what')}, which has no timeout.`
   const bound = setting === undefined ? `a timeout of ${formatDuration(most)}` : `${setting}=${most}`
-  return `The application calls ${wordAt(trace, row, 'what')} with ${bound}.`
+  return `The application calls ${wordAt(trace, event, 'what')} with ${bound}.`
 }
 
 /** `returns`, `returns no records`, `throws a TimeoutException`. */
@@ -38,24 +39,24 @@ export function describeCallOutcome(trace: Trace, end: number): string {
 }
 
 /** Describes how the call returns or throws. */
-export function describeCallEnd(trace: Trace, row: number): string {
-  const what = `${wordAt(trace, row, 'what')}`
-  const waited = formatDuration(fieldOf(trace, row, 'waited'))
-  const outcome = wordAt(trace, row, 'outcome')
-  if (outcome !== 'TimeoutException') return `${what} ${describeCallOutcome(trace, row)} after ${waited}.`
-  return `${what} throws a TimeoutException after ${waited} and ${formatCount(attemptsBefore(trace, row), 'attempt')}.`
+export function describeCallEnd(trace: Trace, event: EventIndex): string {
+  const what = `${wordAt(trace, event, 'what')}`
+  const waited = formatDuration(fieldOf(trace, event, 'waited'))
+  const outcome = wordAt(trace, event, 'outcome')
+  if (outcome !== 'TimeoutException') return `${what} ${describeCallOutcome(trace, event)} after ${waited}.`
+  return `${what} throws a TimeoutException after ${waited} and ${formatCount(attemptsBefore(trace, event), 'attempt')}.`
 }
 
-const attemptName = (trace: Trace, row: number): string => {
-  const what = wordAt(trace, row, 'what')
-  const attempt = fieldOf(trace, row, 'attempt')
+const attemptName = (trace: Trace, event: EventIndex): string => {
+  const what = wordAt(trace, event, 'what')
+  const attempt = fieldOf(trace, event, 'attempt')
   if (what === 'metadata') return `Attempt ${attempt} to fetch metadata`
   const isMethod = what.endsWith('()')
   return isMethod ? `Attempt ${attempt} of ${what}` : `Attempt ${attempt} (${what})`
 }
 
-const describeAttemptStart: RowDescriber = (trace, row) =>
-  `${attemptName(trace, row)} goes to ${nodeName(trace, fieldOf(trace, row, 'node'))}${hasRule(trace, row, callRule.ATTEMPT_DIRECTED) ? '' : ', chosen by leastLoadedNode'}.`
+const describeAttemptStart: EventDescriber = (trace, event) =>
+  `${attemptName(trace, event)} goes to ${nodeName(trace, fieldOf(trace, event, 'node'))}${hasRule(trace, event, callRule.ATTEMPT_DIRECTED) ? '' : ', chosen by leastLoadedNode'}.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
@@ -66,16 +67,16 @@ const outcomeTexts: { readonly [outcome in Word]?: string } = {
   metadata: 'has to choose its broker again after a metadata update',
 }
 
-function describeAttemptEnd(trace: Trace, row: number): string {
-  const outcome = wordAt(trace, row, 'outcome')
-  const what = `${attemptName(trace, row)} ${outcomeTexts[outcome] ?? `gets ${outcome}`}`
-  const retryAt = fieldOf(trace, row, 'retryAt')
+function describeAttemptEnd(trace: Trace, event: EventIndex): string {
+  const outcome = wordAt(trace, event, 'outcome')
+  const what = `${attemptName(trace, event)} ${outcomeTexts[outcome] ?? `gets ${outcome}`}`
+  const retryAt = fieldOf(trace, event, 'retryAt')
   if (!Number.isFinite(retryAt)) return `${what}.`
-  if (retryAt <= timeOfRow(trace, row)) return `${what}. The next attempt can start immediately.`
+  if (retryAt <= timeOf(trace, event)) return `${what}. The next attempt can start immediately.`
   return `${what}. The next attempt can start at ${formatMillis(retryAt)} (retry.backoff.ms).`
 }
 
-export const callDescribers: readonly (readonly [kind: number, describe: RowDescriber])[] = [
+export const callDescribers: readonly (readonly [kind: number, describe: EventDescriber])[] = [
   [callKind.ATTEMPT, describeAttemptStart],
   [callKind.ATTEMPTED, describeAttemptEnd],
 ]
@@ -87,10 +88,10 @@ export const callWaitTexts: readonly (readonly [rule: number, description: strin
   [callRule.WAIT_ATTEMPT, 'A call is waiting to be sent (retry.backoff.ms)'],
 ]
 
-/** The number of attempts of the call before row `end`. Metadata attempts do not count. */
+/** The number of attempts of the call before event `end`. Metadata attempts do not count. */
 export function attemptsBefore(trace: Trace, end: number): number {
   let attempts = 0
-  for (let row = end - 1; row >= 0 && kindOf(trace, row) !== BLOCKED; row--)
-    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') !== 'metadata') attempts++
+  for (let event = end - 1; event >= 0 && kindOf(trace, event) !== BLOCKED; event--)
+    if (kindOf(trace, event) === callKind.ATTEMPT && wordAt(trace, event, 'what') !== 'metadata') attempts++
   return attempts
 }

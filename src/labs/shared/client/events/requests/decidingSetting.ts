@@ -2,7 +2,7 @@
 
 import type { LabEvents } from '../../../../../analysis/results/labModel.ts'
 import type { Rule } from '../../../../../base/core/trace/rules.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, type Trace, timeOf, wordAt } from '../../../../../base/core/trace/trace.ts'
 import * as producerKind from '../../../../../simulation/client/trace/producerEvents.ts'
 import { batchIntervalsOf } from '../../results/recordIntervals.ts'
 import { decidingSettingOf } from '../decidingSetting.ts'
@@ -15,8 +15,8 @@ const argumentLeads: { readonly [rule: string]: string } = {
   'api-timed-out-given': 'The timeout argument of the call decides',
 }
 
-export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) => {
-  const found = decidingSettingOf(trace, row, scenario, variant, {
+export const decidedForRecords: LabEvents['decided'] = (trace, event, scenario, variant) => {
+  const found = decidingSettingOf(trace, event, scenario, variant, {
     ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
   })
   const lead = argumentLeads[found.rule.id]
@@ -27,10 +27,10 @@ export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, va
  * The rule that decided the wait of a batch that is sent or re-enqueued. Undefined if the batch did not wait, or for
  * any other event.
  */
-function batchWaitRule(trace: Trace, row: number): Rule | undefined {
-  if (kindOf(trace, row) !== producerKind.BATCH) return undefined
-  const to = wordAt(trace, row, 'to')
+function batchWaitRule(trace: Trace, event: EventIndex): Rule | undefined {
+  if (kindOf(trace, event) !== producerKind.BATCH) return undefined
+  const to = wordAt(trace, event, 'to')
   if (to !== 'IN_FLIGHT' && to !== 'RETRYING') return undefined
-  const at = timeOfRow(trace, row)
-  return batchIntervalsOf(trace, fieldOf(trace, row, 'batch')).find((interval) => interval.to === at)?.rule
+  const at = timeOf(trace, event)
+  return batchIntervalsOf(trace, fieldOf(trace, event, 'batch')).find((interval) => interval.to === at)?.rule
 }

@@ -1,10 +1,10 @@
 // One sentence per event in the requests lab. Events of connections and metadata are described by the client lab.
 
-import { hasRule, kindOf, type Trace, wordAt } from '../../../../../base/core/trace/trace.ts'
+import { type EventIndex, hasRule, kindOf, type Trace, wordAt } from '../../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../../simulation/client/trace/events.ts'
 import { WAIT_BUSY } from '../../../../../simulation/client/trace/producerRules.ts'
 import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../sentences.ts'
-import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallRow } from './callSentences.ts'
+import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallEvent } from './callSentences.ts'
 import {
   describeProducerCompletion,
   producerUpdateTexts,
@@ -15,24 +15,24 @@ import {
 const byKind = new Map([...recordDescribers, ...callDescribers])
 const waits = [...callWaitTexts, ...senderWaitTexts]
 
-export const requestSentence = (trace: Trace, row: number): string =>
-  ownSentence(trace, row) ?? connectionSentence(trace, row)
+export const requestSentence = (trace: Trace, event: EventIndex): string =>
+  ownSentence(trace, event) ?? connectionSentence(trace, event)
 
-function ownSentence(trace: Trace, row: number): string | undefined {
-  switch (kindOf(trace, row)) {
+function ownSentence(trace: Trace, event: EventIndex): string | undefined {
+  switch (kindOf(trace, event)) {
     case kind.BLOCKED:
-      return isApiCallRow(trace, row) ? describeCallStart(trace, row) : undefined
+      return isApiCallEvent(trace, event) ? describeCallStart(trace, event) : undefined
     case kind.UNBLOCKED:
-      return isApiCallRow(trace, row) ? describeCallEnd(trace, row) : undefined
+      return isApiCallEvent(trace, event) ? describeCallEnd(trace, event) : undefined
     case kind.POLL:
-      if (hasRule(trace, row, WAIT_BUSY))
+      if (hasRule(trace, event, WAIT_BUSY))
         return 'The producer’s Sender thread polls in a busy loop. A broker is ready, but the batch for it must wait for earlier batches.'
-      return describePoll(trace, row, textByRule(waits, trace, row))
+      return describePoll(trace, event, textByRule(waits, trace, event))
     case kind.METADATA:
-      return wordAt(trace, row, 'what') === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined
+      return wordAt(trace, event, 'what') === 'requested' ? textByRule(producerUpdateTexts, trace, event) : undefined
     case kind.COMPLETED:
-      return describeProducerCompletion(trace, row)
+      return describeProducerCompletion(trace, event)
     default:
-      return byKind.get(kindOf(trace, row))?.(trace, row)
+      return byKind.get(kindOf(trace, event))?.(trace, event)
   }
 }
