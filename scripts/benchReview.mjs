@@ -67,8 +67,8 @@ await buildLib()
 const own = await timesOf(root)
 const other = process.argv[2] && (await timesOf(resolve(process.argv[2])))
 const rounded = (value) => Number(value.toPrecision(3))
-const rowOf = (name) => ({
+const failureOf = (name) => ({
   seconds: rounded(own[name]),
   ...(other && { 'other release': rounded(other[name]), ratio: rounded(own[name] / other[name]) }),
 })
-console.table(Object.fromEntries(Object.keys(own).map((name) => [name, rowOf(name)])))
+console.table(Object.fromEntries(Object.keys(own).map((name) => [name, failureOf(name)])))

@@ -67,7 +67,7 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   await expect(page).toHaveURL(/#c1\./)
 })
 
-test('the check names the rows that fail, and opens the review of its text', async ({ page }) => {
+test('the check names the failures that miss a requirement, and opens the review of its text', async ({ page }) => {
   await openLab(page, 'check')
   await textBox(page).fill('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
   await expect(answer(page)).toContainText('in at least one failure')

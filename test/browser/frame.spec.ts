@@ -43,7 +43,7 @@ test('a run returns to its step of the lesson, with the answer that was given', 
   await expect(wayBack(page)).toHaveText('‹ Lesson 2, step 7')
 })
 
-test('a run returns to its row of the review, and the review to the pasted text', async ({ page }) => {
+test('a run returns to its failure of the review, and the review to the pasted text', async ({ page }) => {
   const text = 'delivery.timeout.ms=25000\nrequest.timeout.ms=10000'
   await openLab(page, 'check')
   await page.getByRole('textbox', { name: 'Configuration' }).fill(text)

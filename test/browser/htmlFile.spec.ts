@@ -151,7 +151,10 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
   expect(file.problems).toEqual([])
 })
 
-test('a review has the picture of its failing row in its file and in print', async ({ page, browser }) => {
+test('a review has the picture of its failure that misses a requirement in its file and in print', async ({
+  page,
+  browser,
+}) => {
   test.slow()
   const variants = [{ kafka: '3.9', config: { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 } }]
   const proposals = [{ variant: 0, set: ['delivery.timeout.ms=60 s'] }]

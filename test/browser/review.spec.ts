@@ -78,7 +78,7 @@ test('3 files lead to tested changes and a document, and Back returns from a run
 test.describe('before any result', () => {
   test.beforeEach(holdTrials)
 
-  test('rows, requirements and variants are edited, and stay over a reload', async ({ page }) => {
+  test('failures, requirements and variants are edited, and stay over a reload', async ({ page }) => {
     await openLab(page, 'review')
     await expect(list(page)).toContainText('testing')
     await expect(page.getByText('holds', { exact: true })).toHaveCount(0)
@@ -88,11 +88,11 @@ test.describe('before any result', () => {
     await button(page, 'A consumer hangs').click()
     await button(page, 'Remove this failure').click()
 
-    const rows = await page.locator('.review-line').count()
+    const failureCount = await page.locator('.review-line').count()
     await button(page, 'Add a failure').click()
-    await expect(page.locator('.review-line')).toHaveCount(rows + 1)
+    await expect(page.locator('.review-line')).toHaveCount(failureCount + 1)
     await page.keyboard.press('Escape')
-    await expect(page.locator('.review-line')).toHaveCount(rows)
+    await expect(page.locator('.review-line')).toHaveCount(failureCount)
 
     await button(page, 'Add a failure').click()
     await button(page, 'Add another fault').click()
@@ -174,7 +174,7 @@ test.describe('before any result', () => {
       }
     })
 
-  test('on a phone, a row opens its picture, and both ways back lead to that row', async ({ page }) => {
+  test('on a phone, a failure opens its picture, and both ways back lead to that failure', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await openLab(page, linkTo(smallReview))
     for (const goBack of [() => page.goBack(), () => button(page, '‹ All failures').click()]) {

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { setView } from '../../src/base/scenario/edit/edit.ts'
-import { withOwnRow } from '../../src/tools/review/rows.ts'
+import { withOwnFailure } from '../../src/tools/review/rows.ts'
 import { smallReview } from '../support/smallReview.ts'
 import { centerOf, linkedScenario } from './gestures.ts'
 import { expectAccessible, holdTrials, openLab, releaseTrials } from './lab.ts'
@@ -16,8 +16,8 @@ const bandNames = (page: Page) => picture(page).locator('.band-name')
 const results = (page: Page) => picture(page).locator('[data-kind=result] .unseen')
 const sessionGrip = (page: Page) => picture(page).getByRole('slider', { name: /^Broker session/ })
 
-async function openRow(page: Page, row: string, system = smallReview): Promise<void> {
-  await openLab(page, linkTo(setView(system, { tab: 'review', row, rowMeasure: 'outage' })))
+async function openFailure(page: Page, failureId: string, system = smallReview): Promise<void> {
+  await openLab(page, linkTo(setView(system, { tab: 'review', row: failureId, rowMeasure: 'outage' })))
   await expect(results(page)).toHaveCount(1)
 }
 
@@ -32,7 +32,7 @@ async function dragBy(page: Page, grip: Locator, pixels: number): Promise<void> 
 }
 
 test('a timer’s grip starts a proposal as one step of undo, and leaves today’s system alone', async ({ page }) => {
-  await openRow(page, 'broker-crashes')
+  await openFailure(page, 'broker-crashes')
   await expect(bandNames(page)).toHaveText(['Today'])
   const today = await results(page).textContent()
   await dragBy(page, sessionGrip(page), 60)
@@ -48,7 +48,7 @@ test('a timer’s grip starts a proposal as one step of undo, and leaves today�
 })
 
 test('the keys move a grip and the end of the fault, whose length is that of both bands', async ({ page }) => {
-  await openRow(page, 'broker-crashes')
+  await openFailure(page, 'broker-crashes')
   await sessionGrip(page).press('ArrowLeft')
   await expect(bandNames(page)).toHaveText(['Today', 'Proposed'])
   await expect(sessionGrip(page)).toBeFocused()
@@ -63,11 +63,15 @@ test('the keys move a grip and the end of the fault, whose length is that of bot
   await expect(length).toHaveValue('')
 })
 
-test('a row of the user’s own faults has a picture on a phone, and opens in the lab with a way back', async ({
+test('a failure of the user’s own faults has a picture on a phone, and opens in the lab with a way back', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await openRow(page, 'own-1', withOwnRow(smallReview, [{ kind: 'pause', node: 0, on: true, at: 5000, until: 45_000 }]))
+  await openFailure(
+    page,
+    'own-1',
+    withOwnFailure(smallReview, [{ kind: 'pause', node: 0, on: true, at: 5000, until: 45_000 }]),
+  )
   await expect(picture(page).locator('.fault-label')).toContainText('for 40 s')
   await expectNoHorizontalScroll(page)
   await releaseTrials(page)

@@ -15,10 +15,14 @@ import { excessOf, holds } from '../trials/requirement.ts'
 import { statusOfTally } from '../trials/tally.ts'
 
 /** One failure of a system, and what is required in it. */
-export type ProbedRow = { readonly required: readonly Requirement[]; scenarioOf(system: Scenario): Scenario }
+export type ProbedFailure = { readonly required: readonly Requirement[]; scenarioOf(system: Scenario): Scenario }
 
-/** A need: one requirement in one failure. `row` is the index of the failure, and `index` that of the requirement in it. */
-export type RowRequirement = { readonly row: number; readonly index: number; readonly requirement: Requirement }
+/** A need: one requirement in one failure. `failureIndex` is the index of the failure, and `index` that of the requirement in it. */
+export type FailureRequirement = {
+  readonly failureIndex: number
+  readonly index: number
+  readonly requirement: Requirement
+}
 
 /** The worst probe of a need. `reading` is undefined if a run reaches a limit. */
 export type Probed = {
@@ -34,55 +38,61 @@ export const keysToChangeIn = (doubts: readonly Doubt[] = []): string[] =>
   doubts.flatMap(({ key, asksForChange }) => (key && asksForChange ? key : []))
 
 export class Probes {
-  /** By row. */
+  /** By failure. */
   readonly cases: Case[][]
-  readonly needs: readonly RowRequirement[]
+  readonly needs: readonly FailureRequirement[]
 
   constructor(
     readonly model: LabModel,
-    readonly rows: readonly ProbedRow[],
+    readonly failures: readonly ProbedFailure[],
   ) {
-    this.cases = rows.map(() => [])
-    this.needs = rows.flatMap(({ required }, row) =>
-      required.map((requirement, index) => ({ row, index, requirement })),
+    this.cases = failures.map(() => [])
+    this.needs = failures.flatMap(({ required }, failureIndex) =>
+      required.map((requirement, index) => ({ failureIndex, index, requirement })),
     )
   }
 
-  /** The needs that fail. `checks` are by row, and can lack some. */
-  failingIn(checks: readonly (CaseCheck | undefined)[]): RowRequirement[] {
-    return this.needs.filter(({ row, index }) => checks[row] && statusOfTally(checks[row].tallyOf(index)) === 'fails')
+  /** The needs that fail. `checks` are by failure, and can lack some. */
+  failingIn(checks: readonly (CaseCheck | undefined)[]): FailureRequirement[] {
+    return this.needs.filter(
+      ({ failureIndex, index }) =>
+        checks[failureIndex] && statusOfTally(checks[failureIndex].tallyOf(index)) === 'fails',
+    )
   }
 
   /** Takes the worst cases of checks as probes: those of the needs that fail, and of `others`. */
-  learnFrom(checks: readonly (CaseCheck | undefined)[], others: readonly RowRequirement[] = []): void {
+  learnFrom(checks: readonly (CaseCheck | undefined)[], others: readonly FailureRequirement[] = []): void {
     const failing = [...this.failingIn(checks), ...others]
-    for (const [row, check] of checks.entries()) {
+    for (const [failureIndex, check] of checks.entries()) {
       if (!check) continue
-      for (const need of failing) if (need.row === row) this.add(row, check.tallies[need.index].worst)
-      if (this.cases[row].length === 0) this.add(row, check.tallies[check.tallies.length - 1].worst)
+      for (const need of failing)
+        if (need.failureIndex === failureIndex) this.add(failureIndex, check.tallies[need.index].worst)
+      if (this.cases[failureIndex].length === 0) this.add(failureIndex, check.tallies[check.tallies.length - 1].worst)
     }
   }
 
-  add(row: number, { seed, delay, arrangement }: Case): void {
+  add(failureIndex: number, { seed, delay, arrangement }: Case): void {
     const added = { seed, delay, arrangement }
-    if (!this.cases[row].some((each) => isSameCase(each, added))) this.cases[row].push(added)
+    if (!this.cases[failureIndex].some((each) => isSameCase(each, added))) this.cases[failureIndex].push(added)
   }
 
-  /** The needs of a row share their runs. */
-  *probe(system: Scenario, needs: readonly RowRequirement[]): Experiment<Probed[]> {
-    const byRow = [...groupBy(needs, ({ row }) => row)]
-    const all = new Map((yield* together(byRow.map(([row, own]) => this.probeRow(system, row, own)))).flat())
+  /** The needs of a failure share their runs. */
+  *probe(system: Scenario, needs: readonly FailureRequirement[]): Experiment<Probed[]> {
+    const byFailure = [...groupBy(needs, ({ failureIndex }) => failureIndex)]
+    const all = new Map(
+      (yield* together(byFailure.map(([failureIndex, own]) => this.probeFailure(system, failureIndex, own)))).flat(),
+    )
     return needs.flatMap((need) => all.get(need) ?? [])
   }
 
-  private *probeRow(
+  private *probeFailure(
     system: Scenario,
-    row: number,
-    needs: readonly RowRequirement[],
-  ): Experiment<[RowRequirement, Probed][]> {
-    const cases = new Cases(this.model, this.rows[row].scenarioOf(system))
+    failureIndex: number,
+    needs: readonly FailureRequirement[],
+  ): Experiment<[FailureRequirement, Probed][]> {
+    const cases = new Cases(this.model, this.failures[failureIndex].scenarioOf(system))
     const measures = needs.map(({ requirement }) => requirement.id)
-    const results = yield this.cases[row].map((each) => cases.trialOf(each, cases.scenario, measures))
+    const results = yield this.cases[failureIndex].map((each) => cases.trialOf(each, cases.scenario, measures))
     return needs.map((need) => {
       const { requirement } = need
       const all = results.map(({ measured }, n): Probed => {
@@ -92,7 +102,7 @@ export class Probes {
         return {
           readings,
           reading: readings[requirement.id],
-          where: this.cases[row][n],
+          where: this.cases[failureIndex][n],
           isMet: !exceeds && holds(requirement, readings[requirement.id]),
           keysToChange: keysToChangeIn(doubts),
         }

@@ -14,7 +14,7 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { describeTriedChange, toFixGoal, writeRemedyNote } from './change.ts'
 import { describeMove, writeBenefit } from './effects.ts'
-import { Probes, type RowRequirement } from './probes.ts'
+import { type FailureRequirement, Probes } from './probes.ts'
 import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
 
 /** The cases in which a change is compared for its costs. */
@@ -22,22 +22,22 @@ const COST_CASES = 2
 const MAX_ROUNDS = 3
 
 export type SearchedAdvice = Advice & {
-  readonly need: RowRequirement
+  readonly need: FailureRequirement
   readonly chosen: Chosen
   /** The clause of `result` that says what improves. */
   readonly gain: string
 }
 
-/** What a caller with several rows knows from its full tests. */
-type TestedRows = {
+/** What a caller with several failures knows from its full tests. */
+type TestedFailures = {
   /** The worst value with all changes, or undefined if the need still fails. The few probes can miss that value. */
-  readonly worstOf: (need: RowRequirement) => Reading | undefined
-  /** What the changes cost in a row and a measure. Empty if its worst value stays, or if the caller reports that by itself. */
-  readonly costsOf: (row: number, measure: string) => readonly Cost[]
+  readonly worstOf: (need: FailureRequirement) => Reading | undefined
+  /** What the changes cost in a failure and a measure. Empty if its worst value stays, or if the caller reports that by itself. */
+  readonly costsOf: (failureIndex: number, measure: string) => readonly Cost[]
 }
 
 /** An advice for each change. Its result compares the worst known value without any change and with all of them. */
-export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experiment<SearchedAdvice[]> {
+export function* adviceOfSearch(search: ValueSearch, failures?: TestedFailures): Experiment<SearchedAdvice[]> {
   const { probes, system, changed } = search
   const inForce = stepsOf(search.chosen)
   function* adviceOf(chosen: Chosen): Experiment<SearchedAdvice[]> {
@@ -53,7 +53,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
       inForce.filter((step) => !settings.includes(step)),
     )
     const need = yield* needOfToday(search, without, chosen.need)
-    const { scenarioOf } = probes.rows[need.row]
+    const { scenarioOf } = probes.failures[need.failureIndex]
     const [[today], [lacking], [after]] = yield* together(
       [system, without, changed].map((each) => probes.probe(each, [need])),
     )
@@ -64,15 +64,15 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     // Writes that never resume have no values that could get worse.
     const measured = (fix?.costs ?? []).filter(({ condition }) => condition || !lacking.readings.outage?.atLeast)
     const whole = measured
-      .map((cost) => ({ ...cost, moves: cost.moves.filter(({ measure }) => !rows || !measure.partOf) }))
+      .map((cost) => ({ ...cost, moves: cost.moves.filter(({ measure }) => !failures || !measure.partOf) }))
       .filter(({ moves }) => moves.length > 0)
-    const costs = whole.filter(({ isOfScenario }) => !rows || !isOfScenario)
-    const ofRow = whole
+    const costs = whole.filter(({ isOfScenario }) => !failures || !isOfScenario)
+    const ofFailure = whole
       .filter((cost) => !costs.includes(cost))
-      .flatMap(({ moves }) => moves.flatMap((move) => rows?.costsOf(need.row, move.id) ?? []))
+      .flatMap(({ moves }) => moves.flatMap((move) => failures?.costsOf(need.failureIndex, move.id) ?? []))
     const described = describeTriedChange({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
-    const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
+    const [was, is] = [(today.isMet ? lacking : today).reading, failures?.worstOf(need) ?? after.reading]
     const gain =
       was && is && was.value !== is.value
         ? describeMove(system, { id, was, is }, today.isMet ? 'without the change' : 'today')
@@ -86,7 +86,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     return [
       {
         ...described,
-        costs: [...ofRow, ...described.costs],
+        costs: [...ofFailure, ...described.costs],
         need,
         chosen,
         gain,
@@ -105,8 +105,8 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
 function* needOfToday(
   { probes, system, unmet }: ValueSearch,
   without: Scenario,
-  found: RowRequirement,
-): Experiment<RowRequirement> {
+  found: FailureRequirement,
+): Experiment<FailureRequirement> {
   const today = yield* probes.probe(system, probes.needs)
   const missed = probes.needs.filter((need, n) => !today[n].isMet && !unmet.includes(need))
   if (missed.includes(found)) return found
@@ -124,7 +124,7 @@ export function* adviceForRequirements(
   const required = parsed.flatMap((each) => ('value' in each && !each.value.faults ? each.value : []))
   const probes = new Probes(model, [{ required, scenarioOf: (system) => system }])
   const search = new ValueSearch(scenario, probes)
-  const failing: RowRequirement[] = []
+  const failing: FailureRequirement[] = []
   for (let round = 0; required.length > 0 && round <= MAX_ROUNDS && search.unmet.length === 0; round++) {
     const check = new CaseCheck(new Cases(model, search.changed), required, { isVerdict: false })
     const fails = (): boolean => probes.failingIn([check]).length > 0

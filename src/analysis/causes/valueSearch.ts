@@ -2,7 +2,7 @@
 //
 //   1. If records are lost, add the guarantees that prevent it. They can make other things fail, so they come first.
 //   2. Put each setting that may help at the end of its safe range, to see how far they get together.
-//   3. While a need is not met, try each setting the other way, since it can help one row and harm another.
+//   3. While a need is not met, try each setting the other way, since it can help one failure and harm another.
 //   4. Put back each setting that is not needed, those of the brokers first.
 //   5. Move each remaining one back toward its old value, to a round one that keeps a margin.
 //
@@ -23,7 +23,7 @@ import { faultsOf } from '../trials/faults.ts'
 import { allRemediesOf, createPresentValueReader } from './causeRemedies.ts'
 import { isRaised, type TriedChange, toTriedChange } from './change.ts'
 import { pauseHarms } from './pauseHarm.ts'
-import type { Probed, Probes, RowRequirement } from './probes.ts'
+import type { FailureRequirement, Probed, Probes } from './probes.ts'
 import { canBeWritten } from './targets.ts'
 
 /** A remedy with the changes that Kafka accepts, the smallest first. */
@@ -33,11 +33,11 @@ export type Candidate = { readonly remedy: Remedy; readonly changes: readonly Tr
 export type Chosen = {
   readonly candidate: Candidate
   readonly change: TriedChange
-  readonly need?: RowRequirement | undefined
+  readonly need?: FailureRequirement | undefined
 }
 
 /** A need with the value that it may have. That is below its limit if there is room for a margin. */
-export type Target = { readonly need: RowRequirement; readonly most: number }
+export type Target = { readonly need: FailureRequirement; readonly most: number }
 
 /** A change aims for waits of at most this share of their limits. If no values reach that, it only meets the limit. */
 export const AIMED_SHARE = 0.9
@@ -85,11 +85,11 @@ export class ValueSearch {
   /** The result, with the changes of the clients first. */
   chosen: readonly Chosen[] = []
   /** The needs that no values meet. */
-  unmet: readonly RowRequirement[] = []
+  unmet: readonly FailureRequirement[] = []
   private guarantees: readonly Chosen[] = []
   /** The changes that a subclass has decided on. Like the guarantees, they are never put back. */
   protected corrections: readonly Chosen[] = []
-  private readonly missedRows: number[] = []
+  private readonly missedFailures: number[] = []
   protected farthest: readonly Chosen[] = []
 
   /** `system` has 1 variant. */
@@ -111,7 +111,7 @@ export class ValueSearch {
   }
 
   /** `failing` are the needs that a test has seen fail. It can be called again when the probes have learned more cases. */
-  *run(failing: readonly RowRequirement[]): Experiment<void> {
+  *run(failing: readonly FailureRequirement[]): Experiment<void> {
     const { probes } = this
     yield* this.addGuarantees(failing)
     const start = yield* probes.probe(this.systemWith([]), probes.needs)
@@ -147,7 +147,7 @@ export class ValueSearch {
   ): Experiment<Chosen[]>
 
   /** For a wait that no values meet: the further changes that come closest, and their run. */
-  *closestTo(need: RowRequirement): Experiment<{ chosen: readonly Chosen[]; probed: Probed }> {
+  *closestTo(need: FailureRequirement): Experiment<{ chosen: readonly Chosen[]; probed: Probed }> {
     const [{ reading }] = yield* this.probes.probe(this.systemWith([...this.chosen, ...this.farthest]), [need])
     const eased = { ...need, requirement: { ...need.requirement, limit: (reading?.value ?? 0) / AIMED_SHARE } }
     const isWait = need.requirement.measure.unit === 'ms' && reading && !reading.atLeast
@@ -156,14 +156,14 @@ export class ValueSearch {
     return { chosen, probed }
   }
 
-  private *addGuarantees(failing: readonly RowRequirement[]): Experiment<void> {
+  private *addGuarantees(failing: readonly FailureRequirement[]): Experiment<void> {
     for (const candidate of candidatesIn(this.probes.model, this.system).filter(({ remedy }) => remedy.mayFail)) {
       const needs = failing.filter(({ requirement }) => candidate.remedy.avoids?.includes(requirement.id))
       const today = yield* this.probes.probe(this.system, needs)
       for (const change of needs.length > 0 ? candidate.changes : []) {
         if (this.guarantees.length > 0) return
         const after = yield* this.probes.probe(change.scenario, needs)
-        const lossOf = (need: RowRequirement): number => today[needs.indexOf(need)].reading?.value ?? 0
+        const lossOf = (need: FailureRequirement): number => today[needs.indexOf(need)].reading?.value ?? 0
         // The largest loss stands for all that the change prevents.
         const [need] = needs.filter((_, n) => after[n].isMet).sort((a, b) => lossOf(b) - lossOf(a))
         if (need) this.guarantees = [{ candidate, change, need }]
@@ -172,10 +172,12 @@ export class ValueSearch {
   }
 
   /** In the order in which they are preferred: the clients before the servers, and more time before a shorter timeout. */
-  private *candidatesFor(open: readonly RowRequirement[]): Experiment<Candidate[]> {
+  private *candidatesFor(open: readonly FailureRequirement[]): Experiment<Candidate[]> {
     const system = this.systemWith([])
     const ids = open.flatMap(({ requirement: { id } }) => (id === 'failed' ? [id, 'outage'] : id))
-    const isOverloaded = open.some(({ row }) => faultsOf(this.probes.rows[row].scenarioOf(system)).length === 0)
+    const isOverloaded = open.some(
+      ({ failureIndex }) => faultsOf(this.probes.failures[failureIndex].scenarioOf(system)).length === 0,
+    )
     const all = candidatesIn(this.probes.model, system).filter(
       ({ remedy: { avoids = [], reduces = [], isDesign, mayFail, isDeadline } }) =>
         !isDesign &&
@@ -191,11 +193,11 @@ export class ValueSearch {
   }
 
   /** Returns the move of replicas that the faults of an open need ask for, or an empty list. */
-  private reassignmentsFor(system: Scenario, open: readonly RowRequirement[]): Candidate[] {
-    const { model, rows } = this.probes
+  private reassignmentsFor(system: Scenario, open: readonly FailureRequirement[]): Candidate[] {
+    const { model, failures } = this.probes
     const now = createPresentValueReader(system)
-    const remedy = [...new Set(open.map(({ row }) => row))]
-      .flatMap((row) => model.remedies(rows[row].scenarioOf(system), now))
+    const remedy = [...new Set(open.map(({ failureIndex }) => failureIndex))]
+      .flatMap((failureIndex) => model.remedies(failures[failureIndex].scenarioOf(system), now))
       .find(({ movesReplicas }) => movesReplicas)
     const change = remedy && toTriedChange(system, model, variableInputsOf(system), remedy.options[0])
     return remedy && change ? [{ remedy, changes: [change] }] : []
@@ -216,8 +218,8 @@ export class ValueSearch {
   /** Steps 2 and 3. The needs of `met` hold today, so to miss one of them is worse than to miss any other. */
   private *bestOf(
     candidates: readonly Candidate[],
-    needs: readonly RowRequirement[],
-    met: readonly RowRequirement[],
+    needs: readonly FailureRequirement[],
+    met: readonly FailureRequirement[],
   ): Experiment<Chosen[]> {
     const { probes } = this
     const isSameInput = (a: Candidate, b: Candidate): boolean => stepOf(a).id === stepOf(b).id
@@ -228,7 +230,7 @@ export class ValueSearch {
           return each === candidate ? !isChosen : isChosen && !isSameInput(each, candidate)
         })
         .map(atEnd)
-    const costOf = (some: readonly RowRequirement[], probed: readonly Probed[]): number =>
+    const costOf = (some: readonly FailureRequirement[], probed: readonly Probed[]): number =>
       some.reduce(
         (sum, need, n) => sum + (probed[n].isMet ? 0 : (met.includes(need) ? 100 : 1) * missOf(need, probed[n])),
         0,
@@ -246,7 +248,7 @@ export class ValueSearch {
     let probed = yield* probes.probe(this.systemWith(best), needs)
     for (const candidate of candidates) {
       const { avoids = [], reduces = [], givesUp } = candidate.remedy
-      const mayHelp = (need: RowRequirement, n: number): boolean =>
+      const mayHelp = (need: FailureRequirement, n: number): boolean =>
         probed[n].readings.outage?.atLeast
           ? givesUp !== undefined
           : met.includes(need) || [...avoids, ...reduces].includes(need.requirement.id)
@@ -319,14 +321,17 @@ export class ValueSearch {
     return [...(yield* this.needed(relaxed.slice(0, capped.length), targets, others)), ...others]
   }
 
-  /** The rows are tried 2 at a time, and the one that missed last comes first, which usually saves the others. */
-  private *firstMissed(chosen: readonly Chosen[], targets: readonly Target[]): Experiment<RowRequirement | undefined> {
+  /** The failures are tried 2 at a time, and the one that missed last comes first, which usually saves the others. */
+  private *firstMissed(
+    chosen: readonly Chosen[],
+    targets: readonly Target[],
+  ): Experiment<FailureRequirement | undefined> {
     if (!this.isAccepted(chosen)) return targets.at(0)?.need
-    const rows = [...groupBy(targets, ({ need }) => need.row)].sort(
-      ([a], [b]) => this.missedRows.lastIndexOf(b) - this.missedRows.lastIndexOf(a),
+    const failures = [...groupBy(targets, ({ need }) => need.failureIndex)].sort(
+      ([a], [b]) => this.missedFailures.lastIndexOf(b) - this.missedFailures.lastIndexOf(a),
     )
-    while (rows.length > 0) {
-      const some = rows.splice(0, 2).flatMap(([, own]) => own)
+    while (failures.length > 0) {
+      const some = failures.splice(0, 2).flatMap(([, own]) => own)
       const probed = yield* this.probes.probe(
         this.systemWith(chosen),
         some.map(({ need }) => need),
@@ -334,7 +339,7 @@ export class ValueSearch {
       const missed =
         some.find((_, n) => !probed[n].isMet) ?? some.find(({ most }, n) => (probed[n].reading?.value ?? 0) > most)
       if (!missed) continue
-      this.missedRows.push(missed.need.row)
+      this.missedFailures.push(missed.need.failureIndex)
       return missed.need
     }
     return undefined
@@ -350,7 +355,7 @@ export class ValueSearch {
   }
 }
 
-function targetOf(need: RowRequirement, { reading }: Probed): Target {
+function targetOf(need: FailureRequirement, { reading }: Probed): Target {
   const { limit, measure, operator } = need.requirement
   const hasMargin = measure.unit === 'ms' && operator.startsWith('<') && (reading?.value ?? 0) <= AIMED_SHARE * limit
   return { need, most: hasMargin ? AIMED_SHARE * limit : Infinity }
@@ -360,5 +365,5 @@ function targetOf(need: RowRequirement, { reading }: Probed): Target {
 const LEAST_GAIN = 0.05
 
 /** From 1 for a need that is almost met, to 2. */
-const missOf = ({ requirement: { limit } }: RowRequirement, { reading }: Probed): number =>
+const missOf = ({ requirement: { limit } }: FailureRequirement, { reading }: Probed): number =>
   reading && !reading.atLeast && reading.value > limit ? 2 - limit / reading.value : 2

@@ -254,17 +254,17 @@ function countSeparateFixes(sections: readonly SectionReport[], accepted: readon
 
 function describeRecheck(reportAfter: Report, separateFixes: number): string {
   const remainingFindings = countFindings(listProblems(withoutRepeats(reportAfter)))
-  // The review simulates a system with the file's settings, and has a row for each situation that it tests.
-  const failingRows = reportAfter.review?.failing.length ?? 0
+  // The review simulates a system with the file's settings, and has a failure for each situation that it tests.
+  const failingCount = reportAfter.review?.failing.length ?? 0
   const sentences = ['We applied the diff to a copy of the file, and checked it again.']
   if (remainingFindings)
     sentences.push(`The changes cause no new problem, but the changed file still has ${remainingFindings}.`)
-  else if (failingRows > 0) sentences.push('The changed file has no findings.')
+  else if (failingCount > 0) sentences.push('The changed file has no findings.')
   else sentences.push('No finding remains, but we checked only the known values and a few failures.')
 
-  if (failingRows > 0) {
+  if (failingCount > 0) {
     sentences.push(
-      `A review is a separate test that simulates more failures. With the changed file, at least ${failingRows} of those failures can still cause problems.`,
+      `A review is a separate test that simulates more failures. With the changed file, at least ${failingCount} of those failures can still cause problems.`,
     )
   }
   if (separateFixes > 0) {

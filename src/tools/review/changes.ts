@@ -7,7 +7,7 @@
 // The system has one variant, with index 0.
 
 import { describeMove, writeBenefit } from '../../analysis/causes/effects.ts'
-import type { Probes, RowRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement, Probes } from '../../analysis/causes/probes.ts'
 import { adviceOfSearch, type SearchedAdvice } from '../../analysis/causes/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
 import type { Advice, Cost } from '../../analysis/results/analysis.ts'
@@ -18,9 +18,9 @@ import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
-import type { ComparedRow } from './rowComparison.ts'
-import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
-import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import type { ComparedFailure } from './rowComparison.ts'
+import { costsInFailures, type FailureCost, isListed, shownMeasuresOf } from './rowCosts.ts'
+import { type FailureTest, failureScenarioOf } from './rowTest.ts'
 import type { Unmet } from './types.ts'
 import { explainUnmetNeed } from './unmet.ts'
 import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
@@ -30,22 +30,24 @@ const COSTS_PER_MEASURE = 2
 
 type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }
 
-/** Returns an advice for each change of the search. `rows` have the full tests without any change and with all of them. */
-export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<Advice[]> {
-  const listedRows = rows.filter(isListed)
-  const largestCosts = shownMeasuresOf(rows).flatMap((id) => costsInRows(listedRows, id).slice(0, COSTS_PER_MEASURE))
+/** Returns an advice for each change of the search. `failures` have the full tests without any change and with all of them. */
+export function* adviceOfReview(search: ValueSearch, failures: readonly ComparedFailure[]): Experiment<Advice[]> {
+  const listedFailures = failures.filter(isListed)
+  const largestCosts = shownMeasuresOf(failures).flatMap((id) =>
+    costsInFailures(listedFailures, id).slice(0, COSTS_PER_MEASURE),
+  )
   const costsWithCauses = yield* together(largestCosts.map((cost) => findCauseOfCost(search, cost)))
-  const drafts = yield* draftAdvice(search, rows)
+  const drafts = yield* draftAdvice(search, failures)
   const upgradeNotes = yield* findUpgradeNotes(search)
-  const warning = describeNewlyUntested(listedRows)
+  const warning = describeNewlyUntested(listedFailures)
 
   return drafts.map((draft): Advice => {
     const { need: draftedNeed, chosen, gain: draftedGain, ...draftedAdvice } = draft
     // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
     // so the largest one can be shown.
-    const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
-    const { before, after } = rows[need.row]
-    const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draftedGain
+    const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, failures) : draftedNeed
+    const { before, after } = failures[need.failureIndex]
+    const gain = describeGainOverToday(search.system, need, failures[need.failureIndex]) ?? draftedGain
     const benefit = writeBenefit([gain], describeAsCondition(before.failure))
     const heldToday = before.statusAt(need.index) === 'holds'
     const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
@@ -64,27 +66,32 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
   })
 }
 
-/** Returns the requirements that still fail. `testsWithChanges` has a test for each row. */
-export function* findUnmetRequirements(search: ValueSearch, testsWithChanges: readonly RowTest[]): Experiment<Unmet[]> {
+/** Returns the requirements that still fail. `testsWithChanges` has a test for each failure. */
+export function* findUnmetRequirements(
+  search: ValueSearch,
+  testsWithChanges: readonly FailureTest[],
+): Experiment<Unmet[]> {
   const failingNeeds = search.probes.failingIn(testsWithChanges)
-  return yield* together(failingNeeds.map((need) => explainUnmetNeed(search, need, testsWithChanges[need.row])))
+  return yield* together(
+    failingNeeds.map((need) => explainUnmetNeed(search, need, testsWithChanges[need.failureIndex])),
+  )
 }
 
 /** Returns the search's own advice. It gets the worst values of the full tests, which its few probes can miss. */
-function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<SearchedAdvice[]> {
-  const listedRows = rows.filter(isListed)
-  const shownMeasures = shownMeasuresOf(rows)
+function draftAdvice(search: ValueSearch, failures: readonly ComparedFailure[]): Experiment<SearchedAdvice[]> {
+  const listedFailures = failures.filter(isListed)
+  const shownMeasures = shownMeasuresOf(failures)
   return adviceOfSearch(search, {
     // The worst value of a need with all changes. A need that still fails has no gain to show.
-    worstOf({ row, index, requirement }) {
-      const { after } = rows[row]
+    worstOf({ failureIndex, index, requirement }) {
+      const { after } = failures[failureIndex]
       if (after.statusAt(index) === 'fails') return undefined
       return after.worst.get(requirement.id)?.reading
     },
-    costsOf(row, measureId) {
-      // `adviceOfReview` adds the costs in the shown measures by itself. A row that the review does not list has no costs.
-      if (shownMeasures.includes(measureId) || !listedRows.includes(rows[row])) return []
-      return costsInRows([rows[row]], measureId).map(({ cost }) => cost)
+    costsOf(failureIndex, measureId) {
+      // `adviceOfReview` adds the costs in the shown measures by itself. A failure that the review does not list has no costs.
+      if (shownMeasures.includes(measureId) || !listedFailures.includes(failures[failureIndex])) return []
+      return costsInFailures([failures[failureIndex]], measureId).map(({ cost }) => cost)
     },
   })
 }
@@ -92,8 +99,8 @@ function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experim
 /** Returns a clause about what improves. Returns undefined unless the need fails today and has a gain to show. */
 function describeGainOverToday(
   system: Scenario,
-  { requirement, index }: RowRequirement,
-  { before, after }: ComparedRow,
+  { requirement, index }: FailureRequirement,
+  { before, after }: ComparedFailure,
 ): string | undefined {
   if (before.statusAt(index) !== 'fails') return undefined
   const { id } = requirement
@@ -121,16 +128,17 @@ function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[],
  */
 function findLargestGain(
   { probes }: ValueSearch,
-  draftedNeed: RowRequirement,
-  rows: readonly ComparedRow[],
-): RowRequirement {
+  draftedNeed: FailureRequirement,
+  failures: readonly ComparedFailure[],
+): FailureRequirement {
   const measureId = draftedNeed.requirement.id
-  const worstValueToday = (need: RowRequirement): number =>
-    rows[need.row].before.worst.get(measureId)?.reading.value ?? 0
+  const worstValueToday = (need: FailureRequirement): number =>
+    failures[need.failureIndex].before.worst.get(measureId)?.reading.value ?? 0
 
   let largest = draftedNeed
-  for (const need of probes.failingIn(rows.map((row) => row.before))) {
-    const isFixed = need.requirement.id === measureId && rows[need.row].after.statusAt(need.index) === 'holds'
+  for (const need of probes.failingIn(failures.map((failure) => failure.before))) {
+    const isFixed =
+      need.requirement.id === measureId && failures[need.failureIndex].after.statusAt(need.index) === 'holds'
     if (isFixed && worstValueToday(need) > worstValueToday(largest)) largest = need
   }
   return largest
@@ -139,7 +147,7 @@ function findLargestGain(
 /** Repeats the run of a cost without each change in turn. The cause is the change without which that run is best. */
 function* findCauseOfCost(
   { system, chosen }: ValueSearch,
-  { cost, id: measureId, test, worst }: RowCost,
+  { cost, id: measureId, test, worst }: FailureCost,
 ): Experiment<CostWithCause> {
   if (chosen.length === 1) return { cause: chosen[0], cost }
   // For each change, run the worst case (`where`) of the cost with all the other changes.
@@ -185,23 +193,27 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
 }
 
 /** Returns whether each of the systems meets each of the needs in the probes. */
-function* meetAll(probes: Probes, systems: readonly Scenario[], needs: readonly RowRequirement[]): Experiment<boolean> {
+function* meetAll(
+  probes: Probes,
+  systems: readonly Scenario[],
+  needs: readonly FailureRequirement[],
+): Experiment<boolean> {
   const resultsBySystem = yield* together(systems.map((system) => probes.probe(system, needs)))
   return resultsBySystem.flat().every(({ isMet }) => isMet)
 }
 
 /** Returns a warning if a requirement holds today, but is not tested with the changes. */
-function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
-  const conditions = rows.filter(isNewlyUntested).map(({ after }) => describeAsCondition(after.failure))
+function describeNewlyUntested(failures: readonly ComparedFailure[]): string | undefined {
+  const conditions = failures.filter(isNewlyUntested).map(({ after }) => describeAsCondition(after.failure))
   if (conditions.length === 0) return undefined
   return `The changes may not be safe. With them, the review can no longer confirm your requirements ${formatList(conditions, 'or')}. Find out why before you apply them.`
 }
 
 /**
- * Returns whether a row, or one of its measures, holds today and is not tested with the changes. Without an id, `statusFor`
- * is about the whole row.
+ * Returns whether a failure, or one of its measures, holds today and is not tested with the changes. Without an id, `statusFor`
+ * is about the whole failure.
  */
-function isNewlyUntested({ before, after }: ComparedRow): boolean {
+function isNewlyUntested({ before, after }: ComparedFailure): boolean {
   if (before.statusFor() === 'holds' && after.statusFor() === 'not tested') return true
   return after.required.some(({ id }) => before.statusFor(id) === 'holds' && after.statusFor(id) === 'not tested')
 }

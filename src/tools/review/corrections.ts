@@ -1,10 +1,10 @@
-// The search of a review. It also proposes the changes that the texts of its rows name.
+// The search of a review. It also proposes the changes that the texts of its failures name.
 //
 // `ValueSearch` moves the settings that a lab lists, until the worst runs pass. That misses 2 kinds of change:
 //
 //   - A race between 2 timers. Almost any change shifts the timing so that the one bad run passes, and the race remains.
 //     It gets the remedy that What to set has for it in the lab.
-//   - A setting with which no run can pass, such as retries=3. The runs look good, but the row is not tested.
+//   - A setting with which no run can pass, such as retries=3. The runs look good, but the failure is not tested.
 //
 // Each such change is a correction: the search keeps it, and looks for the other values again.
 
@@ -13,11 +13,11 @@ import { remediesFor } from '../../analysis/causes/causeRemedies.ts'
 import { toTriedChange } from '../../analysis/causes/change.ts'
 import { readingGain } from '../../analysis/causes/gain.ts'
 import {
+  type FailureRequirement,
   keysToChangeIn,
   type Probed,
-  type ProbedRow,
+  type ProbedFailure,
   Probes,
-  type RowRequirement,
 } from '../../analysis/causes/probes.ts'
 import { LARGE_GAIN } from '../../analysis/causes/search.ts'
 import {
@@ -34,13 +34,13 @@ import type { CaseCheck } from '../../analysis/trials/check.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { explain, traceRowCase } from './details.ts'
-import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import { explain, traceFailureCase } from './details.ts'
+import { type FailureTest, failureScenarioOf } from './rowTest.ts'
 import { withShorterOutage } from './shorterOutage.ts'
 
 const idOf = ({ changes }: Candidate): string => changes[0].settings[0].input.id
 
-/** Whether a row is not tested because of a setting that a search can change. */
+/** Whether a failure is not tested because of a setting that a search can change. */
 export const asksForChange = (checks: readonly CaseCheck[]): boolean =>
   checks.some((check) => check.tallies.some((_, n) => keysToChangeIn(check.tallyOf(n).worst.doubts).length > 0))
 
@@ -48,15 +48,15 @@ export class ReviewSearch extends ValueSearch {
   /** A longer deadline that the requirements do not need, but its margin does (margins.ts). The next `run` adds it. */
   forMargin: Chosen | undefined
 
-  /** `system` has 1 variant, and its locks. The search covers the rows of `tests`. */
-  constructor(model: LabModel, system: Scenario, tests: readonly RowTest[]) {
-    const rows = tests.map(
-      ({ required, failure }): ProbedRow => ({ required, scenarioOf: (each) => failureScenarioOf(each, failure) }),
+  /** `system` has 1 variant, and its locks. The search covers the failures of `tests`. */
+  constructor(model: LabModel, system: Scenario, tests: readonly FailureTest[]) {
+    const failures = tests.map(
+      ({ required, failure }): ProbedFailure => ({ required, scenarioOf: (each) => failureScenarioOf(each, failure) }),
     )
-    super(system, new Probes(model, rows))
+    super(system, new Probes(model, failures))
   }
 
-  override *run(failing: readonly RowRequirement[]): Experiment<void> {
+  override *run(failing: readonly FailureRequirement[]): Experiment<void> {
     // The values of an earlier search can have a race that today's do not.
     for (const need of failing) yield* this.correctRace(need, this.chosen)
     yield* super.run(failing)
@@ -86,14 +86,14 @@ export class ReviewSearch extends ValueSearch {
   }
 
   /** If a race between 2 timers causes a need's worst run with the changes `others`, makes the other timer expire first. */
-  private *correctRace(need: RowRequirement, others: readonly Chosen[]): Experiment<void> {
-    const { model, rows } = this.probes
+  private *correctRace(need: FailureRequirement, others: readonly Chosen[]): Experiment<void> {
+    const { model, failures } = this.probes
     const { id, measure } = need.requirement
     const system = this.systemWith(others)
     const [before] = yield* this.probes.probe(system, [need])
     if (before.isMet || !before.reading?.value) return
-    const cases = new Cases(model, rows[need.row].scenarioOf(system))
-    const subject = yield* traceRowCase(cases, before.where, id)
+    const cases = new Cases(model, failures[need.failureIndex].scenarioOf(system))
+    const subject = yield* traceFailureCase(cases, before.where, id)
     const race = subject && findCauseCandidates(model, subject).race
     if (!subject || !race) return
     const [start, inputs] = [this.systemWith([]), variableInputsOf(system)]
@@ -108,7 +108,7 @@ export class ReviewSearch extends ValueSearch {
     yield* this.addFirst(candidates, others, need, helps)
   }
 
-  private *correctDoubts(need: RowRequirement): Experiment<void> {
+  private *correctDoubts(need: FailureRequirement): Experiment<void> {
     const [{ keysToChange }] = yield* this.probes.probe(this.changed, [need])
     for (const key of keysToChange) {
       const candidates = candidatesIn(this.probes.model, this.systemWith([])).filter((each) => idOf(each) === key)
@@ -120,7 +120,7 @@ export class ReviewSearch extends ValueSearch {
   private *addFirst(
     candidates: readonly Candidate[],
     others: readonly Chosen[],
-    need: RowRequirement,
+    need: FailureRequirement,
     helps: (after: Probed) => boolean,
   ): Experiment<void> {
     const { probes } = this

@@ -2,7 +2,7 @@
 //
 //   notes       what else a reader must know about the worst run, such as records that fail although no requirement says so.
 //   cause       why a requirement fails, and what decides the result, such as `request.timeout.ms 30 s`.
-//   near miss   for a row that holds, the limit that it comes closest to.
+//   near miss   for a failure that holds, the limit that it comes closest to.
 //
 // The test of a failure keeps only readings, so each detail repeats a worst run with its trace.
 
@@ -30,9 +30,9 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { resumable } from './resumable.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowCause, RowTest, WorstRun } from './rowTest.ts'
+import type { FailureCause, FailureTest, WorstRun } from './rowTest.ts'
 
-/** The search for the main cause of a failing row may simulate this many events. */
+/** The search for the main cause of a failure that misses a requirement may simulate this many events. */
 const CAUSE_EVENTS = 1_000_000
 /** Any search for a cause may take this many trials, however large they are. */
 const MIN_CAUSE_TRIALS = 12
@@ -40,12 +40,12 @@ const MIN_CAUSE_TRIALS = 12
 const OTHER_CASES = 2
 
 /** The work for each detail of a test. It runs only once, however many callers ask for it. */
-const detailWorkOf = memoize((test: RowTest) => ({
+const detailWorkOf = memoize((test: FailureTest) => ({
   addNotes: resumable(function* () {
     test.notes = yield* findNotes(test)
   }),
   addCause: resumable(function* () {
-    test.cause = yield* findRowCause(test)
+    test.cause = yield* findFailureCause(test)
   }),
   addNearMiss: resumable(function* () {
     test.nearMiss = yield* findNearMiss(test)
@@ -53,25 +53,25 @@ const detailWorkOf = memoize((test: RowTest) => ({
 }))
 
 /** Stores the notes in a test, which must be final. */
-export function addNotes(test: RowTest): Experiment<void> {
+export function addNotes(test: FailureTest): Experiment<void> {
   return detailWorkOf(chooseTestToExplain(test)).addNotes()
 }
 
 /** Stores the cause in a final test. It adds the notes too, because both start from the same trace. */
-export function addCause(test: RowTest): Experiment<unknown> {
+export function addCause(test: FailureTest): Experiment<unknown> {
   return together([addNotes(test), detailWorkOf(chooseTestToExplain(test)).addCause()])
 }
 
 /** Stores the near miss in a final test. */
-export function addNearMiss(test: RowTest): Experiment<void> {
+export function addNearMiss(test: FailureTest): Experiment<void> {
   return detailWorkOf(test).addNearMiss()
 }
 
 /**
- * Returns the test whose runs give a row its notes and its cause. Each proposal is compared with a copy of today's test.
+ * Returns the test whose runs give a failure its notes and its cause. Each proposal is compared with a copy of today's test.
  * A copy with about the same results uses the details of its original, so that they are not tested again each time.
  */
-function chooseTestToExplain(test: RowTest): RowTest {
+function chooseTestToExplain(test: FailureTest): FailureTest {
   const { original, main: mainMeasure, scenario } = test
   if (!original || original.main !== mainMeasure) return test
 
@@ -92,8 +92,8 @@ function isCountOfFailures(reading: Reading): boolean {
   return Boolean(reading.noun) && reading.severity === 'failure'
 }
 
-/** Runs one case of a row with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
-export function* traceRowCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
+/** Runs one case of a failure with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
+export function* traceFailureCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
   const trial = { ...cases.trialOf(where), withTrace: true }
   const [{ events, measured }] = yield [trial]
   if (!measured?.trace) return undefined
@@ -107,12 +107,12 @@ export function* traceRowCase(cases: Cases, where: Case, measure: string): Exper
   return { ...subject, repeats: !isSettled && !subject.isTime }
 }
 
-function* traceMainRun({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
+function* traceMainRun({ cases, main, worstOfMain }: FailureTest): Experiment<CauseSubject | undefined> {
   if (!main || !worstOfMain) return undefined
-  return yield* traceRowCase(cases, worstOfMain.where, main)
+  return yield* traceFailureCase(cases, worstOfMain.where, main)
 }
 
-function* findNotes(test: RowTest): Experiment<LabNote[]> {
+function* findNotes(test: FailureTest): Experiment<LabNote[]> {
   const mainRun = yield* traceMainRun(test)
   if (!mainRun) return []
   const { scenario } = mainRun
@@ -131,10 +131,10 @@ function* findNotes(test: RowTest): Experiment<LabNote[]> {
 }
 
 /**
- * Returns the lab's notes on a row's main run. Each figure of the row is from its own worst run. So if the main run loses
+ * Returns the lab's notes on a failure's main run. Each figure of the failure is from its own worst run. So if the main run loses
  * no record and another one does, the notes about lost records are those of the other run.
  */
-function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experiment<readonly LabNote[]> {
+function* findLabNotes({ cases, worst }: FailureTest, mainRun: CauseSubject): Experiment<readonly LabNote[]> {
   const readNotes = ({ trace, scenario }: CauseSubject): readonly LabNote[] =>
     cases.model.notes?.(trace, scenario, 0) ?? []
   let notes = readNotes(mainRun)
@@ -143,7 +143,7 @@ function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experi
     const occursInMainRun = Boolean(mainRun.base.readings[id]?.value)
     if (!isCountAboveZero || occursInMainRun) continue
 
-    const otherRun = yield* traceRowCase(cases, where, id)
+    const otherRun = yield* traceFailureCase(cases, where, id)
     // A note's `counts` has the ids of the measures that decide it by being 0 or not.
     const isAboutCount = ({ counts = [] }: LabNote): boolean => counts.includes(id)
     const notesAboutCount = otherRun ? readNotes(otherRun).filter(isAboutCount) : []
@@ -152,15 +152,15 @@ function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experi
   return notes
 }
 
-/** Returns what decides the row's main result, and a sentence about the cause of each measure that fails. */
-function* findRowCause(test: RowTest): Experiment<RowCause> {
+/** Returns what decides the failure's main result, and a sentence about the cause of each measure that fails. */
+function* findFailureCause(test: FailureTest): Experiment<FailureCause> {
   const { cases, worstOfMain } = test
   const isWorthExplaining = worstOfMain && (test.statusFor() === 'fails' || worstOfMain.reading.value >= NOTICED_MS)
   if (!isWorthExplaining) return { why: new Map() }
   const mainRun = yield* traceMainRun(test)
   if (!mainRun) return { why: new Map() }
 
-  // A row that fails gets a large budget for the search. Any other row gets only the minimum.
+  // A failure that misses a requirement gets a large budget for the search. Any other failure gets only the minimum.
   const explanation = yield* explain(cases, mainRun, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
   const decidingInput =
     findSettingOfFailedRule(test) ??
@@ -174,7 +174,7 @@ function* findRowCause(test: RowTest): Experiment<RowCause> {
   for (const [id, { where, reading }] of test.worst) {
     const needsCause = test.statusFor(id) === 'fails' && reading.value > 0 && !causeByMeasure.has(id)
     if (!needsCause) continue
-    const otherRun = yield* traceRowCase(cases, where, id)
+    const otherRun = yield* traceFailureCase(cases, where, id)
     if (!otherRun) continue
     const otherExplanation = yield* explain(cases, otherRun)
     causeByMeasure.set(id, describeCause(cases.model, otherRun, otherExplanation))
@@ -182,7 +182,7 @@ function* findRowCause(test: RowTest): Experiment<RowCause> {
   return { why: withoutRepeats(causeByMeasure), decidedBy: decidingInput && nameDecidingInput(decidingInput) }
 }
 
-/** Finds the cause of a run's result by trials with other values. `cases` are those of the run's row. */
+/** Finds the cause of a run's result by trials with other values. `cases` are those of the run's failure. */
 export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0): Experiment<Explanation> {
   const { model, scenario } = cases
   const budgetEvents = Math.max(MIN_CAUSE_TRIALS * subject.cost, allowedEvents)
@@ -210,7 +210,7 @@ export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0)
 }
 
 /** Returns the setting because of which a rule fails the main measure, although its worst run passes. */
-function findSettingOfFailedRule(test: RowTest): DecidingInput | undefined {
+function findSettingOfFailedRule(test: FailureTest): DecidingInput | undefined {
   for (const [index, requirement] of test.required.entries()) {
     if (requirement.id !== test.main) continue
     // A doubt is something that overrides the readings of a run. If it is a rule that fails the requirement, its `cause` is
@@ -243,7 +243,7 @@ function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: 
 
 /**
  * Replaces each text by the longest one that contains it. A wait and the records that fail in it have one cause, and the
- * row shows equal texts only once.
+ * failure shows equal texts only once.
  */
 function withoutRepeats(causeByMeasure: ReadonlyMap<string, string>): Map<string, string> {
   const longestFirst = [...causeByMeasure.values()].sort((a, b) => b.length - a.length)
@@ -263,7 +263,7 @@ function nameDecidingInput(input: DecidingInput): RichText {
 }
 
 /** Looks for near misses in the cases with the longest waits. Returns the smallest margin of the first setting found. */
-function* findNearMiss(test: RowTest): Experiment<NearMiss | undefined> {
+function* findNearMiss(test: FailureTest): Experiment<NearMiss | undefined> {
   if (test.statusFor() !== 'holds') return undefined
   const { cases, scenario, worst } = test
   const requiredIds = test.required.map(({ id }) => id)

@@ -1,12 +1,12 @@
 // The example that a review opens with, and how it becomes the user's system.
 //
-// The example has settings that make a row fail, such as a short delivery timeout. A user's file that does not name that
+// The example has settings that make a failure miss a requirement, such as a short delivery timeout. A user's file that does not name that
 // key means Kafka's default. So the first files replace all settings, and not only those that they name. The example's
 // 2 records per second would never fill a buffer, so a size that nobody states becomes the usual one, and stays assumed.
 
 import type { Client, ClientRole } from '../../base/kafka/clients.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
-import { resetSettings, setReviewRows, setSetting, setTitle, setView } from '../../base/scenario/edit/edit.ts'
+import { resetSettings, setReviewFailures, setSetting, setTitle, setView } from '../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -19,7 +19,10 @@ import type { LabReview } from './types.ts'
 export function exampleOf({ exampleSystem, optionalIdsOfExample, draftOfExample }: LabReview): Scenario {
   const ids = sizeValuesOf(exampleSystem).map(({ id }) => id)
   const system = withAssumedSizes({ ...exampleSystem, example: true }, ids)
-  return setView(setReviewRows(system, { ifFailing: optionalIdsOfExample }), { tab: 'review', draft: draftOfExample })
+  return setView(setReviewFailures(system, { ifFailing: optionalIdsOfExample }), {
+    tab: 'review',
+    draft: draftOfExample,
+  })
 }
 
 /** Removes the mark, the title and the settings of the example. The settings that the user has changed stay, but a proposal does not. */

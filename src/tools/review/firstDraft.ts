@@ -1,5 +1,5 @@
-// Finds changes from a single run of the first rows that fail, so that the user has something to work with in seconds.
-// They can be incomplete, or harm another row. The real search (search.ts) takes nothing from here.
+// Finds changes from a single run of the first failures that miss a requirement, so that the user has something to work with in seconds.
+// They can be incomplete, or harm another failure. The real search (search.ts) takes nothing from here.
 
 import { stepsOf } from '../../analysis/causes/valueSearch.ts'
 import type { ValueChange } from '../../analysis/results/applied.ts'
@@ -8,12 +8,16 @@ import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { ReviewSearch } from './corrections.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest } from './rowTest.ts'
+import type { FailureTest } from './rowTest.ts'
 
 /** Empty if no first run fails. `system` has 1 variant, and its locks. `tests` are today's. */
-export function* firstDraftOf(model: LabModel, system: Scenario, tests: readonly RowTest[]): Experiment<ValueChange[]> {
+export function* firstDraftOf(
+  model: LabModel,
+  system: Scenario,
+  tests: readonly FailureTest[],
+): Experiment<ValueChange[]> {
   const likely = tests.filter(({ failure }) => labReviewOf(system).likelyIds.includes(failure.id))
-  // Try the rows that usually fail, and then all rows.
+  // Try the failures that usually miss a requirement, and then all failures.
   for (const some of [likely, tests]) {
     const ran = yield* together(some.map((test) => test.runFirst()))
     const failing = ran.filter((test) => test.statusFor() === 'fails')

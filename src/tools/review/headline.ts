@@ -15,10 +15,10 @@ import { joinRichText, type RichText, strong } from '../../base/core/text/richTe
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { labReviewOf, removedFailuresOf } from './rows.ts'
-import { changedRowsOf } from './shownRows.ts'
+import { changedResultsOf } from './shownRows.ts'
 import type { FailureResult, MeasureOutcome, Review, Uncounted, VariantReview } from './types.ts'
 import { describeVariant, failuresAmong, holdsInPart, isNoFailureTested, unmetPremiseOf } from './variantVerdict.ts'
-import { describeAsCondition, formatRowCount, hasVerdicts, verdictOf } from './words.ts'
+import { describeAsCondition, formatFailureCount, hasVerdicts, verdictOf } from './words.ts'
 
 /** A title with more words is a sentence, and no name. */
 const MAX_NAME_WORDS = 4
@@ -32,8 +32,10 @@ export function headlineOf({ system, variants }: Review): RichText {
     const subject = variants.length > 1 ? variant.name : systemName
     return [`${subject} `, ...describeVariant(variant, 'its')]
   })
-  const testedRows = variants.filter((variant) => !unmetPremiseOf(variant.system)).flatMap(({ rows }) => rows)
-  const harmToday = describeHarmToday(system, testedRows)
+  const testedFailures = variants
+    .filter((variant) => !unmetPremiseOf(variant.system))
+    .flatMap(({ failures }) => failures)
+  const harmToday = describeHarmToday(system, testedFailures)
   if (harmToday) sentences.push([harmToday])
   const removed = removedFailuresOf(system).length
   if (removed > 0) sentences.push([`The review leaves out ${formatCount(removed, 'failure')}`])
@@ -46,38 +48,42 @@ function nameSystem({ title }: Scenario): string {
   return name !== '' && name.split(' ').length <= MAX_NAME_WORDS ? name : 'The system'
 }
 
-/** Returns the headline while rows are still being tested. */
+/** Returns the headline while failures are still being tested. */
 function describeProgress(systemName: string, variants: readonly VariantReview[]): RichText {
-  const failingRows = variants.flatMap(({ rows }) => rows).filter((row) => verdictOf(row) === 'fails')
-  const failing = [...groupBy(failingRows, ({ failure }) => failure.id).values()].map(([row]) => row)
+  const failingResults = variants
+    .flatMap(({ failures }) => failures)
+    .filter((failure) => verdictOf(failure) === 'fails')
+  const failing = [...groupBy(failingResults, ({ failure }) => failure.id).values()].map(([failure]) => failure)
   if (failing.length === 0) return [`Reviewing ${systemName}`]
-  return [`${systemName} misses its requirements in `, strong(formatRowCount(failing)), ' so far']
+  return [`${systemName} misses its requirements in `, strong(formatFailureCount(failing)), ' so far']
 }
 
 /** Returns a sentence such as `Today, records are lost and reads stop for up to 303 s`. */
-function describeHarmToday(system: Scenario, rows: readonly FailureResult[]): string | undefined {
-  const clauses = [findWorstHarm(system, rows), describeLongestWait(system, rows)].filter((text) => text !== undefined)
+function describeHarmToday(system: Scenario, failures: readonly FailureResult[]): string | undefined {
+  const clauses = [findWorstHarm(system, failures), describeLongestWait(system, failures)].filter(
+    (text) => text !== undefined,
+  )
   return clauses.length > 0 ? `Today, ${formatList(clauses)}` : undefined
 }
 
 /** Returns the most serious harm that misses a requirement, such as `records are lost`. The lab lists that one first. */
-function findWorstHarm(system: Scenario, rows: readonly FailureResult[]): string | undefined {
+function findWorstHarm(system: Scenario, failures: readonly FailureResult[]): string | undefined {
   for (const [id, { harm, place }] of Object.entries(labOf(system).measures)) {
     // `harm` is a clause such as `records fail`. A measure has a `place` if the table of results always shows it.
     const isHarmInTable = harm && place
-    if (isHarmInTable && rows.some(({ outcomes }) => outcomes[id]?.status === 'fails')) return harm
+    if (isHarmInTable && failures.some(({ outcomes }) => outcomes[id]?.status === 'fails')) return harm
   }
   return undefined
 }
 
 /** Returns a clause such as `reads stop for up to 303 s`. A wait that misses its requirement comes before a longer one. */
-function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): string | undefined {
-  const allWaits = collectWaits(system, rows)
+function describeLongestWait(system: Scenario, failures: readonly FailureResult[]): string | undefined {
+  const allWaits = collectWaits(system, failures)
   const failingWaits = allWaits.filter(({ status }) => status === 'fails')
   // `age` is how old a record is when it is read. It is not one of the waits. If it misses its requirement, it matters more
   // than a wait that passes.
   if (failingWaits.length === 0) {
-    const failingAgesMs = rows.map(({ outcomes: { age } }) => (age?.status === 'fails' ? age.reading.value : 0))
+    const failingAgesMs = failures.map(({ outcomes: { age } }) => (age?.status === 'fails' ? age.reading.value : 0))
     const oldestMs = Math.max(...failingAgesMs)
     if (oldestMs > 0) return `a record takes up to ${formatResultDuration(oldestMs)} to reach a consumer`
   }
@@ -95,11 +101,11 @@ function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): 
   return `${clause} for ${reading.atLeast ? 'over' : 'up to'} ${formatResultDuration(reading.value)}`
 }
 
-/** Returns the worst waits of each row with the ids of their measures. A row that only tests for a loss does not count. */
-function collectWaits(system: Scenario, rows: readonly FailureResult[]): (MeasureOutcome & { id: string })[] {
+/** Returns the worst waits of each failure with the ids of their measures. A failure that only tests for a loss does not count. */
+function collectWaits(system: Scenario, failures: readonly FailureResult[]): (MeasureOutcome & { id: string })[] {
   const waits: (MeasureOutcome & { id: string })[] = []
-  for (const { outcomes, failure } of rows) {
-    // `measures` limits a row to a few measures, such as lost records. Writes are expected to stop in such a row.
+  for (const { outcomes, failure } of failures) {
+    // `measures` limits a failure to a few measures, such as lost records. Writes are expected to stop in such a failure.
     if (failure.measures) continue
     for (const id of labReviewOf(system).waits) {
       const outcome = outcomes[id]
@@ -118,7 +124,7 @@ export function headlineNotesOf(review: Review): string[] {
 export function uncountedNotesOf(review: Review): string[] {
   const requiredIds = review.requirements.map(({ id }) => id)
   return [
-    ...mergeNotesOfVariants(review, describeRowsInPart),
+    ...mergeNotesOfVariants(review, describeFailuresInPart),
     ...mergeNotesOfVariants(review, ({ system }) => labReviewOf(system).unrequiredRisksOf(system, requiredIds)),
   ]
 }
@@ -135,31 +141,33 @@ function mergeNotesOfVariants({ variants }: Review, writeNotes: (variant: Varian
   })
 }
 
-/** If no failure could be tested, returns the first reason of the first one. Each row shows its own reasons. */
-function explainWhyNothingWasTested({ system, rows }: VariantReview): string[] {
+/** If no failure could be tested, returns the first reason of the first one. Each failure shows its own reasons. */
+function explainWhyNothingWasTested({ system, failures }: VariantReview): string[] {
   // The headline itself names a premise of the simulation that the system does not meet.
-  if (!isNoFailureTested(rows) || unmetPremiseOf(system)) return []
-  return failuresAmong(rows)[0].problems.slice(0, 1)
+  if (!isNoFailureTested(failures) || unmetPremiseOf(system)) return []
+  return failuresAmong(failures)[0].problems.slice(0, 1)
 }
 
-/** For each row that holds only in part, says what it misses today or with the changes, and why that does not count. */
-function describeRowsInPart(variant: VariantReview): string[] {
+/** For each failure that holds only in part, says what it misses today or with the changes, and why that does not count. */
+function describeFailuresInPart(variant: VariantReview): string[] {
   const notes: string[] = []
-  for (const [index, todayRow] of variant.rows.entries()) {
-    const changedRow = changedRowsOf(variant)?.[index]
-    const reason = (findUncounted(todayRow) ?? findUncounted(changedRow))?.reason
+  for (const [index, todayResult] of variant.failures.entries()) {
+    const changedResult = changedResultsOf(variant)?.[index]
+    const reason = (findUncounted(todayResult) ?? findUncounted(changedResult))?.reason
     if (!reason) continue
-    notes.push(`${capitalize(describeAsCondition(todayRow.failure))}, ${describeHarm(todayRow, changedRow)}. ${reason}`)
+    notes.push(
+      `${capitalize(describeAsCondition(todayResult.failure))}, ${describeHarm(todayResult, changedResult)}. ${reason}`,
+    )
   }
   return notes
 }
 
 /** Returns a clause such as `records fail, also with the changes` or `records fail today`. */
-function describeHarm(todayRow: FailureResult, changedRow: FailureResult | undefined): string {
-  const today = findUncounted(todayRow)
-  const changed = findUncounted(changedRow)
-  // Until the row with the changes is final, its harm can still appear, so the clause does not say "today" yet.
-  const isKnownToDiffer = changedRow?.isFinal && today?.harm !== changed?.harm
+function describeHarm(todayResult: FailureResult, changedResult: FailureResult | undefined): string {
+  const today = findUncounted(todayResult)
+  const changed = findUncounted(changedResult)
+  // Until the failure with the changes is final, its harm can still appear, so the clause does not say "today" yet.
+  const isKnownToDiffer = changedResult?.isFinal && today?.harm !== changed?.harm
   if (today && !isKnownToDiffer) return changed ? `${today.harm}, also with the changes` : today.harm
 
   const clauses: string[] = []
@@ -168,7 +176,7 @@ function describeHarm(todayRow: FailureResult, changedRow: FailureResult | undef
   return clauses.join(', and ')
 }
 
-/** Returns the harm that a row does not count, if the row otherwise holds. */
-function findUncounted(row: FailureResult | undefined): Uncounted | undefined {
-  return row && holdsInPart(row) ? row.uncounted : undefined
+/** Returns the harm that a failure does not count, if the failure otherwise holds. */
+function findUncounted(failure: FailureResult | undefined): Uncounted | undefined {
+  return failure && holdsInPart(failure) ? failure.uncounted : undefined
 }

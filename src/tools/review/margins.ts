@@ -6,7 +6,7 @@
 //
 // In each function, `tests` has the tests with the changes by the index of their failure, and can lack some.
 
-import type { RowRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement } from '../../analysis/causes/probes.ts'
 import {
   AIMED_SHARE,
   type Candidate,
@@ -24,15 +24,15 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest, WorstRun } from './rowTest.ts'
+import type { FailureTest, WorstRun } from './rowTest.ts'
 
-type TestsByRow = readonly (RowTest | undefined)[]
+type TestsByFailure = readonly (FailureTest | undefined)[]
 
 const NOTE_ON_MARGIN =
   'If you make only the other changes, less than a fifth of this timeout is left as a safety margin.'
 
 /** Returns whether a wait stays within its required limit, but not within the 90% of it that the search aims for. */
-export function isBarelyMet({ index, requirement }: RowRequirement, test: RowTest | undefined): boolean {
+export function isBarelyMet({ index, requirement }: FailureRequirement, test: FailureTest | undefined): boolean {
   const limitsWait = requirement.measure.unit === 'ms' && requirement.operator.startsWith('<')
   if (!limitsWait || test?.statusAt(index) !== 'holds') return false
   const longestWaitMs = test.tallyOf(index).most
@@ -46,22 +46,22 @@ export function isBarelyMet({ index, requirement }: RowRequirement, test: RowTes
  * longest outage is used instead. Its case is added to the probes of the search. A case that they already have is not
  * reported again.
  */
-export function* probeDeadlines(search: ValueSearch, tests: TestsByRow): Experiment<RowRequirement[]> {
+export function* probeDeadlines(search: ValueSearch, tests: TestsByFailure): Experiment<FailureRequirement[]> {
   const { probes, chosen, system } = search
   const deadlines = chosen.filter(({ candidate }) => isDeadline(candidate))
 
   // Find the needs whose longest outage is near a deadline, in a case that the probes do not have yet.
-  const closeCalls: { need: RowRequirement; where: Case }[] = []
+  const closeCalls: { need: FailureRequirement; where: Case }[] = []
   for (const need of probes.needs) {
-    const test = tests[need.row]
+    const test = tests[need.failureIndex]
     const outage = findLongestOutage(system, test)
     if (!outage || test?.statusAt(need.index) === 'fails') continue
-    const isKnownCase = probes.cases[need.row].some((known) => isSameCase(known, outage.where))
+    const isKnownCase = probes.cases[need.failureIndex].some((known) => isSameCase(known, outage.where))
     if (isKnownCase) continue
     const isNearDeadline = deadlines.some((deadline) => mayBeTooShort(deadline, need, outage.reading.value))
     if (isNearDeadline) closeCalls.push({ need, where: outage.where })
   }
-  for (const { need, where } of closeCalls) probes.add(need.row, where)
+  for (const { need, where } of closeCalls) probes.add(need.failureIndex, where)
 
   // Probe those needs with each deadline a fifth shorter. If Kafka rejects such values, there is nothing to test.
   const tighterChanges = chosen.map((change) => (deadlines.includes(change) ? withoutMargin(change) : change))
@@ -76,7 +76,7 @@ export function* probeDeadlines(search: ValueSearch, tests: TestsByRow): Experim
  * Returns whether a deadline is worth a probe. A record also waits for the backlog before it, so an outage of half the
  * deadline can already be too long.
  */
-function mayBeTooShort(deadline: Chosen, need: RowRequirement, outageMs: number): boolean {
+function mayBeTooShort(deadline: Chosen, need: FailureRequirement, outageMs: number): boolean {
   if (!canFix(deadline.candidate, need)) return false
   const deadlineMs = Number(deadline.change.settings[0].to)
   return 2 * outageMs > deadlineMs
@@ -88,8 +88,8 @@ function mayBeTooShort(deadline: Chosen, need: RowRequirement, outageMs: number)
  */
 export function deadlineForMargin(
   { probes, system, chosen }: ValueSearch,
-  failingNeeds: readonly RowRequirement[],
-  tests: TestsByRow,
+  failingNeeds: readonly FailureRequirement[],
+  tests: TestsByFailure,
 ): Chosen | undefined {
   const candidates = candidatesIn(probes.model, system)
   // A last resort is a remedy that is tried only if nothing else helps, so it is not spent on a margin.
@@ -100,12 +100,12 @@ export function deadlineForMargin(
   const isAlreadyChanged = stepsOf(chosen).some(({ id }) => id === setting.id)
   if (isAlreadyChanged) return undefined
 
-  function safeDeadlineMsFor(need: RowRequirement): number {
-    const outageMs = findLongestOutage(system, tests[need.row])?.reading.value ?? 0
+  function safeDeadlineMsFor(need: FailureRequirement): number {
+    const outageMs = findLongestOutage(system, tests[need.failureIndex])?.reading.value ?? 0
     return MARGIN * outageMs
   }
   const fixedNeeds = failingNeeds.filter(
-    (need) => canFix(deadline, need) && tests[need.row]?.statusAt(need.index) === 'holds',
+    (need) => canFix(deadline, need) && tests[need.failureIndex]?.statusAt(need.index) === 'holds',
   )
   const [tightestNeed] = fixedNeeds.sort((a, b) => safeDeadlineMsFor(b) - safeDeadlineMsFor(a))
   if (!tightestNeed) return undefined
@@ -120,8 +120,8 @@ export function deadlineForMargin(
   return { candidate: { ...deadline, remedy }, change, need: tightestNeed }
 }
 
-/** Returns the run of a row in which writes stop for longest. That is the first of the lab's waits. */
-function findLongestOutage(system: Scenario, test: RowTest | undefined): WorstRun | undefined {
+/** Returns the run of a failure in which writes stop for longest. That is the first of the lab's waits. */
+function findLongestOutage(system: Scenario, test: FailureTest | undefined): WorstRun | undefined {
   const [outageId] = labReviewOf(system).waits
   return test?.worst.get(outageId)
 }
@@ -132,6 +132,6 @@ function isDeadline(candidate: Candidate): boolean {
 }
 
 /** Returns whether the lab lists the need's measure among those whose problem the remedy can remove. */
-function canFix({ remedy }: Candidate, { requirement }: RowRequirement): boolean {
+function canFix({ remedy }: Candidate, { requirement }: FailureRequirement): boolean {
   return remedy.avoids?.includes(requirement.id) ?? false
 }

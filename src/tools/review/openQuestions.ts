@@ -1,9 +1,9 @@
 // Finds the open settings that a review must ask about, without a run.
 //
-// A row that fails today does not show its open settings, because it fails with any value. They appear only when the
-// changes have fixed the row, which can be minutes later. So each row is judged here as if nothing went wrong in its run.
+// A failure that misses a requirement today does not show its open settings, because it fails with any value. They appear only when the
+// changes have fixed the failure, which can be minutes later. So each failure is judged here as if nothing went wrong in its run.
 // What would still keep it from holding is a question. A setting that matters only in some runs, such as compression if
-// the buffer fills, is left to the rows that have such a run.
+// the buffer fills, is left to the failures that have such a run.
 
 import type { Doubt } from '../../analysis/results/requirementTypes.ts'
 import type { Reading, Readings } from '../../base/core/measure.ts'
@@ -14,7 +14,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { describeUnsimulated } from '../../base/scenario/openRules.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { ConfiguredSystem } from './configured.ts'
-import type { RowTest } from './rowTest.ts'
+import type { FailureTest } from './rowTest.ts'
 import type { Today } from './today.ts'
 import type { OpenQuestions } from './types.ts'
 
@@ -50,7 +50,7 @@ const questionsIn = memoize((today: Today): Doubt[] =>
 
 const NO_HARM: Reading = { value: 0, event: -1, severity: 'none', wording: '' }
 
-function doubtsInHarmlessRun({ cases, scenario, required }: RowTest): Doubt[] {
+function doubtsInHarmlessRun({ cases, scenario, required }: FailureTest): Doubt[] {
   const readings: Readings = Object.fromEntries(Object.keys(labOf(scenario).measures).map((id) => [id, NO_HARM]))
   return required.flatMap((requirement) => cases.model.doubtsAbout?.(scenario, requirement, readings) ?? [])
 }

@@ -111,7 +111,7 @@ function stepsIn(scenario: Scenario, proposal: Proposal): ValueChange[] {
   })
 }
 
-/** A scenario with 1 variant, such as a run of a row, with the proposed values. */
+/** A scenario with 1 variant, such as a run of a failure, with the proposed values. */
 export const applied = (scenario: Scenario, proposal: Proposal): Scenario =>
   applyValueChanges(scenario, 0, stepsIn(scenario, proposal))
 
@@ -121,7 +121,7 @@ export type Proposed = {
   readonly steps: readonly ValueChange[]
   /** It has 1 variant. */
   readonly system: Scenario
-  /** Today's rows, as a system with these values has them. For example, a follower stalls for twice the proposed lag time. */
+  /** Today's failures, as a system with these values has them. For example, a follower stalls for twice the proposed lag time. */
   readonly failures: readonly Failure[]
   /** Sentences that say why it cannot be tested. The system and the failures are then today's. */
   readonly rejection?: string

@@ -1,4 +1,4 @@
-// What a review is asked: a system, its rows and its requirements.
+// What a review is asked: a system, its failures and its requirements.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { Requirement } from '../../analysis/results/requirementTypes.ts'
@@ -18,9 +18,9 @@ export type ReviewQuestion = {
   readonly requirements: readonly Requirement[]
   /** By variant. */
   readonly failures: readonly (readonly Failure[])[]
-  /** True if each row gets only a few runs, so that none can hold. */
+  /** True if each failure gets only a few runs, so that none can hold. */
   readonly isQuick?: boolean
-  /** The budget of each row. By default, it is the full one. */
+  /** The budget of each failure. By default, it is the full one. */
   readonly budget?: CaseBudget
 }
 
@@ -66,8 +66,8 @@ export function readReview(system: Scenario): ReviewQuestion | { readonly proble
 }
 
 /**
- * Returns whether a row tests a requirement. A requirement `with fault 2` is about the row of that fault, and one
- * `with no faults` about the first row.
+ * Returns whether a failure tests a requirement. A requirement `with fault 2` is about the failure of that fault, and one
+ * `with no faults` about the first failure.
  */
 export function isAbout({ faults, id }: Requirement, failure: Failure): boolean {
   if (faults === undefined) return failure.measures?.includes(id) ?? true

@@ -2,7 +2,7 @@
 //
 // A `ReviewWork` has all tests of one system: today's, the search, and those of the user's latest proposals. A review
 // continues the ones that its question needs. For example, the user proposes 20 s while the search runs. The next review
-// finds today's rows done, and tests only the proposal. If the user then returns to ours, the search continues.
+// finds today's failures done, and tests only the proposal. If the user then returns to ours, the search continues.
 
 import { isBad } from '../../analysis/results/measures.ts'
 import { KnownTrials } from '../../base/runs/knownTrials.ts'
@@ -17,13 +17,13 @@ import type { ReviewQuestion } from './question.ts'
 import { isListed } from './rowCosts.ts'
 import { notesOfTest } from './rowResult.ts'
 import { labReviewOf } from './rows.ts'
-import { ROWS_AT_ONCE, type RowTest } from './rowTest.ts'
+import { FAILURES_AT_ONCE, type FailureTest } from './rowTest.ts'
 import { Scheduler } from './scheduler.ts'
 import { ProposalSearch } from './search.ts'
-import { changedRowsOf } from './shownRows.ts'
+import { changedResultsOf } from './shownRows.ts'
 import { Today } from './today.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
-import { pairRowTests, variantReviewOf } from './variantReview.ts'
+import { pairFailureTests, variantReviewOf } from './variantReview.ts'
 import { VariantWork } from './variantWork.ts'
 import { hasVerdicts, statusOfReview, verdictOf } from './words.ts'
 
@@ -39,8 +39,8 @@ const MAX_TRACE_BYTES = 100_000_000
 /** For reviews that follow each other as the user edits. It has room for all runs of a review, also those with a trace. */
 export const knownTrialsForEdits = (): KnownTrials => new KnownTrials(MAX_KEY_CHARACTERS, MAX_TRACE_BYTES)
 
-/** What the user is looking at. `row` is the id of the selected one. Without `needsAllCauses`, only that row gets its cause. */
-export type Focus = { readonly row?: string | undefined; readonly needsAllCauses: boolean }
+/** What the user is looking at. `failure` is the id of the selected one. Without `needsAllCauses`, only that failure gets its cause. */
+export type Focus = { readonly failureId?: string | undefined; readonly needsAllCauses: boolean }
 
 type Watcher = {
   /** Gets the review as far as it is known, at once and then often. Without it, nobody would see a first draft, so there is none. */
@@ -50,7 +50,7 @@ type Watcher = {
 }
 
 /** The lab's usual columns, and those that a requirement is about. */
-function columnsOf({ system, requirements }: ReviewQuestion, tests: readonly RowTest[]): string[] {
+function columnsOf({ system, requirements }: ReviewQuestion, tests: readonly FailureTest[]): string[] {
   const { measures } = labOf(system)
   const has = (id: string | undefined): boolean => tests.some(({ worst }) => worst.has(id ?? ''))
   const occurs = (id: string): boolean => tests.some(({ worst }) => isBad(worst.get(id)?.reading))
@@ -98,7 +98,7 @@ export class ReviewWork {
       () => {
         if (!onProgress) return
         const review = resultOf(question, works)
-        // New values of the search start their rows again.
+        // New values of the search start their failures again.
         progress = Math.max(progress, review.progress)
         onProgress({ ...review, progress })
       },
@@ -129,36 +129,38 @@ export class ReviewWork {
 /** All work of a review. The scheduler starts it again after each chunk of trials. */
 function* inOrderOfUrgency(
   works: readonly VariantWork[],
-  { row, needsAllCauses }: Focus,
+  { failureId, needsAllCauses }: Focus,
   wantsDraft: boolean,
 ): Experiment<void> {
   const searches = works.flatMap(({ search }) => search ?? [])
-  const selected = (): RowTest[] => (row === undefined ? [] : works.flatMap((work) => work.finishedTests(row)))
+  const selected = (): FailureTest[] =>
+    failureId === undefined ? [] : works.flatMap((work) => work.finishedTests(failureId))
   if (wantsDraft) yield* together(searches.map((search) => search.findDraft()))
   yield* together(works.map((work) => work.begin()))
-  yield* together(works.map((work) => work.testRow(row)))
+  yield* together(works.map((work) => work.testFailure(failureId)))
   yield* together(works.map((work) => work.testAll()))
   yield* together(searches.map((search) => search.explain()))
   yield* together(selected().flatMap((test) => [addCause(test), addNearMiss(test)]))
   const tests = works.flatMap((work) => work.finishedTests())
-  yield* together(tests.map(addNearMiss), 2 * ROWS_AT_ONCE)
-  yield* together(tests.map(needsAllCauses ? addCause : addNotes), 2 * ROWS_AT_ONCE)
+  yield* together(tests.map(addNearMiss), 2 * FAILURES_AT_ONCE)
+  yield* together(tests.map(needsAllCauses ? addCause : addNotes), 2 * FAILURES_AT_ONCE)
 }
 
 /** The review as far as it is known. It also keeps today's values for the time after the next edit. */
 function resultOf(question: ReviewQuestion, works: readonly VariantWork[]): Review {
-  for (const { today, rows } of works)
-    for (const [row, { result }] of rows.entries()) today.lastCompared[row] = result ?? today.lastCompared[row]
+  for (const { today, comparisons } of works)
+    for (const [failureIndex, { result }] of comparisons.entries())
+      today.lastCompared[failureIndex] = result ?? today.lastCompared[failureIndex]
   const variants = works.map((work, variant) => variantReviewOf(question, variant, work))
   const tests = [
     ...new Set(
       works
-        .flatMap(pairRowTests)
+        .flatMap(pairFailureTests)
         .filter(isListed)
         .flatMap(({ before, after }) => [before, after]),
     ),
   ]
-  const shareOf = (isDone: (test: RowTest) => unknown): number => tests.filter(isDone).length / tests.length
+  const shareOf = (isDone: (test: FailureTest) => unknown): number => tests.filter(isDone).length / tests.length
   return {
     ...{ system: question.system, requirements: question.requirements, variants },
     columns: columnsOf(question, tests),
@@ -173,13 +175,13 @@ function resultOf(question: ReviewQuestion, works: readonly VariantWork[]): Revi
 }
 
 function describeActivity(variants: readonly VariantReview[]): string {
-  const done = (rows: readonly FailureResult[]): string =>
-    `${rows.filter((row) => verdictOf(row) !== 'testing').length} of ${rows.length} done`
+  const done = (failures: readonly FailureResult[]): string =>
+    `${failures.filter((failure) => verdictOf(failure) !== 'testing').length} of ${failures.length} done`
   if (variants.some(({ isTesting }) => isTesting.today))
-    return `Testing today’s settings: ${done(variants.flatMap(({ rows }) => rows))}`
+    return `Testing today’s settings: ${done(variants.flatMap(({ failures }) => failures))}`
   if (hasVerdicts({ variants })) return 'Looking for causes and near misses'
-  const changed = variants.flatMap((variant) => changedRowsOf(variant) ?? [])
-  if (changed.some((row) => verdictOf(row) === 'testing')) return `Testing the changes: ${done(changed)}`
+  const changed = variants.flatMap((variant) => changedResultsOf(variant) ?? [])
+  if (changed.some((failure) => verdictOf(failure) === 'testing')) return `Testing the changes: ${done(changed)}`
   return statusOfReview({ variants }) === 'fails' ? 'Looking for changes' : 'Testing the worst runs'
 }
 

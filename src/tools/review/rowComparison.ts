@@ -1,4 +1,4 @@
-// Tests a row today and with changes, so that the 2 sides can be compared.
+// Tests a failure today and with changes, so that the 2 sides can be compared.
 //
 // Each side has its own test, and one that fails ends early. For example, today's test of a stall ends after 3 runs, in which
 // writes stop for up to 32 s. With a longer delivery timeout, it takes 41 runs, and finds 44 s. The change would seem to
@@ -14,29 +14,29 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { resumable } from './resumable.ts'
-import type { RowTest } from './rowTest.ts'
+import type { FailureTest } from './rowTest.ts'
 
-export type ComparedRow = {
-  readonly before: RowTest
-  readonly after: RowTest
+export type ComparedFailure = {
+  readonly before: FailureTest
+  readonly after: FailureTest
   /** The cases that both sides have run. */
   readonly shared: readonly Case[]
   /** A sentence, if such a case misses a requirement today although today's own test does not fail. */
   readonly warning: string | undefined
 }
 
-export class RowComparison {
+export class FailureComparison {
   /** Undefined until `test` has ended. */
-  result: ComparedRow | undefined
+  result: ComparedFailure | undefined
   readonly test = resumable(() => this.compare())
 
   /** Without a change, both are the same test. */
   constructor(
-    readonly before: RowTest,
-    readonly after: RowTest,
+    readonly before: FailureTest,
+    readonly after: FailureTest,
   ) {}
 
-  private *compare(): Experiment<ComparedRow> {
+  private *compare(): Experiment<ComparedFailure> {
     // Today comes first, because its results can be reused for a longer delivery timeout (runs/knownTrials.ts).
     const before = (yield* this.before.finish()).copy()
     const after = this.after === this.before ? before : (yield* this.after.finish()).copy()
@@ -53,14 +53,14 @@ export class RowComparison {
 type WorstCase = { readonly where: Case; readonly measures: readonly string[] }
 
 /** A picture draws a whole run. So a case that it can draw needs all measures, even if its test ran it without consumers. */
-function worstCasesOf({ worst, required, scenario }: RowTest): WorstCase[] {
+function worstCasesOf({ worst, required, scenario }: FailureTest): WorstCase[] {
   const isDrawn = (id: string): boolean =>
     Boolean(labOf(scenario).measures[id].place) || required.some((each) => each.id === id)
   return [...worst].map(([id, { where }]) => ({ where, measures: isDrawn(id) ? [...worst.keys()] : [id] }))
 }
 
 /** Adds runs to the tests until each has the worst cases of all, and returns those cases. */
-function* shareWorstCases(tests: readonly RowTest[]): Experiment<Case[]> {
+function* shareWorstCases(tests: readonly FailureTest[]): Experiment<Case[]> {
   // A run that reaches a limit has no readings, so a case is tried again only if it needs more measures.
   const tried = new Set<string>()
   for (;;) {
@@ -80,7 +80,7 @@ function* shareWorstCases(tests: readonly RowTest[]): Experiment<Case[]> {
   }
 }
 
-function* addRuns(test: RowTest, cases: readonly WorstCase[]): Experiment<void> {
+function* addRuns(test: FailureTest, cases: readonly WorstCase[]): Experiment<void> {
   const required = test.required.map(({ id }) => id)
   const trials = cases.map(({ where, measures }) =>
     test.cases.trialOf(where, test.scenario, [...measures, ...required]),
@@ -94,11 +94,11 @@ function* addRuns(test: RowTest, cases: readonly WorstCase[]): Experiment<void> 
 }
 
 /** A copy of `test` with its own verdict, and with the values of `extended`. */
-function withValuesOf(extended: RowTest, test: RowTest): RowTest {
+function withValuesOf(extended: FailureTest, test: FailureTest): FailureTest {
   return Object.assign(test.copy(), { worst: extended.worst, readingsByCase: extended.readingsByCase })
 }
 
-function describeNewFailure(test: RowTest): string | undefined {
+function describeNewFailure(test: FailureTest): string | undefined {
   const missed = test.required.filter((_, n) => test.statusAt(n) === 'fails').map(formatRequirement)
   return missed.length > 0
     ? `While it tested the changes, the review found an extra run in which today’s settings do not meet ${formatList(missed)}. Today’s result does not include that run.`

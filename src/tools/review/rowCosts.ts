@@ -1,7 +1,7 @@
 // Finds what the proposed changes make worse in the failures of a review. A cost is a sentence such as "If a follower
 // stalls, writes stop for 44 s instead of 32 s."
 //
-// The review also lists all rows, with an arrow wherever a value changes. A cost uses the same values and the same
+// The review also lists all failures, with an arrow wherever a value changes. A cost uses the same values and the same
 // threshold as that list, so each arrow to a worse value has its cost.
 
 import { describeMove } from '../../analysis/causes/effects.ts'
@@ -10,34 +10,34 @@ import { holds } from '../../analysis/trials/requirement.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { ComparedRow } from './rowComparison.ts'
+import type { ComparedFailure } from './rowComparison.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest, WorstRun } from './rowTest.ts'
+import type { FailureTest, WorstRun } from './rowTest.ts'
 import { compareWorst } from './shownRows.ts'
 import { describeAsCondition } from './words.ts'
 
-export type RowCost = {
+export type FailureCost = {
   readonly cost: Cost
   /** The id of the measure that gets worse. */
   readonly id: string
-  /** The test with the changes of the first row that the cost names, and its worst run. */
-  readonly test: RowTest
+  /** The test with the changes of the first failure that the cost names, and its worst run. */
+  readonly test: FailureTest
   readonly worst: WorstRun
 }
 
-/** A row in which a measure gets worse. `figures` is a clause such as `writes stop for 44 s instead of 32 s`. */
-type WorseRow = { readonly test: RowTest; readonly worst: WorstRun; readonly figures: string }
+/** A failure in which a measure gets worse. `figures` is a clause such as `writes stop for 44 s instead of 32 s`. */
+type WorseFailure = { readonly test: FailureTest; readonly worst: WorstRun; readonly figures: string }
 
-/** Returns the costs in one measure, the worst first. Rows with the same figures are named together. */
-export function costsInRows(rows: readonly ComparedRow[], measureId: string): RowCost[] {
-  const worseRows = rows
-    .map((row) => findWorsening(row, measureId))
-    .filter((row) => row !== undefined)
+/** Returns the costs in one measure, the worst first. Failures with the same figures are named together. */
+export function costsInFailures(failures: readonly ComparedFailure[], measureId: string): FailureCost[] {
+  const worseFailures = failures
+    .map((failure) => findWorsening(failure, measureId))
+    .filter((failure) => failure !== undefined)
     .sort((a, b) => b.worst.reading.value - a.worst.reading.value)
 
-  const rowsByFigures = groupBy(worseRows, ({ figures }) => figures)
-  return [...rowsByFigures].map(([figures, group]) => {
-    const conditions = formatList(group.map((row) => describeAsCondition(row.test.failure)))
+  const failuresByFigures = groupBy(worseFailures, ({ figures }) => figures)
+  return [...failuresByFigures].map(([figures, group]) => {
+    const conditions = formatList(group.map((failure) => describeAsCondition(failure.test.failure)))
     const { test, worst } = group[0]
     const text = `${capitalize(conditions)}, ${figures}.`
     // The scenario lets the user open the worst run. `where` is its case: a seed and a start of the faults.
@@ -46,9 +46,9 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
   })
 }
 
-/** Returns the row if the measure is clearly worse with the changes, or if it newly misses a requirement. */
-function findWorsening({ before, after }: ComparedRow, measureId: string): WorseRow | undefined {
-  // `failure.measures` limits a test to a few measures, such as lost records. Writes must stop in such a row, so its
+/** Returns the failure if the measure is clearly worse with the changes, or if it newly misses a requirement. */
+function findWorsening({ before, after }: ComparedFailure, measureId: string): WorseFailure | undefined {
+  // `failure.measures` limits a test to a few measures, such as lost records. Writes must stop in such a failure, so its
   // waits are no cost.
   const onlyMeasures = before.failure.measures
   if (onlyMeasures && !onlyMeasures.includes(measureId)) return undefined
@@ -64,17 +64,17 @@ function findWorsening({ before, after }: ComparedRow, measureId: string): Worse
   return { test: after, worst, figures: describeMove(after.scenario, { id: measureId, was, is }, 'today') }
 }
 
-/** Returns whether a row is in the review's list. Some rows are listed only if they fail, today or with the changes. */
-export function isListed({ before, after }: Pick<ComparedRow, 'before' | 'after'>): boolean {
+/** Returns whether a failure is in the review's list. Some failures are listed only if they miss a requirement, today or with the changes. */
+export function isListed({ before, after }: Pick<ComparedFailure, 'before' | 'after'>): boolean {
   if (!before.failure.isListedOnlyIfFailing) return true
   return before.statusFor() === 'fails' || after.statusFor() === 'fails'
 }
 
 /** Returns the ids of the waits, and then of the other measures that have a place in the table or a requirement. */
-export function shownMeasuresOf(rows: readonly ComparedRow[]): string[] {
-  const { scenario } = rows[0].after
+export function shownMeasuresOf(failures: readonly ComparedFailure[]): string[] {
+  const { scenario } = failures[0].after
   const { measures } = labOf(scenario)
-  const requiredIds = rows.flatMap(({ after }) => after.required.map(({ id }) => id))
+  const requiredIds = failures.flatMap(({ after }) => after.required.map(({ id }) => id))
   const shownIds = Object.keys(measures).filter((id) => measures[id].place || requiredIds.includes(id))
   return [...new Set([...labReviewOf(scenario).waits, ...shownIds])]
 }

@@ -1,4 +1,4 @@
-// Builds the lanes of the picture for one row of a review, such as "A follower stalls". The picture has up to two bands,
+// Builds the lanes of the picture for one failure of a review, such as "A follower stalls". The picture has up to two bands,
 // which are the same run with today's settings and with the proposed ones:
 //
 //   faults                      |-- the follower stalls --|
@@ -7,7 +7,7 @@
 //   Proposed   Writes stop      |-- 12 s --|
 //              Request timeout  |- 10 s -|
 //
-// A run can start its faults later than the row declares them. Its lanes are moved back by that `delay`, so that they
+// A run can start its faults later than the failure declares them. Its lanes are moved back by that `delay`, so that they
 // line up with the lane of the faults. Times are in ms.
 
 import { formatMeasureAmount } from '../../analysis/results/measures.ts'
@@ -25,11 +25,11 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { findWaitBesideCount, type RanBand } from './rowPicture.ts'
 import { failureScenarioOf } from './rowTest.ts'
-import { chooseRowTimers } from './rowTimers.ts'
+import { chooseFailureTimers } from './rowTimers.ts'
 import type { Failure, Proposal } from './types.ts'
 import { findSmallestLimit } from './words.ts'
 
-export type RowLanes = TimelineLanes & {
+export type FailureLanes = TimelineLanes & {
   /** The scenario of the lane of faults: the failure as it is declared. */
   readonly declared: Scenario
   /** The ids of the timers and of the measures that have a lane. */
@@ -40,7 +40,7 @@ export type RowLanes = TimelineLanes & {
 }
 
 /** What the picture had before an edit. Its axis stays if that still fits. */
-export type KeptLanes = Pick<RowLanes, 'timers' | 'measures' | 'until'> & {
+export type KeptLanes = Pick<FailureLanes, 'timers' | 'measures' | 'until'> & {
   /** It is true during a drag, in which the axis and the choice of lanes must not change. */
   readonly isHeld?: boolean
 }
@@ -48,7 +48,7 @@ export type KeptLanes = Pick<RowLanes, 'timers' | 'measures' | 'until'> & {
 type Options = {
   readonly kept?: KeptLanes | undefined
   readonly proposal?: Proposal | undefined
-  /** The requirements of the row. Their limits are marked in the lanes. */
+  /** The requirements of the failure. Their limits are marked in the lanes. */
   readonly required?: readonly Requirement[]
 }
 
@@ -70,16 +70,16 @@ const MAX_STRETCH_UNCHANGED = 1.5
  * the recipient of a link sees the same. A timer that the proposal sets keeps its lane even if the value is today's, so
  * that its grip keeps the focus.
  */
-export function rowLanesOf(
+export function failureLanesOf(
   failure: Failure,
   bands: readonly RanBand[],
   measureId: string,
   { kept, proposal = [], required = [] }: Options = {},
-): RowLanes {
+): FailureLanes {
   const held = kept?.isHeld ? kept : undefined
   const declared = failureScenarioOf(bands[0].scenario, failure)
   const measures = held?.measures ?? chooseMeasures(bands, measureId)
-  const timers = held?.timers ?? chooseRowTimers(bands, measures[measures.length - 1], proposal)
+  const timers = held?.timers ?? chooseFailureTimers(bands, measures[measures.length - 1], proposal)
   const groups = bands.map((band) => ({
     toScale: true as const,
     lanes: buildBandLanes(band, measures, timers, required),
@@ -130,17 +130,17 @@ function buildMeasureLanes({ run, delay }: RanBand, measure: string, timers: rea
   const runWithQuestion = { ...run, question, scenario: { ...run.scenario, measure } }
   const [{ lanes }] = pictureOf(runWithQuestion, [run.variants[0].group], { variants: [0], question })
   const [resultLane, ...timerLanes] = lanes.filter(({ kind }) => kind !== 'state')
-  return [withRowCaptions(resultLane, run, measure), ...timerLanes].map((lane) => laneEarlier(lane, delay))
+  return [withFailureCaptions(resultLane, run, measure), ...timerLanes].map((lane) => laneEarlier(lane, delay))
 }
 
 /**
  * Rewords the captions of a lane without marks. They are alternatives, from the longest to the shortest.
  *
- * The usual caption `no records failed` would read as the verdict of the whole row, so it gets `in this run`. For a wait of
- * a few milliseconds, the caption is `writes do not stop`. The list of rows has a figure for that wait, so the caption gets
+ * The usual caption `no records failed` would read as the verdict of the whole failure, so it gets `in this run`. For a wait of
+ * a few milliseconds, the caption is `writes do not stop`. The list of failures has a figure for that wait, so the caption gets
  * it too.
  */
-function withRowCaptions(lane: Lane, run: Run, measureId: string): Lane {
+function withFailureCaptions(lane: Lane, run: Run, measureId: string): Lane {
   const reading = run.readings[0][measureId]
   const hasMarks = lane.tracks[0].from.length > 0
   if (hasMarks || !reading) return lane

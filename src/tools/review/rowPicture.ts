@@ -1,10 +1,10 @@
-// Chooses the runs that the picture of a review's row shows. rowLanes.ts has what they draw, and rowTexts.ts what they say.
+// Chooses the runs that the picture of a review's failure shows. rowLanes.ts has what they draw, and rowTexts.ts what they say.
 //
-// A row, such as "A follower stalls", is tested in many cases. The picture shows one case in up to two bands: with
-// today's settings, and with the proposal. So only the changes differ. A case can start its faults later than the row
+// A failure, such as "A follower stalls", is tested in many cases. The picture shows one case in up to two bands: with
+// today's settings, and with the proposal. So only the changes differ. A case can start its faults later than the failure
 // declares them, such as at 24.2 s in place of 10 s. It is drawn that much earlier.
 //
-// A band is run like the trial that gave the row its value: for as long, and with the same reduction of a large system.
+// A band is run like the trial that gave the failure its value: for as long, and with the same reduction of a large system.
 // A run in the lab can be exact, or end sooner, and so have another figure.
 
 import type { Requirement } from '../../analysis/results/requirementTypes.ts'
@@ -19,7 +19,7 @@ import type { Trial } from '../../base/runs/trial.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { labReviewOf } from './rows.ts'
-import { changedRowsOf } from './shownRows.ts'
+import { changedResultsOf } from './shownRows.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 import { requiredIn } from './words.ts'
 
@@ -28,59 +28,64 @@ export type PlannedBand = {
   readonly name: 'Today' | 'Proposed'
   /** It has one variant. */
   readonly scenario: Scenario
-  /** How much later than in the row's declaration its faults start, in ms. */
+  /** How much later than in the failure's declaration its faults start, in ms. */
   readonly delay: number
 }
 
 /** A band after it is run. */
 export type RanBand = PlannedBand & { readonly run: ShownRun }
 
-/** The results of the row with the settings of one band. */
-export type DrawnRow = { readonly name: PlannedBand['name']; readonly row: FailureResult }
+/** The results of the failure with the settings of one band. */
+export type DrawnFailure = { readonly name: PlannedBand['name']; readonly failure: FailureResult }
 
 export type DrawnCase = {
   readonly where: Case
-  /** The band whose worst case it is. It is absent while the row is being tested. */
-  readonly worstOf?: DrawnRow
+  /** The band whose worst case it is. It is absent while the failure is being tested. */
+  readonly worstOf?: DrawnFailure
 }
 
 /** What the simulation of a band returns. */
 type BandOutput = { readonly outcome: Omit<Run, 'model' | 'scenario'>; readonly variants: ShownRun['variants'] }
 
-/** Returns the row of each band. Today has no band if Kafka rejects its settings, and the proposal none without a change. */
-export function drawnRowsOf(variant: VariantReview, today: FailureResult): DrawnRow[] {
-  const rows: DrawnRow[] = []
-  if (variant.rejection === undefined) rows.push({ name: 'Today', row: today })
-  const proposed = changedRowsOf(variant)?.find(({ failure }) => failure.id === today.failure.id)
-  if (proposed) rows.push({ name: 'Proposed', row: proposed })
-  return rows
+/** Returns the failure of each band. Today has no band if Kafka rejects its settings, and the proposal none without a change. */
+export function drawnFailuresOf(variant: VariantReview, today: FailureResult): DrawnFailure[] {
+  const failures: DrawnFailure[] = []
+  if (variant.rejection === undefined) failures.push({ name: 'Today', failure: today })
+  const proposed = changedResultsOf(variant)?.find(({ failure }) => failure.id === today.failure.id)
+  if (proposed) failures.push({ name: 'Proposed', failure: proposed })
+  return failures
 }
 
 /**
- * Returns whether today's settings and the proposal have each run the worst cases of both. Only then has a row
+ * Returns whether today's settings and the proposal have each run the worst cases of both. Only then has a failure
  * `sharedRuns`.
  */
-export function isCompared(rows: readonly DrawnRow[]): boolean {
-  return rows.length > 0 && rows.every(({ row }) => row.sharedRuns)
+export function isCompared(failures: readonly DrawnFailure[]): boolean {
+  return failures.length > 0 && failures.every(({ failure }) => failure.sharedRuns)
 }
 
 /**
  * Returns the case to draw. That is the proposal's worst case, unless it holds and hides today's problem. Then it is
- * today's worst. While the row is being tested, it is `keptCase`, such as the case before an edit, or else today's worst
- * so far. `rows` must not be empty.
+ * today's worst. While the failure is being tested, it is `keptCase`, such as the case before an edit, or else today's worst
+ * so far. `failures` must not be empty.
  */
-export function drawnCaseOf(review: Review, rows: readonly DrawnRow[], measureId: string, keptCase?: Case): DrawnCase {
-  const [today, proposed = today] = rows
-  if (!isCompared(rows)) return { where: keptCase ?? findWorstCase(today.row, measureId) }
+export function drawnCaseOf(
+  review: Review,
+  failures: readonly DrawnFailure[],
+  measureId: string,
+  keptCase?: Case,
+): DrawnCase {
+  const [today, proposed = today] = failures
+  if (!isCompared(failures)) return { where: keptCase ?? findWorstCase(today.failure, measureId) }
 
-  const todaysWorst = findWorstCase(today.row, measureId)
-  const proposalsWorst = findWorstCase(proposed.row, measureId)
+  const todaysWorst = findWorstCase(today.failure, measureId)
+  const proposalsWorst = findWorstCase(proposed.failure, measureId)
   // Today's band should show what is wrong today. Compare what today's settings miss in their own worst case with what they
   // miss in the proposal's worst case.
-  const todaysProblems = findMissedRequirements(review, today.row, todaysWorst)
-  const visibleProblems = findMissedRequirements(review, today.row, proposalsWorst)
+  const todaysProblems = findMissedRequirements(review, today.failure, todaysWorst)
+  const visibleProblems = findMissedRequirements(review, today.failure, proposalsWorst)
   const hidesProblem = todaysProblems.some((requirement) => !visibleProblems.includes(requirement))
-  const proposalHolds = findMissedRequirements(review, proposed.row, proposalsWorst).length === 0
+  const proposalHolds = findMissedRequirements(review, proposed.failure, proposalsWorst).length === 0
   if (hidesProblem && proposalHolds) return { worstOf: today, where: todaysWorst }
   return { worstOf: proposed, where: proposalsWorst }
 }
@@ -98,10 +103,10 @@ function caseAsDeclared({ seed }: Scenario): Case {
   return { arrangement: 0, delay: 0, seed }
 }
 
-/** Returns the requirements that a row's run misses in one of the cases that both bands have run. */
-function findMissedRequirements(review: Review, row: FailureResult, where: Case): Requirement[] {
-  const run = row.sharedRuns?.find((sharedRun) => isSameCase(sharedRun.where, where))
-  return requiredIn(review, row.failure).filter((requirement) => {
+/** Returns the requirements that a failure's run misses in one of the cases that both bands have run. */
+function findMissedRequirements(review: Review, result: FailureResult, where: Case): Requirement[] {
+  const run = result.sharedRuns?.find((sharedRun) => isSameCase(sharedRun.where, where))
+  return requiredIn(review, result.failure).filter((requirement) => {
     const reading = run?.readings[requirement.id]
     return reading !== undefined && !holds(requirement, reading)
   })
@@ -120,7 +125,7 @@ export function findWaitBesideCount(
   return labReviewOf(scenario).waits.find((waitId) => readValue(waitId) >= NOTICED_MS)
 }
 
-/** Returns the band for one case. `declared` is the scenario of the band's row, from which all its cases are made. */
+/** Returns the band for one case. `declared` is the scenario of the band's failure, from which all its cases are made. */
 export function bandOf(name: PlannedBand['name'], declared: Scenario, where: Case): PlannedBand {
   const cases = new Cases(partOf(declared.lab, 'model'), declared)
   // `movable` has the faults that a case can start later. Without any, the delay has no effect, and nothing is drawn
@@ -144,9 +149,9 @@ export function withRun(band: PlannedBand, { outcome, variants }: BandOutput): R
   return { ...band, run: { ...outcome, variants, model: partOf(scenario.lab, 'model'), scenario } }
 }
 
-/** Returns the scenario that opens a band in the lab, with the requirements, the note and the locked settings of its row. */
-export function labScenarioOf(band: PlannedBand, row: FailureResult, measure: string): Scenario {
-  const { requirements, note, keep } = row.scenario
+/** Returns the scenario that opens a band in the lab, with the requirements, the note and the locked settings of its failure. */
+export function labScenarioOf(band: PlannedBand, failure: FailureResult, measure: string): Scenario {
+  const { requirements, note, keep } = failure.scenario
   let scenario: Scenario = { ...band.scenario, measure }
   if (requirements) scenario = { ...scenario, requirements }
   if (note) scenario = { ...scenario, note }

@@ -1,6 +1,6 @@
-// Turns the test of a review's row, as far as it has run, into the plain result that the page and the documents show.
+// Turns the test of a review's failure, as far as it has run, into the plain result that the page and the documents show.
 //
-// Its `RowTest` changes while runs arrive, and keeps a tally for each requirement: how many runs missed it, and which
+// Its `FailureTest` changes while runs arrive, and keeps a tally for each requirement: how many runs missed it, and which
 // run was the worst. The result has the verdict, the worst value of each measure with a scenario that shows it, and
 // sentences such as "The producer fails to send 18,000 records in the worst run."
 //
@@ -17,15 +17,19 @@ import type { Tally } from '../../analysis/trials/tally.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withLocksOf } from './locks.ts'
-import { NO_REQUIREMENT, type RowCause, type RowTest, type WorstRun } from './rowTest.ts'
+import { type FailureCause, type FailureTest, NO_REQUIREMENT, type WorstRun } from './rowTest.ts'
 import type { FailureResult, MeasureOutcome } from './types.ts'
 import { describeMiss } from './words.ts'
 
 /**
- * Returns the result of a row so far. `system` is the user's whole system. `notesOfAllRows` has the notes in the wording
- * that all rows share.
+ * Returns the result of a failure so far. `system` is the user's whole system. `notesOfAllFailures` has the notes in the wording
+ * that all failures share.
  */
-export function buildRowResult(test: RowTest, system: Scenario, notesOfAllRows: readonly LabNote[]): FailureResult {
+export function buildFailureResult(
+  test: FailureTest,
+  system: Scenario,
+  notesOfAllFailures: readonly LabNote[],
+): FailureResult {
   const cause = test.cause ?? test.original?.cause
   const notes = notesOfTest(test)
   const status = test.statusFor()
@@ -51,44 +55,44 @@ export function buildRowResult(test: RowTest, system: Scenario, notesOfAllRows: 
     nearMiss: test.nearMiss,
     hasCaveats: notes !== undefined,
     declared: test.scenario,
-    caveats: describeCaveats(notes ?? [], doubts, notesOfAllRows),
+    caveats: describeCaveats(notes ?? [], doubts, notesOfAllFailures),
   }
 }
 
 /** Returns the notes of a test, or undefined until they are known. A copy without its own has those of its original. */
-export function notesOfTest(test: RowTest): readonly LabNote[] | undefined {
+export function notesOfTest(test: FailureTest): readonly LabNote[] | undefined {
   return test.notes ?? test.original?.notes
 }
 
-/** Returns the worst run of the measure that the row is about. Until there is one, it is the failure as it is declared. */
-function buildMainScenario(test: RowTest, note: string | undefined): Scenario {
+/** Returns the worst run of the measure that the failure is about. Until there is one, it is the failure as it is declared. */
+function buildMainScenario(test: FailureTest, note: string | undefined): Scenario {
   const { main: measureId, worstOfMain } = test
   if (measureId && worstOfMain) return scenarioOfRun(worstOfMain, test, measureId, note)
-  return withRowQuestion(test.scenario, test, measureId, note)
+  return withFailureQuestion(test.scenario, test, measureId, note)
 }
 
 /** The scenario stays the same object while its run is the worst, so a picture of it is not run again. */
-const scenarioOfRun = memoize(({ where }: WorstRun, test: RowTest, measureId: string, note: string | undefined) =>
-  withRowQuestion(test.cases.shown(where), test, measureId, note),
+const scenarioOfRun = memoize(({ where }: WorstRun, test: FailureTest, measureId: string, note: string | undefined) =>
+  withFailureQuestion(test.cases.shown(where), test, measureId, note),
 )
 
-/** Adds what the lab needs to show a run as the row does: the measure, the row's requirements, and the system's note. */
-function withRowQuestion(
+/** Adds what the lab needs to show a run as the failure does: the measure, the failure's requirements, and the system's note. */
+function withFailureQuestion(
   scenario: Scenario,
-  test: RowTest,
+  test: FailureTest,
   measure: string | undefined,
   note: string | undefined,
 ): Scenario {
   let result = { ...scenario }
   if (measure) result = { ...result, measure }
-  // A row that no requirement is about runs with a placeholder, which the user must not see.
+  // A failure that no requirement is about runs with a placeholder, which the user must not see.
   if (test.obstacle !== NO_REQUIREMENT) result = { ...result, requirements: test.required.map(formatRequirement) }
   if (note) result = { ...result, note }
   return result
 }
 
 /** Returns the worst value of each measure, by its id. */
-function buildOutcomes(test: RowTest, system: Scenario): FailureResult['outcomes'] {
+function buildOutcomes(test: FailureTest, system: Scenario): FailureResult['outcomes'] {
   const outcomes: { [id: string]: MeasureOutcome } = {}
   for (const [id, worstRun] of test.worst) {
     const { reading, isOpen, where } = worstRun
@@ -103,7 +107,7 @@ function buildOutcomes(test: RowTest, system: Scenario): FailureResult['outcomes
 }
 
 /** Returns a sentence for each requirement that fails, followed by its cause, and then why others were not tested. */
-function describeProblems(test: RowTest, tallies: readonly Tally[], cause: RowCause | undefined): string[] {
+function describeProblems(test: FailureTest, tallies: readonly Tally[], cause: FailureCause | undefined): string[] {
   const failures: string[] = []
   for (const [index, tally] of tallies.entries()) {
     if (test.statusAt(index) !== 'fails') continue
@@ -114,21 +118,21 @@ function describeProblems(test: RowTest, tallies: readonly Tally[], cause: RowCa
   }
   const allCauses = cause?.why.values() ?? []
   const problems = [...new Set([...failures, ...allCauses]), ...explainUntested(test, tallies)]
-  // An obstacle is a sentence that says why no run can show that the row holds. It no longer matters once the row fails.
+  // An obstacle is a sentence that says why no run can show that the failure holds. It no longer matters once the failure misses a requirement.
   if (test.obstacle && failures.length === 0) problems.push(test.obstacle)
   return problems
 }
 
 /** Returns why requirements were not tested, in the words that a sweep has for that. */
-function explainUntested(test: RowTest, tallies: readonly Tally[]): string[] {
-  // A row is like a sweep that varies nothing, so it has no axes. An idle fault is one that had no effect in the runs.
+function explainUntested(test: FailureTest, tallies: readonly Tally[]): string[] {
+  // A failure is like a sweep that varies nothing, so it has no axes. An idle fault is one that had no effect in the runs.
   const question = { model: test.cases.model, scenario: test.scenario, axes: [], requirements: test.required }
   const idleFaults = (test.idleFaults ?? []).map((fault) => describeIdleFault(test.scenario, fault))
   return allReasonsUntested(question, { tallies, idleFaults })
 }
 
 /** Returns those of the problems that only put a value into words. An output that shows the value leaves them out. */
-function describeAmounts(test: RowTest, tallies: readonly Tally[]): string[] {
+function describeAmounts(test: FailureTest, tallies: readonly Tally[]): string[] {
   const amounts: string[] = []
   for (const [index, tally] of tallies.entries()) {
     const { reading, doubts = [] } = tally.worst
@@ -140,16 +144,16 @@ function describeAmounts(test: RowTest, tallies: readonly Tally[]): string[] {
 }
 
 /**
- * Returns the texts of a row's notes. It leaves out those about how the test was done (`isMethod`), which the review lists
- * once for all rows, and those that a doubt already states.
+ * Returns the texts of a failure's notes. It leaves out those about how the test was done (`isMethod`), which the review lists
+ * once for all failures, and those that a doubt already states.
  */
 function describeCaveats(
   notes: readonly LabNote[],
   doubts: readonly Doubt[],
-  notesOfAllRows: readonly LabNote[],
+  notesOfAllFailures: readonly LabNote[],
 ): string[] {
   const isStatedByDoubt = ({ id }: LabNote): boolean => id !== undefined && doubts.some((doubt) => doubt.note === id)
   const caveats = joinNotes([notes.filter((note) => !isMethod(note) && !isStatedByDoubt(note))])
-  const inSharedWording = caveats.map((note) => notesOfAllRows.find(({ id }) => id && id === note.id) ?? note)
+  const inSharedWording = caveats.map((note) => notesOfAllFailures.find(({ id }) => id && id === note.id) ?? note)
   return textsOf(inSharedWording)
 }

@@ -1,5 +1,5 @@
-// Tests one row of a review. A row holds only after the cases of `verify`, in the same order, so the two agree. That takes
-// 20 to 80 runs. The test of a row ends early once it fails.
+// Tests one failure of a review. A failure holds only after the cases of `verify`, in the same order, so the two agree. That takes
+// 20 to 80 runs. The test of a failure ends early once it misses a requirement.
 
 import type { NearMiss } from '../../analysis/results/analysis.ts'
 import { rankEnding } from '../../analysis/results/compare.ts'
@@ -24,8 +24,8 @@ import { resumable } from './resumable.ts'
 import { labReviewOf } from './rows.ts'
 import type { Failure, FailureResult } from './types.ts'
 
-/** The last runs of a row's test depend on each other, so a row alone would leave the pool idle. */
-export const ROWS_AT_ONCE = 3
+/** The last runs of a failure's test depend on each other, so a failure alone would leave the pool idle. */
+export const FAILURES_AT_ONCE = 3
 
 const ONLY_QUICK =
   'A quick review makes only a few runs, and these found no problem. Run a full review to confirm that the requirements hold.'
@@ -41,9 +41,9 @@ export type WorstRun = {
 }
 
 /** `why` has the sentence about the cause, by the id of a measure. */
-export type RowCause = Pick<FailureResult, 'decidedBy'> & { readonly why: ReadonlyMap<string, string> }
+export type FailureCause = Pick<FailureResult, 'decidedBy'> & { readonly why: ReadonlyMap<string, string> }
 
-/** The scenario of a row. `system` has 1 variant. */
+/** The scenario of a failure. `system` has 1 variant. */
 export const failureScenarioOf = (system: Scenario, { faults, title }: Failure): Scenario => ({
   ...withWorld(system, { faults }),
   title: title.slice(0, limits.titleLength),
@@ -57,7 +57,7 @@ const endlessWaitIn = (scenario: Scenario, readings: Readings): string | undefin
 const failuresIn = (tally: Tally | undefined): number => (tally ? tally.failed - tally.untested : 0)
 
 /** All runs of one failure with one set of values. It has one run for each case, and keeps only their readings. */
-export class RowTest extends CaseCheck {
+export class FailureTest extends CaseCheck {
   /** The worst run for each measure, by the id of the measure. */
   readonly worst = new Map<string, WorstRun>()
   /** The runs that miss a requirement, and the same by the id of its measure. A rule does not count. */
@@ -68,17 +68,17 @@ export class RowTest extends CaseCheck {
   readonly readingsByCase = new Map<string, Readings>()
   /** details.ts adds these after the verdict. */
   notes: readonly LabNote[] | undefined
-  cause: RowCause | undefined
+  cause: FailureCause | undefined
   nearMiss: NearMiss | undefined
   /** For a copy: the test that it was made from. */
-  original: RowTest | undefined
+  original: FailureTest | undefined
 
-  /** `required` apply to this row. */
+  /** `required` apply to this failure. */
   constructor(
     cases: Cases,
     readonly failure: Failure,
     readonly required: readonly Requirement[],
-    /** Why no run can show that the row holds. It then gets only a few. */
+    /** Why no run can show that the failure holds. It then gets only a few. */
     readonly obstacle: string | undefined,
     budget: CaseBudget | undefined,
   ) {
@@ -107,7 +107,7 @@ export class RowTest extends CaseCheck {
   }
 
   /**
-   * The picture of a row runs the whole scenario, and must have the row's figure. A shortcut has the same values unless
+   * The picture of a failure runs the whole scenario, and must have the failure's figure. A shortcut has the same values unless
    * it never settles. For example, writes that never resume stop for at least 60 s in it, and for 230 s in the whole run.
    */
   override needsWholeRun({ measured }: TrialResult): boolean {
@@ -121,8 +121,8 @@ export class RowTest extends CaseCheck {
   }
 
   /** A test with the same runs. Further ones leave this test as it is. */
-  copy(): RowTest {
-    const copy = new RowTest(this.cases, this.failure, this.required, this.obstacle, this.budget)
+  copy(): FailureTest {
+    const copy = new FailureTest(this.cases, this.failure, this.required, this.obstacle, this.budget)
     copy.continueFrom(this)
     for (const [id, run] of this.worst) copy.worst.set(id, run)
     for (const [id, runs] of this.failedRunsById) copy.failedRunsById.set(id, runs)
@@ -154,7 +154,7 @@ export class RowTest extends CaseCheck {
     return endlessWaitIn(this.scenario, this.worstReadings)
   }
 
-  /** The id of the measure that the row is about: a wait without an end, the most serious harm, or the longest wait. */
+  /** The id of the measure that the failure is about: a wait without an end, the most serious harm, or the longest wait. */
   get main(): string | undefined {
     const { measures } = labOf(this.scenario)
     const ids = Object.keys(measures).filter((id) => this.worst.has(id))
@@ -182,18 +182,18 @@ export class RowTest extends CaseCheck {
   readonly runSample = resumable(() => this.sampleStage())
   readonly finish = resumable(() => this.lastStage())
 
-  private *firstStage(): Experiment<RowTest> {
+  private *firstStage(): Experiment<FailureTest> {
     yield* runJobs(this.first())
     return this.copy()
   }
 
-  private *sampleStage(): Experiment<RowTest> {
+  private *sampleStage(): Experiment<FailureTest> {
     yield* this.runFirst()
     yield* runJobs(this.sample(...SAMPLE))
     return this.copy()
   }
 
-  private *lastStage(): Experiment<RowTest> {
+  private *lastStage(): Experiment<FailureTest> {
     yield* this.runSample()
     const fails = (): boolean => this.statusFor() === 'fails'
     const isOpen = this.required.some((_, n) => this.isUndecided(n))
@@ -204,24 +204,24 @@ export class RowTest extends CaseCheck {
   }
 }
 
-/** A row that no requirement is about is run for its values, but cannot hold. */
-export function rowTestsOf(
+/** A failure that no requirement is about is run for its values, but cannot hold. */
+export function failureTestsOf(
   { model, requirements, isQuick, budget }: ReviewQuestion,
   system: Scenario,
   failures: readonly Failure[],
-): RowTest[] {
+): FailureTest[] {
   return failures.map((failure) => {
     const own: Requirement[] = requirements
       .filter((each) => isAbout(each, failure))
       .map((each) => ({ ...each, faults: undefined }))
-    // Such a row exists for its own measures, which must be 0 unless the user says otherwise.
+    // Such a failure exists for its own measures, which must be 0 unless the user says otherwise.
     if (own.length === 0) own.push(...(failure.measures ?? []).map((id) => usualRequirementOf(system, id, 0)))
     const measures = own.map(({ id }) => id)
     const obstacle = labReviewOf(system).obstacleIn(system, failure, measures)
     const cases = new Cases(model, failureScenarioOf(system, failure))
     return own.length > 0
-      ? new RowTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined), budget)
-      : new RowTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT, budget)
+      ? new FailureTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined), budget)
+      : new FailureTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT, budget)
   })
 }
 

@@ -1,9 +1,9 @@
-// Writes the words around the picture of a review's row, such as "A follower stalls". The picture has up to two bands,
+// Writes the words around the picture of a review's failure, such as "A follower stalls". The picture has up to two bands,
 // which are the same run with today's settings and with the proposed ones. It gets three kinds of text:
 //
 //   the head of each band    Today, fails in 2 of 62 runs. Reads stop: 48 s
 //   which run is drawn       The failure starts at the moment that is worst for the proposed settings.
-//   the notes below it       the cause, why the row was not tested, and caveats.
+//   the notes below it       the cause, why the failure was not tested, and caveats.
 
 import type { HeadContent, HeadFigure } from '../../analysis/results/headline/heads.ts'
 import { formatMeasureAmount, isBad } from '../../analysis/results/measures.ts'
@@ -12,32 +12,32 @@ import { capitalize, formatCount, formatList } from '../../base/core/text/gramma
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { DrawnCase, PlannedBand, RanBand } from './rowPicture.ts'
-import { changedRowsOf } from './shownRows.ts'
+import { changedResultsOf } from './shownRows.ts'
 import type { Failure, FailureResult, Review, VariantReview } from './types.ts'
 import { describeUncounted } from './uncounted.ts'
 import { requiredIn, verdictOf } from './words.ts'
 
-export type RowNote = {
+export type FailureNote = {
   /** The band that it is about. It is undefined if all bands have it. */
   readonly band: PlannedBand['name'] | undefined
-  /** A problem says why the row fails, is not tested, or holds only in part. */
+  /** A problem says why the failure misses a requirement, is not tested, or holds only in part. */
   readonly kind: 'problem' | 'caveat'
   readonly text: string
 }
 
 /**
- * Returns the head of a band: the row's verdict, and the figures of the band's run, those that fail first. A measure that
+ * Returns the head of a band: the failure's verdict, and the figures of the band's run, those that fail first. A measure that
  * has a lane gets no figure, because the lane shows it.
  */
 export function bandHeadOf(
   review: Review,
-  row: FailureResult,
+  failure: FailureResult,
   band: RanBand,
   measuresWithLane: readonly string[],
 ): HeadContent {
   const allFigures = review.columns
     .filter((id) => !measuresWithLane.includes(id))
-    .map((id) => buildFigure(review, row, band, id))
+    .map((id) => buildFigure(review, failure, band, id))
     .filter((figure) => figure !== undefined)
   const failingFigures = allFigures.filter(({ isFailure }) => isFailure)
   const otherFigures = allFigures.filter(({ isFailure }) => !isFailure)
@@ -46,24 +46,29 @@ export function bandHeadOf(
   return {
     name: band.name,
     // The verdict stands where the head of a variant has its release.
-    release: describeVerdict(row),
+    release: describeVerdict(failure),
     figures: [...failingFigures, ...otherFigures],
-    remark: hasLossLane ? '' : describeAbsentHarms(review, row),
+    remark: hasLossLane ? '' : describeAbsentHarms(review, failure),
   }
 }
 
 /** Returns a value of the band's run, such as `Reads stop: 48 s`. Returns undefined if it is not worth a mention. */
-function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measureId: string): HeadFigure | undefined {
+function buildFigure(
+  review: Review,
+  result: FailureResult,
+  { run }: RanBand,
+  measureId: string,
+): HeadFigure | undefined {
   // A band's run has only one variant.
   const reading = run.readings[0][measureId]
   if (!reading) return undefined
   const { column, unit } = labOf(review.system).measures[measureId]
-  const requirements = requiredIn(review, row.failure).filter(({ id }) => id === measureId)
+  const requirements = requiredIn(review, result.failure).filter(({ id }) => id === measureId)
   const isFailure = requirements.some((requirement) => !holds(requirement, reading))
   const isNotable = unit === 'count' ? reading.value > 0 : isBad(reading)
   if (!isFailure && !isNotable) return undefined
-  // Some rows test only a few measures. What they miss in the others does not count for their verdict.
-  const remark = row.uncounted?.measures.includes(measureId) ? ' (not counted)' : ''
+  // Some failures test only a few measures. What they miss in the others does not count for their verdict.
+  const remark = result.uncounted?.measures.includes(measureId) ? ' (not counted)' : ''
   return {
     id: measureId,
     words: [`${capitalize(column)}: `, formatMeasureAmount(run, measureId, 0), remark],
@@ -72,20 +77,20 @@ function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measu
 }
 
 /** Returns `holds` or `fails in 2 of 62 runs`. The band is the worst run, so without the numbers each run would seem to fail. */
-function describeVerdict(row: FailureResult): string {
-  const { failsByRule, failedRuns, runs } = row
-  if (verdictOf(row) !== 'fails') return verdictOf(row)
-  // A rule about the settings fails the row, although no run misses a requirement.
+function describeVerdict(failure: FailureResult): string {
+  const { failsByRule, failedRuns, runs } = failure
+  if (verdictOf(failure) !== 'fails') return verdictOf(failure)
+  // A rule about the settings fails the failure, although no run misses a requirement.
   if (failsByRule) return 'fails: the settings are a risk'
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'
 }
 
-/** Returns a text such as `No records fail and no records are lost`. Only the full test of a row that holds can say so. */
-function describeAbsentHarms({ system, columns }: Review, row: FailureResult): string {
-  if (verdictOf(row) !== 'holds') return ''
+/** Returns a text such as `No records fail and no records are lost`. Only the full test of a failure that holds can say so. */
+function describeAbsentHarms({ system, columns }: Review, failure: FailureResult): string {
+  if (verdictOf(failure) !== 'holds') return ''
   const clauses: string[] = []
   for (const id of columns) {
-    const outcome = row.outcomes[id]
+    const outcome = failure.outcomes[id]
     if (outcome?.status !== 'holds' || outcome.reading.value !== 0) continue
     // `absence` is the clause for a value of 0, such as `no records fail`.
     const { absence } = labOf(system).measures[id]
@@ -94,10 +99,10 @@ function describeAbsentHarms({ system, columns }: Review, row: FailureResult): s
   return capitalize(formatList(clauses))
 }
 
-/** Returns a sentence that says which of the row's runs the bands show. */
+/** Returns a sentence that says which of the failure's runs the bands show. */
 export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): string {
   if (bandCount === 1) {
-    const runs = worstOf?.row.runs ?? 1
+    const runs = worstOf?.failure.runs ?? 1
     return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')}.` : 'This is one run.'
   }
   if (!worstOf) return 'Both runs start the failure at the same moment.'
@@ -107,13 +112,13 @@ export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): st
 }
 
 /** Returns the notes about what the bands do not show, problems first. */
-export function rowNotesOf(variant: VariantReview, failure: Failure): RowNote[] {
-  const index = variant.rows.findIndex((row) => row.failure.id === failure.id)
-  const today = variant.rows[index]
-  const proposed = changedRowsOf(variant)?.[index]
+export function failureNotesOf(variant: VariantReview, failure: Failure): FailureNote[] {
+  const index = variant.failures.findIndex((result) => result.failure.id === failure.id)
+  const today = variant.failures[index]
+  const proposed = changedResultsOf(variant)?.[index]
   const commonCaveats = commonCaveatsOf(variant)
 
-  const notes: RowNote[] = []
+  const notes: FailureNote[] = []
   // The length of a failure can follow from a setting, so the proposal can change it. `detail` describes the failure in a
   // few words. The picture has only one lane of faults, which is today's, so a difference needs a note.
   if (proposed && proposed.failure.detail !== today.failure.detail) {
@@ -121,41 +126,41 @@ export function rowNotesOf(variant: VariantReview, failure: Failure): RowNote[] 
     notes.push({ kind: 'problem', band: 'Proposed', text })
   }
   notes.push(...mergeNotes('problem', today, proposed, listProblems))
-  notes.push(...mergeNotes('caveat', today, proposed, (row) => listCaveats(row, commonCaveats)))
+  notes.push(...mergeNotes('caveat', today, proposed, (result) => listCaveats(result, commonCaveats)))
   return notes
 }
 
-/** Returns each text of the two rows once. A text that only one of them has names its band. */
+/** Returns each text of the two failures once. A text that only one of them has names its band. */
 function mergeNotes(
-  kind: RowNote['kind'],
+  kind: FailureNote['kind'],
   today: FailureResult | undefined,
   proposed: FailureResult | undefined,
-  listTexts: (row: FailureResult) => string[],
-): RowNote[] {
+  listTexts: (failure: FailureResult) => string[],
+): FailureNote[] {
   const todayTexts = today ? listTexts(today) : []
   const proposedTexts = proposed ? listTexts(proposed) : todayTexts
-  return [...new Set([...todayTexts, ...proposedTexts])].map((text): RowNote => {
+  return [...new Set([...todayTexts, ...proposedTexts])].map((text): FailureNote => {
     if (!proposedTexts.includes(text)) return { kind, text, band: 'Today' }
     if (!todayTexts.includes(text)) return { kind, text, band: 'Proposed' }
     return { kind, text, band: undefined }
   })
 }
 
-/** Returns the cause, a rule, or why the row is not tested. Its `amounts` only repeat values that the bands show. */
+/** Returns the cause, a rule, or why the failure is not tested. Its `amounts` only repeat values that the bands show. */
 function listProblems({ problems, amounts = [], uncounted }: FailureResult): string[] {
   const texts = problems.filter((text) => !amounts.includes(text))
   if (uncounted) texts.push(describeUncounted(uncounted))
   return texts
 }
 
-/** The caveats that all rows have in common are left out, because they stand beside the list of rows. */
+/** The caveats that all failures have in common are left out, because they stand beside the list of failures. */
 function listCaveats({ nearMiss, caveats }: FailureResult, commonCaveats: readonly string[]): string[] {
   const texts = caveats.filter((text) => !commonCaveats.includes(text))
   return nearMiss ? [nearMiss.text, ...texts] : texts
 }
 
-/** Returns the caveats that all rows have. A row whose caveats are not known yet does not count. */
-export function commonCaveatsOf({ rows }: VariantReview): string[] {
-  const knownRows = rows.filter((row) => row.hasCaveats)
-  return rows[0].caveats.filter((text) => knownRows.every((row) => row.caveats.includes(text)))
+/** Returns the caveats that all failures have. A failure whose caveats are not known yet does not count. */
+export function commonCaveatsOf({ failures }: VariantReview): string[] {
+  const knownResults = failures.filter((failure) => failure.hasCaveats)
+  return failures[0].caveats.filter((text) => knownResults.every((failure) => failure.caveats.includes(text)))
 }

@@ -1,4 +1,4 @@
-// Chooses the timers that get a lane in the picture of a review's row, such as "A follower stalls".
+// Chooses the timers that get a lane in the picture of a review's failure, such as "A follower stalls".
 //
 // The picture has up to two bands: a run with today's settings, and the same run with the proposed ones. Both get the same
 // timers, so that a reader can compare them. A timer is drawn if it decides the result, if it limits a wait, or if the
@@ -22,7 +22,7 @@ const MAX_LEADING_TIMERS = 2
 const LONG_PART_SHARE = 0.25
 
 /** Returns the ids of the timers to draw for a measure, in the order of their lanes. Those that are limits come last. */
-export function chooseRowTimers(bands: readonly RanBand[], measureId: string, proposal: Proposal): string[] {
+export function chooseFailureTimers(bands: readonly RanBand[], measureId: string, proposal: Proposal): string[] {
   const allTimers = listTimers(bands[0])
   const decidingIds = bands.flatMap((band) => findDecidingTimers(band, measureId))
   const timersOfResult = allTimers.filter(

@@ -1,4 +1,4 @@
-// The rows of a system's review, as its key `review` chooses them, and the edits of that choice. Times are in ms.
+// The failures of a system's review, as its key `review` chooses them, and the edits of that choice. Times are in ms.
 
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { parseScope } from '../../analysis/trials/parseRequirement.ts'
@@ -6,8 +6,8 @@ import { formatScope } from '../../analysis/trials/requirement.ts'
 import { assert } from '../../base/core/assert.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { matchWord } from '../../base/core/text/spelling.ts'
-import { MAX_REVIEW_ROWS } from '../../base/scenario/declared/optional.ts'
-import { addFault, removeFault, setReviewRows, setView, updateFault } from '../../base/scenario/edit/edit.ts'
+import { MAX_REVIEW_FAILURES } from '../../base/scenario/declared/optional.ts'
+import { addFault, removeFault, setReviewFailures, setView, updateFault } from '../../base/scenario/edit/edit.ts'
 import { faultHasDuration } from '../../base/scenario/faultFields.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
@@ -73,11 +73,11 @@ function choiceOf(
   }
 }
 
-/** A variant as the system that its rows run. */
+/** A variant as the system that its failures run. */
 export const reviewedVariantOf = (system: Scenario, variant: number): Scenario =>
   labReviewOf(system).asReviewed(withOnlyVariant(system, variant))
 
-/** The rows of a variant in their declared order, normal operation first. */
+/** The failures of a variant in their declared order, normal operation first. */
 export function failuresIn(system: Scenario, variant: number, reader: Reader = new Reader()): Failure[] {
   const { without, added, ifFailing, lengths, own } = choiceOf(system, reader)
   const alone = reviewedVariantOf(system, variant)
@@ -127,30 +127,32 @@ export function absentFailuresOf(system: Scenario): Failure[] {
   return failuresWithIds(system, [...without, ...labReviewOf(system).optionalIds.filter((id) => !added.includes(id))])
 }
 
-export const withoutRow = (system: Scenario, { id, own }: Failure): Scenario =>
+export const withoutFailure = (system: Scenario, { id, own }: Failure): Scenario =>
   own
     ? own.toReversed().reduce(removeFault, system)
-    : setReviewRows(system, { without: [...(system.review?.without ?? []), id] })
+    : setReviewFailures(system, { without: [...(system.review?.without ?? []), id] })
 
 /** Adds one of `absentFailuresOf`. */
-export function withRow(system: Scenario, id: string): Scenario {
+export function withFailure(system: Scenario, id: string): Scenario {
   const { without, added } = choiceOf(system, new Reader())
-  return setReviewRows(system, {
+  return setReviewFailures(system, {
     without: without.filter((each) => each !== id),
     ...(labReviewOf(system).optionalIds.includes(id) && { with: [...new Set([...added, id])] }),
   })
 }
 
 /** Infinity is a failure without an end. */
-export function withRowLength(system: Scenario, { id, own, faults }: Failure, length: number): Scenario {
+export function withFailureLength(system: Scenario, { id, own, faults }: Failure, length: number): Scenario {
   if (own) return updateFault(system, own[0], { until: length < Infinity ? faults[0].at + length : undefined })
   const lengths = [...choiceOf(system, new Reader()).lengths.set(id, length)]
-  return setReviewRows(system, { lengths: lengths.map(([each, ms]) => `${each}=${ms < Infinity ? ms : NO_END}`) })
+  return setReviewFailures(system, { lengths: lengths.map(([each, ms]) => `${each}=${ms < Infinity ? ms : NO_END}`) })
 }
 
-/** Adds a row in which these faults occur together, unless a limit is reached. */
-export function withOwnRow(system: Scenario, faults: readonly Fault[]): Scenario {
+/** Adds a failure in which these faults occur together, unless a limit is reached. */
+export function withOwnFailure(system: Scenario, faults: readonly Fault[]): Scenario {
   const [own, first] = [system.review?.own ?? [], system.world.faults.length]
-  if (faults.length === 0 || own.length >= MAX_REVIEW_ROWS || first + faults.length > limits.faults) return system
-  return setReviewRows(faults.reduce(addFault, system), { own: [...own, formatScope(faults.map((_, n) => first + n))] })
+  if (faults.length === 0 || own.length >= MAX_REVIEW_FAILURES || first + faults.length > limits.faults) return system
+  return setReviewFailures(faults.reduce(addFault, system), {
+    own: [...own, formatScope(faults.map((_, n) => first + n))],
+  })
 }

@@ -2,7 +2,7 @@
 //
 // The work is an experiment that calls resumable steps, the most urgent first. After each chunk, it is started again from
 // the top. The finished steps then return at once, so the next chunk is from whichever step is most urgent now. For
-// example, the user selects the tenth row while the third is tested. The next chunk is from the tenth row, and the third
+// example, the user selects the tenth failure while the third is tested. The next chunk is from the tenth failure, and the third
 // continues later where it stopped.
 
 import { groupBy } from '../../base/core/groupBy.ts'

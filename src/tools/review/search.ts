@@ -1,15 +1,15 @@
-// Searches for one set of changes for a variant, and tests it in all rows.
+// Searches for one set of changes for a variant, and tests it in all failures.
 //
-// `ReviewSearch` chooses values from a few cases of each row, the probes. The full test then looks for a case in which those
+// `ReviewSearch` chooses values from a few cases of each failure, the probes. The full test then looks for a case in which those
 // values fail or lack their margin. That case becomes a probe, and the values are chosen again. For example, a stall lasts
 // 32 s in the first cases, so a deadline of 45 s seems enough. The full test finds 44 s, and the deadline becomes 60 s.
 //
 // The user sees a draft meanwhile. Values from a few runs are often replaced a moment later, so the draft stays until
-// other values have passed the full test of each row that fails today.
+// other values have passed the full test of each failure that misses a requirement today.
 //
-// It reads only copies of the tests from the end of a stage. So its result is the same whichever row the page tests first.
+// It reads only copies of the tests from the end of a stage. So its result is the same whichever failure the page tests first.
 
-import type { RowRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement } from '../../analysis/causes/probes.ts'
 import { stepsOf } from '../../analysis/causes/valueSearch.ts'
 import { applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
@@ -23,22 +23,22 @@ import { stepsOfDraft } from './proposal.ts'
 import { type FoundChanges, ProposalTest } from './proposalTest.ts'
 import type { ReviewQuestion } from './question.ts'
 import { resumable } from './resumable.ts'
-import { ROWS_AT_ONCE, type RowTest } from './rowTest.ts'
+import { FAILURES_AT_ONCE, type FailureTest } from './rowTest.ts'
 import type { Today } from './today.ts'
 import type { Changes } from './types.ts'
 
 /** After this many choices of values, a further failure is reported as not met. */
 const MAX_ROUNDS = 6
 
-/** A part of the test of some changes. It returns the tests by row, and undefined for a row that it leaves out. */
-type Stage = (proposal: ProposalTest) => Experiment<readonly (RowTest | undefined)[]>
+/** A part of the test of some changes. It returns the tests by failure, and undefined for a failure that it leaves out. */
+type Stage = (proposal: ProposalTest) => Experiment<readonly (FailureTest | undefined)[]>
 
 export class ProposalSearch {
   private readonly system: Scenario
   private readonly values: ReviewSearch
   /** The needs that have failed in any test so far, and those that were retried for too small a margin. */
-  private readonly failing = new Set<RowRequirement>()
-  private readonly retried = new Set<RowRequirement>()
+  private readonly failing = new Set<FailureRequirement>()
+  private readonly retried = new Set<FailureRequirement>()
   private rounds = 0
   /** By their values. A draft that the search arrives at too is tested only once. */
   private readonly tests = new Map<string, ProposalTest>()
@@ -72,7 +72,7 @@ export class ProposalSearch {
     return changes && { ...changes, ...this.explained }
   }
 
-  /** Shows entries such as `delivery.timeout.ms=60000` until the search's own values have passed the failing rows. */
+  /** Shows entries such as `delivery.timeout.ms=60000` until the search's own values have passed the failures that miss a requirement. */
   startWith(entries: readonly string[]): void {
     if (this.today.rejection === undefined) this.offerDraft(stepsOfDraft(this.system, entries))
   }
@@ -103,31 +103,31 @@ export class ProposalSearch {
   private *search(): Experiment<ProposalTest> {
     const { accepted } = this.today
     const sample: Stage = (proposal) => proposal.sample()
-    const failingRows: Stage = (proposal) =>
-      testRows(proposal, (row) => [...this.failing].some((need) => need.row === row))
-    const allRows: Stage = (proposal) => {
+    const findFailing: Stage = (proposal) =>
+      testFailures(proposal, (failureIndex) => [...this.failing].some((need) => need.failureIndex === failureIndex))
+    const allFailures: Stage = (proposal) => {
       // These values have passed the other stages.
       this.draft = proposal
-      return testRows(proposal, () => true)
+      return testFailures(proposal, () => true)
     }
 
     yield* this.learnFromToday(yield* together(accepted.map((test) => test.runSample())))
-    // A draft need not wait for the rows that hold today.
-    yield* this.improve([failingRows])
+    // A draft need not wait for the failures that hold today.
+    yield* this.improve([findFailing])
     yield* this.learnFromToday(
       yield* together(
         accepted.map((test) => test.finish()),
-        ROWS_AT_ONCE,
+        FAILURES_AT_ONCE,
       ),
     )
-    yield* this.improve([sample, failingRows, allRows])
+    yield* this.improve([sample, findFailing, allFailures])
     this.latest ??= this.testOf([])
     yield* this.latest.test()
     this.isDraft = false
     return this.latest
   }
 
-  private *learnFromToday(tests: readonly RowTest[]): Experiment<void> {
+  private *learnFromToday(tests: readonly FailureTest[]): Experiment<void> {
     const hasNewFailure = this.values.probes.failingIn(tests).some((need) => !this.failing.has(need))
     if (hasNewFailure || (this.rounds === 0 && asksForChange(tests))) yield* this.chooseValues(tests, [])
   }
@@ -139,7 +139,7 @@ export class ProposalSearch {
     while (this.latest?.hasChanges && next < stages.length && this.rounds < MAX_ROUNDS) {
       const tests = yield* stages[next++](this.latest)
       const barelyMet = [...this.failing].filter(
-        (need) => !this.retried.has(need) && isBarelyMet(need, tests[need.row]),
+        (need) => !this.retried.has(need) && isBarelyMet(need, tests[need.failureIndex]),
       )
       const nearDeadline = yield* probeDeadlines(values, tests)
       const fails = values.probes.failingIn(tests).some((need) => !values.unmet.includes(need))
@@ -154,8 +154,8 @@ export class ProposalSearch {
   }
 
   private *chooseValues(
-    tests: readonly (RowTest | undefined)[],
-    barelyMet: readonly RowRequirement[],
+    tests: readonly (FailureTest | undefined)[],
+    barelyMet: readonly FailureRequirement[],
   ): Experiment<void> {
     const { values } = this
     for (const need of values.probes.failingIn(tests)) this.failing.add(need)
@@ -169,20 +169,20 @@ export class ProposalSearch {
 
   private *explainChanges(): Experiment<void> {
     const { values } = this
-    const rows = (yield* this.test()).rows.flatMap(({ result }) => result ?? [])
+    const failures = (yield* this.test()).comparisons.flatMap(({ result }) => result ?? [])
     if (this.rounds === 0) return
-    const after = rows.map((row) => row.after)
+    const after = failures.map((failure) => failure.after)
     values.probes.learnFrom(after, [...this.failing])
-    const [advice, unmet] = yield* together([adviceOfReview(values, rows), findUnmetRequirements(values, after)])
+    const [advice, unmet] = yield* together([adviceOfReview(values, failures), findUnmetRequirements(values, after)])
     this.explained = { advice, unmet }
   }
 }
 
-function* testRows({ rows }: ProposalTest, isWanted: (row: number) => boolean): ReturnType<Stage> {
-  const wanted = rows.filter((_, row) => isWanted(row))
+function* testFailures({ comparisons }: ProposalTest, isWanted: (failureIndex: number) => boolean): ReturnType<Stage> {
+  const wanted = comparisons.filter((_, failureIndex) => isWanted(failureIndex))
   yield* together(
-    wanted.map((row) => row.test()),
-    ROWS_AT_ONCE,
+    wanted.map((comparison) => comparison.test()),
+    FAILURES_AT_ONCE,
   )
-  return rows.map((row) => (wanted.includes(row) ? row.result?.after : undefined))
+  return comparisons.map((comparison) => (wanted.includes(comparison) ? comparison.result?.after : undefined))
 }

@@ -5,34 +5,43 @@ import type { ReviewDraft } from '../../base/scenario/declared/view.ts'
 import { setView } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { entriesOfProposal } from './proposal.ts'
-import { drawnCaseOf, drawnRowsOf, isCompared } from './rowPicture.ts'
-import { listedRowsOf, mainMeasureOf } from './shownRows.ts'
+import { drawnCaseOf, drawnFailuresOf, isCompared } from './rowPicture.ts'
+import { listedFailuresOf, mainMeasureOf } from './shownRows.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 
-/** The case that a draft has for the row with this id, if any. The cases of a review have no other arrangements. */
-export const caseOfDraft = (draft: ReviewDraft | undefined, row: string): Case | undefined =>
-  draft?.row === row && draft.seed !== undefined
+/** The case that a draft has for the failure with this id, if any. The cases of a review have no other arrangements. */
+export const caseOfDraft = (draft: ReviewDraft | undefined, failureId: string): Case | undefined =>
+  draft?.row === failureId && draft.seed !== undefined
     ? { arrangement: 0, seed: draft.seed, delay: draft.delay ?? 0 }
     : undefined
 
-/** Our changes, and the case that is drawn for `row`. Until that row has its worst cases, it keeps the case of the previous draft, `earlier`. */
+/** Our changes, and the case that is drawn for `failure`. Until that failure has its worst cases, it keeps the case of the previous draft, `earlier`. */
 export function draftOf(
   review: Review,
   variant: VariantReview,
-  row: FailureResult,
+  result: FailureResult,
   measure: string,
   earlier?: ReviewDraft,
 ): ReviewDraft {
   const { changes } = variant
   const set = changes && !changes.isOwn ? entriesOfProposal(changes.proposal) : []
-  const rows = drawnRowsOf(variant, row)
-  const where = isCompared(rows) ? drawnCaseOf(review, rows, measure).where : caseOfDraft(earlier, row.failure.id)
-  return { ...(set.length > 0 && { set }), row: row.failure.id, ...(where && { seed: where.seed, delay: where.delay }) }
+  const failures = drawnFailuresOf(variant, result)
+  const where = isCompared(failures)
+    ? drawnCaseOf(review, failures, measure).where
+    : caseOfDraft(earlier, result.failure.id)
+  return {
+    ...(set.length > 0 && { set }),
+    row: result.failure.id,
+    ...(where && { seed: where.seed, delay: where.delay }),
+  }
 }
 
-/** The scenario for a link to a complete review. It opens on the first row of the first variant. */
+/** The scenario for a link to a complete review. It opens on the first failure of the first variant. */
 export function sharedSystemOf(review: Review): Scenario {
   const [variant] = review.variants
-  const [row] = listedRowsOf(variant)
-  return setView(review.system, { tab: 'review', draft: draftOf(review, variant, row, mainMeasureOf(review, row)) })
+  const [failure] = listedFailuresOf(variant)
+  return setView(review.system, {
+    tab: 'review',
+    draft: draftOf(review, variant, failure, mainMeasureOf(review, failure)),
+  })
 }

@@ -2,10 +2,10 @@
 //
 // For example, a leader drops all packets, and librdkafka waits 60 s for its response. Records fail after 45 s. With a
 // deadline of 90 s none fails, but writes stop for 61 s. With a request timeout of 10 s, the producer finds the new leader
-// sooner, and the deadline can stay. If another row needs the same long deadline anyway, the smaller set of changes stays.
+// sooner, and the deadline can stay. If another failure needs the same long deadline anyway, the smaller set of changes stays.
 
 import { pauseHarms } from '../../analysis/causes/pauseHarm.ts'
-import type { Probes, RowRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement, Probes } from '../../analysis/causes/probes.ts'
 import {
   type Candidate,
   type Chosen,
@@ -67,7 +67,7 @@ function* shortensOutage(
   probes: Probes,
   before: Scenario,
   after: Scenario,
-  needs: readonly RowRequirement[],
+  needs: readonly FailureRequirement[],
 ): Experiment<boolean> {
   const [id] = labReviewOf(before).waits
   const both = yield* together([before, after].map((system) => probes.probe(system, needs)))

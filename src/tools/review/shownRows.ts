@@ -1,4 +1,4 @@
-// Decides how the rows of a review are listed, so that the page and the documents agree: their order, their harms, the
+// Decides how the failures of a review are listed, so that the page and the documents agree: their order, their harms, the
 // bars of their waits, and where a value gets an arrow.
 //
 // For example, "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes
@@ -16,33 +16,33 @@ import { labReviewOf } from './rows.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 import { buildReviewCell, isGrowing, verdictOf } from './words.ts'
 
-/** A requirement that a row misses. `id` is that of its measure. */
+/** A requirement that a failure misses. `id` is that of its measure. */
 export type Harm = { readonly id: string; readonly text: string }
 
-/** A wait of this length is drawn in full even if most rows have none. A failover or a stall fits into it. */
+/** A wait of this length is drawn in full even if most failures have none. A failover or a stall fits into it. */
 const UNCUT_WAIT_MS = 90_000
 /** A longer wait is drawn in full up to this multiple of the median wait. */
 const UNCUT_MEDIANS = 4
 /** A full bar stands for at least this time, so that a wait of a few milliseconds looks short. */
 const MIN_SCALE_MS = 10_000
 
-/** Returns the rows with the changes, or undefined if there is no change. */
-export function changedRowsOf({ changes }: VariantReview): readonly FailureResult[] | undefined {
-  return changes && changes.advice.length > 0 ? changes.rows : undefined
+/** Returns the failures with the changes, or undefined if there is no change. */
+export function changedResultsOf({ changes }: VariantReview): readonly FailureResult[] | undefined {
+  return changes && changes.advice.length > 0 ? changes.failures : undefined
 }
 
 /** Returns the failures in the order of the list: those that miss a requirement, the others, and then normal operation. */
-export function listedRowsOf({ rows }: VariantReview): FailureResult[] {
-  return rows.toSorted((a, b) => rankInList(a) - rankInList(b))
+export function listedFailuresOf({ failures }: VariantReview): FailureResult[] {
+  return failures.toSorted((a, b) => rankInList(a) - rankInList(b))
 }
 
-function rankInList(row: FailureResult): number {
-  if (verdictOf(row) === 'fails') return 0
-  return row.failure.faults.length > 0 ? 1 : 2
+function rankInList(result: FailureResult): number {
+  if (verdictOf(result) === 'fails') return 0
+  return result.failure.faults.length > 0 ? 1 : 2
 }
 
 /**
- * Returns the id of the measure that a row is first shown with: the most serious harm that fails, or the longest wait that
+ * Returns the id of the measure that a failure is first shown with: the most serious harm that fails, or the longest wait that
  * fails, or any measure that fails. If none fails, it is the longest wait.
  */
 export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: FailureResult): string {
@@ -57,27 +57,27 @@ export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: 
   return failingIds.find((id) => !outcomes[id]?.failsByRule) ?? failingIds[0]
 }
 
-/** Returns what a row misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
-export function harmsOf(review: Review, row: FailureResult): Harm[] {
+/** Returns what a failure misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
+export function harmsOf(review: Review, failure: FailureResult): Harm[] {
   const harms: Harm[] = []
   for (const id of Object.keys(labOf(review.system).measures)) {
-    const outcome = row.outcomes[id]
-    if (outcome?.status === 'fails') harms.push({ id, text: describeHarm(review, row, id, outcome.reading) })
+    const outcome = failure.outcomes[id]
+    if (outcome?.status === 'fails') harms.push({ id, text: describeHarm(review, failure, id, outcome.reading) })
   }
   return harms
 }
 
-/** Returns a few words about a measure that fails in a row. */
-function describeHarm(review: Review, row: FailureResult, measureId: string, reading: Reading): string {
+/** Returns a few words about a measure that fails in a failure. */
+function describeHarm(review: Review, failure: FailureResult, measureId: string, reading: Reading): string {
   const { harm, harmOfOne, isLoss, isClause, column } = labOf(review.system).measures[measureId]
   // No run has lost a record, so only a rule about the settings fails the measure. That is a risk, and has no count.
   if (isLoss && harm && reading.value === 0) return `Risk that ${harm}`
   // Records go on failing, so their count would only tell the length of the run.
-  if (harm && isGrowing(row.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
+  if (harm && isGrowing(failure.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
   const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
   if (isLoss && wordsAfterCount) return capitalize(`${formatCounted(reading)} ${wordsAfterCount}`)
 
-  const value = buildReviewCell(review, row, measureId).text
+  const value = buildReviewCell(review, failure, measureId).text
   if (!isClause) return `${capitalize(column)}: ${value}`
   return reading.isEndless ? `${column} forever` : `${column} for ${value}`
 }
@@ -85,7 +85,7 @@ function describeHarm(review: Review, row: FailureResult, measureId: string, rea
 /** Returns the wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */
 export function findWaitScaleMs({ system, variants }: Review): number {
   const endedWaitsMs: number[] = []
-  for (const { outcomes } of variants.flatMap(({ rows }) => rows)) {
+  for (const { outcomes } of variants.flatMap(({ failures }) => failures)) {
     for (const id of labReviewOf(system).waits) {
       const reading = outcomes[id]?.reading
       if (reading && !reading.atLeast) endedWaitsMs.push(reading.value)
@@ -123,11 +123,11 @@ export function hasArrow(
 export function differsIn(
   { system }: Review,
   measureId: string,
-  rowBefore: FailureResult | undefined,
-  rowAfter: FailureResult | undefined,
+  resultBefore: FailureResult | undefined,
+  resultAfter: FailureResult | undefined,
 ): boolean {
-  const was = rowBefore?.outcomes[measureId]?.reading
-  const is = rowAfter?.outcomes[measureId]?.reading
+  const was = resultBefore?.outcomes[measureId]?.reading
+  const is = resultAfter?.outcomes[measureId]?.reading
   if (!was || !is) return false
   return compareWorst(labOf(system).measures[measureId], was, is) !== 'same'
 }
@@ -142,38 +142,38 @@ export function compareWorst(measure: Measure, was: Reading, is: Reading): Retur
  * Returns a text for each variant's result of one failure, such as `Writes stop: 32 s (worse)`. It has the values that
  * fail, that are long waits, or in which the variants clearly differ. "Worse" compares with the first variant.
  */
-export function comparedValuesOf(review: Review, rowByVariant: readonly (FailureResult | undefined)[]): string[] {
+export function comparedValuesOf(review: Review, resultByVariant: readonly (FailureResult | undefined)[]): string[] {
   const { measures } = labOf(review.system)
-  const rows = rowByVariant.filter((row) => row !== undefined)
+  const failures = resultByVariant.filter((failure) => failure !== undefined)
 
-  function isWorseThan(id: string, row: FailureResult, otherRow: FailureResult | undefined): boolean {
-    const reading = row.outcomes[id]?.reading
-    const otherReading = otherRow?.outcomes[id]?.reading
+  function isWorseThan(id: string, failure: FailureResult, otherResult: FailureResult | undefined): boolean {
+    const reading = failure.outcomes[id]?.reading
+    const otherReading = otherResult?.outcomes[id]?.reading
     if (!reading || !otherReading) return false
     return compareReadings(measures[id], otherReading, reading, thresholds.otherCase) === 'worse'
   }
 
-  function isWorthShowing(id: string, row: FailureResult): boolean {
+  function isWorthShowing(id: string, failure: FailureResult): boolean {
     // A cell that is not plain fails, or only just passes.
-    if (buildReviewCell(review, row, id).tone !== 'plain') return true
-    const worstValue = row.outcomes[id]?.reading.value ?? 0
+    if (buildReviewCell(review, failure, id).tone !== 'plain') return true
+    const worstValue = failure.outcomes[id]?.reading.value ?? 0
     if (measures[id].unit === 'ms' && worstValue >= NOTICED_MS) return true
-    return rows.some((otherRow) => isWorseThan(id, row, otherRow))
+    return failures.some((otherResult) => isWorseThan(id, failure, otherResult))
   }
 
-  function formatValue(id: string, row: FailureResult): string {
-    const { text, note } = buildReviewCell(review, row, id)
+  function formatValue(id: string, failure: FailureResult): string {
+    const { text, note } = buildReviewCell(review, failure, id)
     const remarks: string[] = []
-    if (isWorseThan(id, row, rowByVariant[0])) remarks.push('worse')
+    if (isWorseThan(id, failure, resultByVariant[0])) remarks.push('worse')
     if (note) remarks.push(note)
     const value = `${measures[id].column}: ${text}`
     return remarks.length > 0 ? `${value} (${remarks.join(', ')})` : value
   }
 
-  const shownIds = review.columns.filter((id) => rows.some((row) => isWorthShowing(id, row)))
-  return rowByVariant.map((row) => {
-    if (!row) return ''
-    const measuredIds = shownIds.filter((id) => row.outcomes[id])
-    return measuredIds.map((id) => formatValue(id, row)).join(', ')
+  const shownIds = review.columns.filter((id) => failures.some((failure) => isWorthShowing(id, failure)))
+  return resultByVariant.map((failure) => {
+    if (!failure) return ''
+    const measuredIds = shownIds.filter((id) => failure.outcomes[id])
+    return measuredIds.map((id) => formatValue(id, failure)).join(', ')
   })
 }

@@ -4,9 +4,9 @@ import { describeRejectedClient, rejectedClientOf } from '../../analysis/results
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withoutLocks } from './locks.ts'
 import type { ReviewQuestion } from './question.ts'
-import { type ComparedRow, RowComparison } from './rowComparison.ts'
+import { type ComparedFailure, FailureComparison } from './rowComparison.ts'
 import { removedFailuresOf, reviewedVariantOf } from './rows.ts'
-import { type RowTest, rowTestsOf } from './rowTest.ts'
+import { type FailureTest, failureTestsOf } from './rowTest.ts'
 import type { Failure } from './types.ts'
 
 export class Today {
@@ -16,11 +16,11 @@ export class Today {
   readonly removed: readonly Failure[]
   /** Why Kafka would not start it. No test is run then. */
   readonly rejection: string | undefined
-  readonly tests: readonly RowTest[]
-  /** The rows of a review without changes. Empty if Kafka would not start. */
-  readonly unchanged: readonly RowComparison[]
-  /** By row, the last comparison that was shown. Today's values stay as they were there until the next one has ended. */
-  readonly lastCompared: (ComparedRow | undefined)[] = []
+  readonly tests: readonly FailureTest[]
+  /** The failures of a review without changes. Empty if Kafka would not start. */
+  readonly unchanged: readonly FailureComparison[]
+  /** By failure, the last comparison that was shown. Today's values stay as they were there until the next one has ended. */
+  readonly lastCompared: (ComparedFailure | undefined)[] = []
 
   constructor(question: ReviewQuestion, variant: number) {
     this.system = reviewedVariantOf(withoutLocks(question.system), variant)
@@ -28,12 +28,12 @@ export class Today {
     this.removed = removedFailuresOf(question.system)
     const rejected = rejectedClientOf(this.system, 0)
     this.rejection = rejected && describeRejectedClient(rejected)
-    this.tests = rowTestsOf(question, this.system, this.failures)
-    this.unchanged = this.accepted.map((test) => new RowComparison(test, test))
+    this.tests = failureTestsOf(question, this.system, this.failures)
+    this.unchanged = this.accepted.map((test) => new FailureComparison(test, test))
   }
 
   /** The tests that are run. */
-  get accepted(): readonly RowTest[] {
+  get accepted(): readonly FailureTest[] {
     return this.rejection === undefined ? this.tests : []
   }
 }

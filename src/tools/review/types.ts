@@ -28,11 +28,11 @@ export type Failure = {
   readonly measures?: readonly string[] | undefined
   /** It is tested, but shown and counted only if it fails. */
   readonly isListedOnlyIfFailing?: boolean
-  /** For a row of the user's own faults: their indexes in the system. */
+  /** For a failure of the user's own faults: their indexes in the system. */
   readonly own?: readonly number[]
 }
 
-/** The worst tested value of a measure in a row. */
+/** The worst tested value of a measure in a failure. */
 export type MeasureOutcome = {
   readonly reading: Reading
   readonly where: Case
@@ -42,13 +42,13 @@ export type MeasureOutcome = {
   readonly status: TestedStatus | undefined
   /** The run that has this value, with this measure as its own. */
   readonly scenario: Scenario
-  /** Of the row's runs, those that miss a requirement about this measure. */
+  /** Of the failure's runs, those that miss a requirement about this measure. */
   readonly failedRuns: number
   /** A requirement about this measure fails by a rule about the settings, although no run misses it. */
   readonly failsByRule: boolean
 }
 
-/** What the runs of a row miss of the user's requirements, although the row does not test it. */
+/** What the runs of a failure miss of the user's requirements, although the failure does not test it. */
 export type Uncounted = {
   /** The ids of the measures. */
   readonly measures: readonly string[]
@@ -68,7 +68,7 @@ export type FailureResult = {
   readonly status: TestedStatus | undefined
   readonly isFinal: boolean
   readonly runs: number
-  /** Of those, the runs that miss a requirement. It is 0 in a row that fails only by a rule, or that Kafka would not start. */
+  /** Of those, the runs that miss a requirement. It is 0 in a failure that misses a requirement only by a rule, or that Kafka would not start. */
   readonly failedRuns: number
   /** It fails by a rule about the settings, although no run misses a requirement. `problems` has the rule. */
   readonly failsByRule: boolean
@@ -88,23 +88,23 @@ export type FailureResult = {
   readonly declared: Scenario
   /** The runs of the cases that both today and the changes have. Until they are known, the 2 sides cannot be compared. */
   readonly sharedRuns?: readonly { readonly where: Case; readonly readings: Readings }[] | undefined
-  /** A sentence, if one of those runs misses a requirement today although the row does not fail. */
+  /** A sentence, if one of those runs misses a requirement today although the failure does not miss a requirement. */
   readonly warning?: string | undefined
   /** The worst run. Until there is one, the failure as it is. */
   readonly scenario: Scenario
   readonly uncounted?: Uncounted | undefined
   /** These arrive after the verdict. */
   readonly nearMiss?: NearMiss | undefined
-  /** The tested cause of the row's main result: `request.timeout.ms 30 s`. */
+  /** The tested cause of the failure's main result: `request.timeout.ms 30 s`. */
   readonly decidedBy?: RichText | undefined
 }
 
-/** A requirement that still fails in a row with all changes. */
+/** A requirement that still fails in a failure with all changes. */
 export type Unmet = {
-  /** The id of the row. */
+  /** The id of the failure. */
   readonly failure: string
   readonly requirement: string
-  /** What remains, and a change of the design that meets it. A document says each once, for all rows that have it. */
+  /** What remains, and a change of the design that meets it. A document says each once, for all failures that have it. */
   readonly sentences: readonly string[]
   readonly design?: Advice | undefined
 }
@@ -118,19 +118,19 @@ export type Changes = {
   /** True while the search can still replace them. */
   readonly isDraft: boolean
   readonly proposal: Proposal
-  /** Sentences that say why the user's proposal cannot be tested. There is then no advice, and no row has a run or a status. */
+  /** Sentences that say why the user's proposal cannot be tested. There is then no advice, and no failure has a run or a status. */
   readonly rejection?: string | undefined
   /**
-   * Each has the result of the row that needs it most. All were tested together. The user's proposal and a draft have 1
+   * Each has the result of the failure that needs it most. All were tested together. The user's proposal and a draft have 1
    * advice with all their values.
    */
   readonly advice: readonly Advice[]
   /** The system with all of them, with 1 variant. */
   readonly system: Scenario
-  /** In the same order as the rows without the changes. */
-  readonly rows: readonly FailureResult[]
+  /** In the same order as the failures without the changes. */
+  readonly failures: readonly FailureResult[]
   readonly unmet: readonly Unmet[]
-  /** Sentences about further changes, against risks that no row has. They were not tested. */
+  /** Sentences about further changes, against risks that no failure has. They were not tested. */
   readonly recommended: readonly string[]
 }
 
@@ -138,13 +138,13 @@ export type VariantReview = {
   readonly name: string
   /** The system with only this variant. */
   readonly system: Scenario
-  /** Why Kafka would not start it. Its rows are then not run, and fail. */
+  /** Why Kafka would not start it. Its failures are then not run, and fail. */
   readonly rejection?: string | undefined
   /** Normal operation, and then the worst first. The order is final once all results are. */
-  readonly rows: readonly FailureResult[]
-  /** The user's proposal, or else ours. Undefined until there is a draft. If nothing changes, it has no advice and the same rows. */
+  readonly failures: readonly FailureResult[]
+  /** The user's proposal, or else ours. Undefined until there is a draft. If nothing changes, it has no advice and the same failures. */
   readonly changes: Changes | undefined
-  /** Whether any row lacks its verdict, also one that is not listed. */
+  /** Whether any failure lacks its verdict, also one that is not listed. */
   readonly isTesting: { readonly today: boolean; readonly changes: boolean }
   /** Sentences about what was assumed, and about what the review leaves out. */
   readonly assumed: readonly string[]
@@ -153,7 +153,7 @@ export type VariantReview = {
   readonly method: readonly string[]
 }
 
-/** The open settings that keep a row from holding in any run, until the user accepts an assumption or gives a value. */
+/** The open settings that keep a failure from holding in any run, until the user accepts an assumption or gives a value. */
 export type OpenQuestions = {
   /** The names by which they are assumed. */
   readonly keys: readonly string[]
@@ -174,7 +174,7 @@ export type Review = {
   readonly activity: string | undefined
   /** From 0 to 1. An estimate that never falls. */
   readonly progress: number
-  /** The runs behind the verdicts of all rows. */
+  /** The runs behind the verdicts of all failures. */
   readonly runs: number
 }
 
@@ -209,9 +209,9 @@ export type LabReview = SystemDescription & {
   leftOutOf(system: Scenario): string[]
   /** The system with the values that a review has for the inputs that it leaves out. */
   asReviewed(system: Scenario): Scenario
-  /** Why no run of a row can show that requirements on these measures hold, and what to enter. */
+  /** Why no run of a failure can show that requirements on these measures hold, and what to enter. */
   obstacleIn(system: Scenario, failure: Failure, measures: readonly string[]): string | undefined
-  /** Sentences about the scenario of a row. */
+  /** Sentences about the scenario of a failure. */
   caveatsAbout(scenario: Scenario): string[]
   /** Sentences for the verdict, about harm that a single failure can do. `required` has the ids of the measures that count. */
   unrequiredRisksOf(system: Scenario, required: readonly string[]): string[]

@@ -1,7 +1,7 @@
-// Says what a row of a review misses although it holds.
+// Says what a failure of a review misses although it holds.
 //
-// Some rows test only a few measures, which `failure.measures` names. For example, writes must stop while 2 of 3 replicas
-// are down, so "Two brokers fail in turn" tests only that no records are lost. If 300 records fail there, the row holds
+// Some failures test only a few measures, which `failure.measures` names. For example, writes must stop while 2 of 3 replicas
+// are down, so "Two brokers fail in turn" tests only that no records are lost. If 300 records fail there, the failure holds
 // even with the requirement `failed = 0`. A reader would take that for an all-clear, so each output says what was missed
 // and why it does not count.
 
@@ -15,25 +15,25 @@ import { isAbout } from './question.ts'
 import type { FailureResult, Uncounted } from './types.ts'
 import { describeRequirement } from './words.ts'
 
-/** Returns the harm that a row does not count. Returns undefined if there is none, or if the row fails anyway. */
-export function uncountedIn(requirements: readonly Requirement[], row: FailureResult): Uncounted | undefined {
-  const { failure, outcomes, status } = row
+/** Returns the harm that a failure does not count. Returns undefined if there is none, or if the failure misses a requirement anyway. */
+export function uncountedIn(requirements: readonly Requirement[], result: FailureResult): Uncounted | undefined {
+  const { failure, outcomes, status } = result
   if (!failure.measures || status === 'fails') return undefined
 
   const missedMeasureIds: string[] = []
   const harms = new Set<string>()
   for (const requirement of requirements) {
-    // The row skips a requirement that is not about it. If the requirement has `faults`, as in `with fault 2`, the user has
-    // limited it to another row on purpose, so it needs no remark.
-    const isSkippedByRow = !requirement.faults && !isAbout(requirement, failure)
+    // The failure skips a requirement that is not about it. If the requirement has `faults`, as in `with fault 2`, the user has
+    // limited it to another failure on purpose, so it needs no remark.
+    const isSkippedByFailure = !requirement.faults && !isAbout(requirement, failure)
     const reading = outcomes[requirement.id]?.reading
-    if (!isSkippedByRow || !reading || holds(requirement, reading)) continue
+    if (!isSkippedByFailure || !reading || holds(requirement, reading)) continue
     missedMeasureIds.push(requirement.id)
     harms.add(describeHarm(requirement.measure, reading))
   }
   if (missedMeasureIds.length === 0) return undefined
 
-  const tested = describeWhatIsTested(requirements, row, failure.measures)
+  const tested = describeWhatIsTested(requirements, result, failure.measures)
   return {
     measures: missedMeasureIds,
     harm: formatList([...harms]),
@@ -52,15 +52,15 @@ function describeHarm(measure: Measure, reading: Reading): string {
   return reading.atLeast ? `${name} ${connectingWord} over ${amount}` : `${name} ${connectingWord} ${amount}`
 }
 
-/** Returns clauses such as `no records are lost`. If the user requires nothing of a row, its own measures must be 0. */
+/** Returns clauses such as `no records are lost`. If the user requires nothing of a failure, its own measures must be 0. */
 function describeWhatIsTested(
   requirements: readonly Requirement[],
-  row: FailureResult,
+  result: FailureResult,
   testedMeasureIds: readonly string[],
 ): string[] {
-  const rowRequirements = requirements.filter((requirement) => isAbout(requirement, row.failure))
-  if (rowRequirements.length > 0) return rowRequirements.map(describeRequirement)
-  const { measures } = labOf(row.scenario)
+  const failureRequirements = requirements.filter((requirement) => isAbout(requirement, result.failure))
+  if (failureRequirements.length > 0) return failureRequirements.map(describeRequirement)
+  const { measures } = labOf(result.scenario)
   return testedMeasureIds.map((id) => measures[id].absence ?? measures[id].column)
 }
 

@@ -5,7 +5,7 @@
 // configuration file has it.
 
 import { describeTriedChange, type TriedChange } from '../../analysis/causes/change.ts'
-import type { Probed, RowRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement, Probed } from '../../analysis/causes/probes.ts'
 import type { CauseSubject } from '../../analysis/causes/subject.ts'
 import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
 import type { Advice } from '../../analysis/results/analysis.ts'
@@ -22,8 +22,8 @@ import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { traceRowCase } from './details.ts'
-import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import { traceFailureCase } from './details.ts'
+import { type FailureTest, failureScenarioOf } from './rowTest.ts'
 import type { Failure, Unmet } from './types.ts'
 import { describeAsCondition, describeRequirement } from './words.ts'
 
@@ -33,8 +33,8 @@ const DESIGN_CASES = 8
 /** `isMet` is false if the change only ends a wait that would have no end, and the need still fails. */
 type DesignChange = TriedChange & { readonly isMet: boolean }
 
-/** Returns the explanation of a need that fails in `test`, which is its row's test with all changes. */
-export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<Unmet> {
+/** Returns the explanation of a need that fails in `test`, which is its failure's test with all changes. */
+export function* explainUnmetNeed(search: ValueSearch, need: FailureRequirement, test: FailureTest): Experiment<Unmet> {
   const { system } = search
   const requirement = formatRequirement(need.requirement)
   const [closest, design] = yield* together([describeClosest(search, need, test), findDesignChange(search, need)])
@@ -56,7 +56,7 @@ export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, tes
   }
 }
 
-function buildDesignAdvice(design: DesignChange, need: RowRequirement, failure: Failure): Advice {
+function buildDesignAdvice(design: DesignChange, need: FailureRequirement, failure: Failure): Advice {
   const requirement = formatRequirement(need.requirement)
   const gain = design.isMet ? capitalize(describeRequirement(need.requirement)) : 'The wait now ends'
   const result = `${gain} ${describeAsCondition(failure)}`
@@ -79,7 +79,11 @@ function describeNewValues(system: Scenario, newValues: readonly ValueChange[]):
  * Returns sentences with the shortest wait that the search has reached in the worst cases, and with the parts of that
  * wait. Returns undefined for a count, and for a wait that does not end.
  */
-function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<string | undefined> {
+function* describeClosest(
+  search: ValueSearch,
+  need: FailureRequirement,
+  test: FailureTest,
+): Experiment<string | undefined> {
   const { id: measureId, measure } = need.requirement
   // The review proposes no change for a need that it cannot meet. `closestTo` returns the changes that would come closest.
   const { chosen: furtherChanges, probed } = yield* search.closestTo(need)
@@ -89,7 +93,7 @@ function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTe
   const { model } = test.cases
   const bestSystem = search.systemWith([...search.chosen, ...furtherChanges])
   const cases = new Cases(model, failureScenarioOf(bestSystem, test.failure))
-  const tracedRun = yield* traceRowCase(cases, probed.where, measureId)
+  const tracedRun = yield* traceFailureCase(cases, probed.where, measureId)
   const waitParts = tracedRun ? describeWaitParts(model, tracedRun, measureId) : ''
   const values = furtherChanges.length > 0 ? `, with ${describeNewValues(search.system, stepsOf(furtherChanges))}` : ''
   return `The shortest wait that the review could reach is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()
@@ -104,10 +108,10 @@ function describeWaitParts(model: LabModel, { trace, scenario }: CauseSubject, m
 }
 
 /** Returns the first change of the design that meets a need, or else the first that ends a wait without an end. */
-function* findDesignChange(search: ValueSearch, need: RowRequirement): Experiment<DesignChange | undefined> {
+function* findDesignChange(search: ValueSearch, need: FailureRequirement): Experiment<DesignChange | undefined> {
   const { probes, changed: changedSystem } = search
-  // `scenarioOf` adds the row's faults to a system. The lab needs them to propose its remedies.
-  const { scenarioOf } = probes.rows[need.row]
+  // `scenarioOf` adds the failure's faults to a system. The lab needs them to propose its remedies.
+  const { scenarioOf } = probes.failures[need.failureIndex]
   const [before] = yield* probes.probe(changedSystem, [need])
   const designs = candidatesIn(probes.model, scenarioOf(changedSystem))
     .filter(({ remedy }) => remedy.isDesign)
@@ -128,7 +132,7 @@ function* findDesignChange(search: ValueSearch, need: RowRequirement): Experimen
   return firstThatEndsWait && { ...firstThatEndsWait, isMet: false }
 }
 
-function isAboutTheSame({ requirement }: RowRequirement, before: Probed, after: Probed): boolean {
+function isAboutTheSame({ requirement }: FailureRequirement, before: Probed, after: Probed): boolean {
   if (!before.reading || !after.reading) return false
   return compareReadings(requirement.measure, before.reading, after.reading, thresholds.shown) === 'same'
 }

@@ -3,7 +3,7 @@
 //
 // A failure, such as "A broker crashes", has two sides: its test with today's settings (`before`), and its test with
 // the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other. The
-// result has the rows of both sides in the same order, and says what the review assumed and what it left out.
+// result has the failures of both sides in the same order, and says what the review assumed and what it left out.
 
 import { variantNamesOf } from '../../analysis/results/headline/variantNames.ts'
 import { scenarioCaveatsOf } from '../../analysis/results/notes/assumptions.ts'
@@ -20,17 +20,17 @@ import { assumptionOf } from './assumptions.ts'
 import { withLocksOf } from './locks.ts'
 import { describeUnusedProposals } from './proposal.ts'
 import type { ReviewQuestion } from './question.ts'
-import type { ComparedRow } from './rowComparison.ts'
+import type { ComparedFailure } from './rowComparison.ts'
 import { isListed } from './rowCosts.ts'
-import { buildRowResult, notesOfTest } from './rowResult.ts'
+import { buildFailureResult, notesOfTest } from './rowResult.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest } from './rowTest.ts'
+import type { FailureTest } from './rowTest.ts'
 import type { Failure, FailureResult, Unmet, VariantReview } from './types.ts'
 import { uncountedIn } from './uncounted.ts'
 import type { VariantWork } from './variantWork.ts'
 import { verdictOf } from './words.ts'
 
-type RowSides = Pick<ComparedRow, 'before' | 'after'>
+type FailureSides = Pick<ComparedFailure, 'before' | 'after'>
 
 /** From best to worst. */
 const STATUSES = ['holds', 'not tested', 'fails']
@@ -40,29 +40,30 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
   const { today, found: foundChanges } = work
   // The tests run without the list of settings that the user has locked, so this puts it back.
   const system = withLocksOf(question.system, today.system)
-  const sides = pairRowTests(work)
+  const sides = pairFailureTests(work)
   const todayTests = sides.map(({ before }) => before)
-  const { todayRows, changedRows } = buildRows(question, work, sides, foundChanges?.unmet ?? [])
+  const { todayResults, changedResults } = buildFailures(question, work, sides, foundChanges?.unmet ?? [])
 
-  // Some rows are listed only if they fail.
-  const listedIndexes = orderRows(todayTests).filter((index) => isListed(sides[index]))
-  const inListOrder = (rows: readonly FailureResult[]): FailureResult[] => listedIndexes.map((index) => rows[index])
+  // Some failures are listed only if they miss a requirement.
+  const listedIndexes = orderFailures(todayTests).filter((index) => isListed(sides[index]))
+  const inListOrder = (failures: readonly FailureResult[]): FailureResult[] =>
+    listedIndexes.map((index) => failures[index])
   const isTesting = {
-    today: todayRows.some((row) => verdictOf(row) === 'testing'),
+    today: todayResults.some((failure) => verdictOf(failure) === 'testing'),
     // A draft is a first set of changes, which the search can still replace.
-    changes: !foundChanges || foundChanges.isDraft || work.rows.some(({ result }) => !result),
+    changes: !foundChanges || foundChanges.isDraft || work.comparisons.some(({ result }) => !result),
   }
   return {
     name: variantNamesOf(question.system)[variant],
     system,
     rejection: today.rejection,
     isTesting,
-    rows: inListOrder(todayRows),
+    failures: inListOrder(todayResults),
     changes: foundChanges && {
       ...foundChanges,
       system: withLocksOf(question.system, foundChanges.system),
       recommended: labReviewOf(system).recommendedFor(foundChanges.system),
-      rows: inListOrder(changedRows),
+      failures: inListOrder(changedResults),
     },
     assumed: describeAssumptions(system, question.system.note),
     method: describeMethod(todayTests),
@@ -70,8 +71,12 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
   }
 }
 
-/** Returns the two tests of each row. Once its comparison has ended, they include the runs of that comparison. */
-export function pairRowTests({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
+/** Returns the two tests of each failure. Once its comparison has ended, they include the runs of that comparison. */
+export function pairFailureTests({
+  today,
+  shown: proposalTest,
+  comparisons: comparisons,
+}: VariantWork): FailureSides[] {
   return today.tests.map((todayTest, index) => {
     const compared = comparisons.at(index)?.result
     // Each edit of the proposal starts a new comparison. Until it has ended, today's values stay as they were in the last
@@ -87,60 +92,61 @@ export function pairRowTests({ today, shown: proposalTest, rows: comparisons }: 
   })
 }
 
-/** Returns the results of all rows, today and with the changes, in the order of `sides`. */
-function buildRows(
+/** Returns the results of all failures, today and with the changes, in the order of `sides`. */
+function buildFailures(
   question: ReviewQuestion,
-  { today, rows: comparisons }: VariantWork,
-  sides: readonly RowSides[],
+  { today, comparisons: comparisons }: VariantWork,
+  sides: readonly FailureSides[],
   unmet: readonly Unmet[],
-): { todayRows: FailureResult[]; changedRows: FailureResult[] } {
+): { todayResults: FailureResult[]; changedResults: FailureResult[] } {
   const allTests = [...sides.map(({ before }) => before), ...sides.map(({ after }) => after)]
-  const notesOfAllRows = joinNotes(allTests.map((test) => notesOfTest(test) ?? []))
+  const notesOfAllFailures = joinNotes(allTests.map((test) => notesOfTest(test) ?? []))
 
-  function buildRow(test: RowTest, index: number): FailureResult {
-    const row = buildRowResult(test, question.system, notesOfAllRows)
+  function buildFailure(test: FailureTest, index: number): FailureResult {
+    const failure = buildFailureResult(test, question.system, notesOfAllFailures)
     // The cases (timings) that both sides have run. They are known once the comparison has ended.
     const sharedCases = test.runs > 0 ? comparisons.at(index)?.result?.shared : undefined
     return {
-      ...row,
-      decidedBy: row.decidedBy ?? blameDesign(unmet, row),
-      uncounted: uncountedIn(question.requirements, row),
+      ...failure,
+      decidedBy: failure.decidedBy ?? blameDesign(unmet, failure),
+      uncounted: uncountedIn(question.requirements, failure),
       sharedRuns: sharedCases?.map((where) => ({ where, readings: test.readingsByCase.get(keyOfCase(where)) ?? {} })),
     }
   }
 
-  const todayRows = sides.map(({ before }, index): FailureResult => {
-    const row = buildRow(before, index)
-    // If Kafka would not start with today's settings, each row fails for that reason.
-    if (today.rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [today.rejection] }
+  const todayResults = sides.map(({ before }, index): FailureResult => {
+    const failure = buildFailure(before, index)
+    // If Kafka would not start with today's settings, each failure misses a requirement for that reason.
+    if (today.rejection !== undefined)
+      return { ...failure, status: 'fails', isFinal: true, problems: [today.rejection] }
     const latestCompared = comparisons[index].result ?? today.lastCompared[index]
     // A warning says that today's settings fail in a timing which only the test of the changes has found.
     const warning = latestCompared?.warning
-    return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
+    return warning ? { ...failure, warning, caveats: [warning, ...failure.caveats] } : failure
   })
-  const changedRows = sides.map(({ before, after }, index) => {
-    if (after === before) return todayRows[index]
-    const row = buildRow(after, index)
-    // Until the comparison has ended, today's worst timings can still make the row fail.
-    return { ...row, isFinal: row.sharedRuns !== undefined }
+  const changedResults = sides.map(({ before, after }, index) => {
+    if (after === before) return todayResults[index]
+    const failure = buildFailure(after, index)
+    // Until the comparison has ended, today's worst timings can still make the failure miss a requirement.
+    return { ...failure, isFinal: failure.sharedRuns !== undefined }
   })
-  return { todayRows, changedRows }
+  return { todayResults, changedResults }
 }
 
-/** Returns `the design` as what decides a row, if it still fails with all changes, and another design would help. */
-function blameDesign(unmet: readonly Unmet[], row: FailureResult): RichText | undefined {
-  const needsOtherDesign = unmet.some(({ failure, design }) => failure === row.failure.id && design)
+/** Returns `the design` as what decides a failure, if it still fails with all changes, and another design would help. */
+function blameDesign(unmet: readonly Unmet[], result: FailureResult): RichText | undefined {
+  const needsOtherDesign = unmet.some(({ failure, design }) => failure === result.failure.id && design)
   return needsOtherDesign ? ['the design'] : undefined
 }
 
-/** Returns the indexes of the rows: normal operation, and then by status, by harm, and by the longest wait. */
-function orderRows(tests: readonly RowTest[]): number[] {
+/** Returns the indexes of the failures: normal operation, and then by status, by harm, and by the longest wait. */
+function orderFailures(tests: readonly FailureTest[]): number[] {
   const sortKeys = tests.map(buildSortKey)
   return [...tests.keys()].sort((a, b) => compareDescending(sortKeys[a], sortKeys[b]))
 }
 
-/** Returns the numbers by which a row is sorted, the most important first. A row with a larger one comes earlier. */
-function buildSortKey(test: RowTest): number[] {
+/** Returns the numbers by which a failure is sorted, the most important first. A failure with a larger one comes earlier. */
+function buildSortKey(test: FailureTest): number[] {
   const { measures } = labOf(test.scenario)
   const worstValueOf = (id: string): number => test.worst.get(id)?.reading.value ?? 0
   const normalOperationRank = test.failure.faults.length === 0 ? 1 : 0
@@ -173,17 +179,21 @@ function describeAssumptions(system: Scenario, note: string | undefined): string
   return sentences
 }
 
-/** Returns the notes of all rows about how they were tested, such as what no recording of real Kafka covers. */
-function describeMethod(tests: readonly RowTest[]): string[] {
-  const notesByRow = tests.map((test) => notesOfTest(test)?.filter(isMethod) ?? [])
-  return textsOf(joinNotes(notesByRow))
+/** Returns the notes of all failures about how they were tested, such as what no recording of real Kafka covers. */
+function describeMethod(tests: readonly FailureTest[]): string[] {
+  const notesByFailure = tests.map((test) => notesOfTest(test)?.filter(isMethod) ?? [])
+  return textsOf(joinNotes(notesByFailure))
 }
 
 /** `wholeSystem` is the user's, with all its variants. `variantSystem` has only the one that is reviewed here. */
-function describeLeftOut(wholeSystem: Scenario, variantSystem: Scenario, removedRows: readonly Failure[]): string[] {
+function describeLeftOut(
+  wholeSystem: Scenario,
+  variantSystem: Scenario,
+  removedFailures: readonly Failure[],
+): string[] {
   const sentences = [...describeUnusedProposals(wholeSystem)]
-  if (removedRows.length > 0) {
-    const titles = removedRows.map(({ title }) => title)
+  if (removedFailures.length > 0) {
+    const titles = removedFailures.map(({ title }) => title)
     sentences.push(`The review was asked to leave out these failures: ${titles.join('; ')}.`)
   }
   const untestedSides = describeUntestedSides(wholeSystem, 'review')

@@ -1,10 +1,10 @@
-// The work on one variant of a review: today's rows, and either the user's proposal or our search. Each step can be resumed.
+// The work on one variant of a review: today's failures, and either the user's proposal or our search. Each step can be resumed.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { FoundChanges, ProposalTest } from './proposalTest.ts'
-import type { RowComparison } from './rowComparison.ts'
+import type { FailureComparison } from './rowComparison.ts'
 import { isListed } from './rowCosts.ts'
-import type { RowTest } from './rowTest.ts'
+import type { FailureTest } from './rowTest.ts'
 import { ProposalSearch } from './search.ts'
 import type { Today } from './today.ts'
 
@@ -30,26 +30,26 @@ export class VariantWork {
       : this.changes.changes({ isOwn: true, isDraft: false })
   }
 
-  get rows(): readonly RowComparison[] {
-    return this.shown?.rows ?? this.today.unchanged
+  get comparisons(): readonly FailureComparison[] {
+    return this.shown?.comparisons ?? this.today.unchanged
   }
 
-  /** The finished tests of both sides, in all rows or in the row with this id. */
-  finishedTests(id?: string): RowTest[] {
-    const rows = this.rows.flatMap(({ result }) => result ?? []).filter(isListed)
-    const tests = new Set([...rows.map(({ before }) => before), ...rows.map(({ after }) => after)])
+  /** The finished tests of both sides, in all failures or in the failure with this id. */
+  finishedTests(id?: string): FailureTest[] {
+    const failures = this.comparisons.flatMap(({ result }) => result ?? []).filter(isListed)
+    const tests = new Set([...failures.map(({ before }) => before), ...failures.map(({ after }) => after)])
     return [...tests].filter(({ failure }) => failure.id === (id ?? failure.id))
   }
 
-  /** Runs the first case of each row. Without a draft, it then looks for missed requirements in a few more runs. */
+  /** Runs the first case of each failure. Without a draft, it then looks for missed requirements in a few more runs. */
   *begin(): Experiment<void> {
     yield* together(this.today.accepted.map((test) => test.runFirst()))
     if (!this.shown) yield* together(this.today.accepted.map((test) => test.runSample()))
   }
 
-  *testRow(id: string | undefined): Experiment<void> {
-    const row = this.rows.find(({ before }) => before.failure.id === id)
-    if (row) yield* row.test()
+  *testFailure(id: string | undefined): Experiment<void> {
+    const comparison = this.comparisons.find(({ before }) => before.failure.id === id)
+    if (comparison) yield* comparison.test()
   }
 
   *testAll(): Experiment<void> {

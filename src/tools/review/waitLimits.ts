@@ -37,7 +37,7 @@ export function describeOtherRequirements(system: Scenario): string {
   return formatList(phrases) || 'only the following limits'
 }
 
-/** Each sets or removes the requirement `ID <= LIMIT` for all rows. The other requirements stay as they are. */
+/** Each sets or removes the requirement `ID <= LIMIT` for all failures. The other requirements stay as they are. */
 export function waitLimitsOf(system: Scenario): WaitLimit[] {
   const { waits, waitLeads, usualRequirements } = labReviewOf(system)
   return waits.map((id): WaitLimit => {

@@ -1,6 +1,6 @@
 // Has the verdicts and the words that the page and all documents of a review share, so that they say the same.
 //
-// For example, the row "A broker crashes" has the verdict `holds` for the requirement `writes stop for at most 30 s`.
+// For example, the failure "A broker crashes" has the verdict `holds` for the requirement `writes stop for at most 30 s`.
 // If its longest stop is 27 s, its cell says `27 s`, noting `3 s below the limit`.
 
 import { formatCounted } from '../../analysis/results/measures.ts'
@@ -20,11 +20,11 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isAbout } from './question.ts'
 import type { Failure, FailureResult, MeasureOutcome, Review } from './types.ts'
 
-/** A value in the table of rows. `near` marks one that only just passes, and `note` says why. */
+/** A value in the table of failures. `near` marks one that only just passes, and `note` says why. */
 export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
 
 /** The results of one failure, by variant. A variant that cannot have the failure has none. */
-type RowsOfFailure = { failure: Failure; rows: (FailureResult | undefined)[] }
+type ResultsOfFailure = { failure: Failure; failures: (FailureResult | undefined)[] }
 
 const operatorWords = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }
 
@@ -47,47 +47,47 @@ export function describeAsCondition({ title, faults }: Failure): string {
  * Returns where something happens: `if a follower stalls`, or `in 2 failures`. With the noun `other failure`, it is
  * `in 2 other failures`.
  */
-export function describeWhere(rows: readonly { readonly failure: Failure }[], noun = 'failure'): string {
-  return canBeNamed(rows) ? describeAsCondition(rows[0].failure) : `in ${formatRowCount(rows, noun)}`
+export function describeWhere(failures: readonly { readonly failure: Failure }[], noun = 'failure'): string {
+  return canBeNamed(failures) ? describeAsCondition(failures[0].failure) : `in ${formatFailureCount(failures, noun)}`
 }
 
-/** A headline names a single row with a short title. Other rows are only counted. */
-export function canBeNamed(rows: readonly { readonly failure: Failure }[]): boolean {
-  return rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
+/** A headline names a single failure with a short title. Other failures are only counted. */
+export function canBeNamed(failures: readonly { readonly failure: Failure }[]): boolean {
+  return failures.length === 1 && failures[0].failure.title.length <= MAX_TITLE_LENGTH
 }
 
 /** Counts failures for the reader: `2 failures`, `normal operation`, or both with "and". */
-export function formatRowCount(rows: readonly { readonly failure: Failure }[], noun = 'failure'): string {
-  const failures = rows.filter(({ failure }) => failure.faults.length > 0).length
-  if (failures === rows.length) return formatCount(failures, noun)
+export function formatFailureCount(results: readonly { readonly failure: Failure }[], noun = 'failure'): string {
+  const failures = results.filter(({ failure }) => failure.faults.length > 0).length
+  if (failures === results.length) return formatCount(failures, noun)
   return failures > 0 ? `${formatCount(failures, noun)} and normal operation` : 'normal operation'
 }
 
-/** Returns the verdict of a row. One failing run decides it at once. Any other status can change until the test is final. */
+/** Returns the verdict of a failure. One failing run decides it at once. Any other status can change until the test is final. */
 export function verdictOf({ status, isFinal }: FailureResult): TestedStatus | 'testing' {
   if (status === 'fails') return status
   return status && isFinal ? status : 'testing'
 }
 
-/** Returns the status of several rows together. A row that is listed only if it fails does not have to hold. */
-export function statusOfRows(rows: readonly FailureResult[]): TestedStatus {
+/** Returns the status of several failures together. A failure that is listed only if it misses a requirement does not have to hold. */
+export function statusOfFailures(failures: readonly FailureResult[]): TestedStatus {
   return statusOf({
-    fails: rows.some((row) => verdictOf(row) === 'fails'),
-    isTested: rows.every((row) => verdictOf(row) === 'holds' || row.failure.isListedOnlyIfFailing),
+    fails: failures.some((failure) => verdictOf(failure) === 'fails'),
+    isTested: failures.every((result) => verdictOf(result) === 'holds' || result.failure.isListedOnlyIfFailing),
   })
 }
 
 /** Returns the status of all variants as they are, without any changes. */
 export function statusOfReview({ variants }: Pick<Review, 'variants'>): TestedStatus {
-  return statusOfRows(variants.flatMap(({ rows }) => rows))
+  return statusOfFailures(variants.flatMap(({ failures }) => failures))
 }
 
-/** Returns whether each row has its last verdict, today and with the changes. */
+/** Returns whether each failure has its last verdict, today and with the changes. */
 export function hasVerdicts({ variants }: Pick<Review, 'variants'>): boolean {
   return variants.every(({ isTesting }) => !isTesting.today && !isTesting.changes)
 }
 
-/** Returns the requirements that a row tests. */
+/** Returns the requirements that a failure tests. */
 export function requiredIn({ requirements }: Pick<Review, 'requirements'>, failure: Failure): Requirement[] {
   return requirements.filter((requirement) => isAbout(requirement, failure))
 }
@@ -137,13 +137,13 @@ export function describeMiss(scenario: Scenario, { id, measure }: Requirement, t
   return `${worstRun}, and ${formatNumber(missedRuns)} of ${formatNumber(tally.runs)} runs miss the requirement.`
 }
 
-/** Returns the cell with the worst tested value of a measure in a row. */
-export function buildReviewCell(review: Review, row: FailureResult, measureId: string): ReviewCell {
-  const outcome = row.outcomes[measureId]
+/** Returns the cell with the worst tested value of a measure in a failure. */
+export function buildReviewCell(review: Review, result: FailureResult, measureId: string): ReviewCell {
+  const outcome = result.outcomes[measureId]
   if (!outcome) return { text: '–', tone: 'plain' }
   const { reading, status } = outcome
   const isCount = labOf(review.system).measures[measureId].unit === 'count'
-  const limit = findSmallestLimit(requiredIn(review, row.failure), measureId)
+  const limit = findSmallestLimit(requiredIn(review, result.failure), measureId)
   const text = isCount ? formatWorstCount(outcome) : formatWorstWait(reading, limit)
 
   if (status === 'fails') {
@@ -152,12 +152,12 @@ export function buildReviewCell(review: Review, row: FailureResult, measureId: s
     const requirements = review.requirements.filter(({ id }) => id === measureId)
     const isMetInRuns = requirements.every((requirement) => holds(requirement, reading))
     if (isCount && reading.value === 0 && isMetInRuns) return { text: 'possible', tone: 'failed' }
-    if (isGrowing(row.outcomes, measureId)) return { text: 'unlimited', tone: 'failed' }
+    if (isGrowing(result.outcomes, measureId)) return { text: 'unlimited', tone: 'failed' }
     return { text, tone: 'failed' }
   }
   // A warning is about a run that only the test of the changes has found. Today's verdict does not count that run.
-  if (row.warning && reading.value > limit) return { text, tone: 'near', note: 'only in an extra run' }
-  if (row.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
+  if (result.warning && reading.value > limit) return { text, tone: 'near', note: 'only in an extra run' }
+  if (result.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
   // `MARGIN` is 1.25, so this is a wait that would miss its limit if it were a quarter longer.
   const hasSmallMargin = !isCount && status === 'holds' && MARGIN * reading.value > limit
   if (hasSmallMargin)
@@ -223,11 +223,11 @@ export function describeSample({ runs, variants }: Review): string {
 }
 
 /** Returns each failure with its result in each variant, in the order of the first variant that has it. */
-export function comparisonOf({ variants }: Review): RowsOfFailure[] {
-  const allFailures = variants.flatMap(({ rows }) => rows).map((row) => row.failure)
+export function comparisonOf({ variants }: Review): ResultsOfFailure[] {
+  const allFailures = variants.flatMap(({ failures }) => failures).map((result) => result.failure)
   const failuresById = groupBy(allFailures, ({ id }) => id)
   return [...failuresById.values()].map(([failure]) => ({
     failure,
-    rows: variants.map(({ rows }) => rows.find((row) => row.failure.id === failure.id)),
+    failures: variants.map(({ failures }) => failures.find((result) => result.failure.id === failure.id)),
   }))
 }

@@ -103,7 +103,7 @@ describe('a share', () => {
   })
 })
 
-test('a row of a review that loses records has no note that it loses none', () => {
+test('a failure of a review that loses records has no note that it loses none', () => {
   let losses = 0
   fc.assert(
     fc.property(fc.nat(1000), fc.integer({ min: 105, max: 130 }), (seed, latency) => {
@@ -114,7 +114,7 @@ test('a row of a review that loses records has no note that it loses none', () =
         requirements: ['outage < 60 s'],
       }
       const { failures } = review(smallSystem([], own)).variants[0]
-      const { measures, caveats } = failures.find((row) => row.measures.outage.value > 5000)
+      const { measures, caveats } = failures.find((failure) => failure.measures.outage.value > 5000)
       expect(caveats.join().includes('Nothing is lost in this run')).toBe(measures.lost.value === 0)
       losses += measures.lost.value
     }),

@@ -65,8 +65,8 @@ test('a review does not blame a fault for a result that is the same without it',
     variants: [{ kafka: '3.9', config: { 'offsets.topic.replication.factor': 3 } }],
     review: { without: failureIds.filter((id) => id !== 'consumer-crashes') },
   })
-  const [{ rows }] = perform(reviewOf({ ...readReview(system), isQuick: true })).variants
-  const [healthy, crashed] = rows.map(({ decidedBy = [] }) => toPlainText(decidedBy))
+  const [{ failures }] = perform(reviewOf({ ...readReview(system), isQuick: true })).variants
+  const [healthy, crashed] = failures.map(({ decidedBy = [] }) => toPlainText(decidedBy))
   expect(crashed).toBe(healthy)
   expect(crashed).toBe('offsets.topic.replication.factor=3')
 })

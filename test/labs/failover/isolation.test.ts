@@ -9,7 +9,7 @@ import { APPENDED } from '../../../src/simulation/client/trace/producerEvents.ts
 import { COPIED, HEARTBEAT, PARTITION, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
 import { SHRINK_RESUMES } from '../../../src/simulation/cluster/trace/rules.ts'
 import { exampleOf } from '../../../src/tools/review/example.ts'
-import { absentFailuresOf, failuresIn, withRow } from '../../../src/tools/review/rows.ts'
+import { absentFailuresOf, failuresIn, withFailure } from '../../../src/tools/review/rows.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from './random.ts'
 import { fault, run, runFile } from './run.ts'
@@ -59,11 +59,11 @@ test('a run does not settle while the isolated leader acknowledges', () => {
   expect(engine.progress(trace, input, 10_000).ongoing).toBe('records are still being lost')
 })
 
-test('a review has the row only if it is asked for', () => {
+test('a review has the failure only if it is asked for', () => {
   const system = exampleOf(partOf('failover', 'review'))
   const idsOf = (failures) => failures.map(({ id }) => id)
   expect(idsOf(absentFailuresOf(system))).toEqual(['two-brokers-fail', 'leader-isolated'])
-  const asked = failuresIn(withRow(system, 'leader-isolated'), 0)
+  const asked = failuresIn(withFailure(system, 'leader-isolated'), 0)
   expect(idsOf(asked)).toEqual([...idsOf(failuresIn(system, 0)), 'leader-isolated'])
 })
 

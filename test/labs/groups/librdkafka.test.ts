@@ -135,7 +135,7 @@ fullBudgetTest('a review names the risk, and fails only if the user requires it'
     const system = library.parse(smallSystem(['consumer-crashes'], { world, variants, requirements }))
     return perform(reviewOf(readReview(system)))
   }
-  const statusesOf = ({ rows }) => rows.map(({ status }) => status)
+  const statusesOf = ({ failures }) => failures.map(({ status }) => status)
   const usual = reviewWith('lost = 0')
   expect(statusesOf(usual.variants[0])).toEqual(['holds', 'holds'])
   expect(headlineNotesOf(usual)).toEqual([expect.stringContaining('can skip a record')])

@@ -17,7 +17,7 @@ const OF_CONTROLLERS = ['min.insync.replicas of the controller', 'default.replic
 const OPEN = [...OF_CONTROLLERS, 'compression.type', 'transactional.id', 'linger.ms of another producer', 'client.rack']
 
 const anySystem = fc.record({
-  rows: fc.subarray(['broker-crashes', 'broker-drops-packets', 'follower-stalls'], { minLength: 1, maxLength: 2 }),
+  failures: fc.subarray(['broker-crashes', 'broker-drops-packets', 'follower-stalls'], { minLength: 1, maxLength: 2 }),
   config: fc.constantFrom(SHORT_TIMEOUTS, { acks: '1' }, {}),
   unsimulated: fc.subarray(OPEN, { minLength: 1 }),
   requirements: fc.constantFrom(['lost = 0', 'failed = 0'], ['failed = 0', 'outage <= 25 s']),
@@ -42,8 +42,8 @@ function reviewWith(known, question) {
 }
 
 test('an assumption gives the same review at the start as at the end, where it repeats no run', () => {
-  const law = fc.property(anySystem, ({ rows, config, ...rest }) => {
-    const question = readSmallReview(smallQuestion(rows, config, rest).system)
+  const law = fc.property(anySystem, ({ failures, config, ...rest }) => {
+    const question = readSmallReview(smallQuestion(failures, config, rest).system)
     const { keys } = knownReviewOf(question).openSettings
     const accepted = readSmallReview(
       keys.reduce((each, key) => withListedKey(each, 'assume', key, true), question.system),
@@ -54,10 +54,12 @@ test('an assumption gives the same review at the start as at the end, where it r
     expect(late.runs.filter((run) => earlierRuns.has(run)).length).toBe(0)
     expect(reviewReportOf(late.review)).toEqual(reviewReportOf(perform(reviewOf(accepted))))
     // The questions at the start were all that the review had, also with its changes.
-    const [{ rows: today, changes }] = late.review.variants
-    expect([...late.review.openSettings.keys, ...[...today, ...changes.rows].flatMap(({ open }) => open)]).toEqual([])
+    const [{ failures: today, changes }] = late.review.variants
+    expect([...late.review.openSettings.keys, ...[...today, ...changes.failures].flatMap(({ open }) => open)]).toEqual(
+      [],
+    )
   })
-  const examples = [[{ rows: ['broker-crashes'], config: SHORT_TIMEOUTS, unsimulated: OF_CONTROLLERS }]]
+  const examples = [[{ failures: ['broker-crashes'], config: SHORT_TIMEOUTS, unsimulated: OF_CONTROLLERS }]]
   fc.assert(law, { numRuns: examples.length + sampledRuns(10), examples, endOnFailure: true })
 })
 

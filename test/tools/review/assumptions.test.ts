@@ -16,8 +16,8 @@ const pathsIn = (folder: string): string[] =>
   readdirSync(`test/tools/review/files/${folder}`).map((name) => `test/tools/review/files/${folder}/${name}`)
 const filesIn = (folder: string) => pathsIn(folder).map((name) => ({ name, text: readFileSync(name, 'utf8') }))
 
-const systemOf = (rows: string[], workload = {}, rest = {}) =>
-  smallSystem(rows, {
+const systemOf = (failures: string[], workload = {}, rest = {}) =>
+  smallSystem(failures, {
     world: { nodes: 3, workload: { recordSize: 500, rate: '1/s', ...workload } },
     variants: [{ kafka: '3.9' }],
     ...rest,

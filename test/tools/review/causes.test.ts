@@ -1,4 +1,4 @@
-// What a review names as the cause of a row, and that it proposes the change that its text asks for.
+// What a review names as the cause of a failure, and that it proposes the change that its text asks for.
 
 import { expect, test } from 'vitest'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
@@ -11,20 +11,20 @@ import { reviewOf } from '../../../src/tools/review/review.ts'
 import { verdictOf } from '../../../src/tools/review/words.ts'
 import { fullBudgetTest } from '../../support/fullBudget.ts'
 
-/** The only variant of a review with these rows. */
-function reviewWith(rows, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {
+/** The only variant of a review with these failures. */
+function reviewWith(failures, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {
   const system = parse({
     lab: 'failover',
     world: { nodes, workload: { partitions: 1, rate: 2, ...workload } },
     variants: [{ kafka, config }],
-    review: { without: failureIds.filter((id) => !rows.includes(id)), lengths },
+    review: { without: failureIds.filter((id) => !failures.includes(id)), lengths },
     ...rest,
   })
   return perform(reviewOf({ ...readReview(system), isQuick })).variants[0]
 }
 const valuesOf = ({ advice }) =>
   Object.fromEntries(advice.flatMap(({ settings }) => settings.map(({ id, to }) => [id, to])))
-const decidersOf = ({ rows }) => rows.slice(1).map(({ decidedBy = [] }) => toPlainText(decidedBy))
+const decidersOf = ({ failures }) => failures.slice(1).map(({ decidedBy = [] }) => toPlainText(decidedBy))
 
 test('a race that few runs have is named once, and the proposal reverses it', () => {
   const variant = reviewWith(['broker-drops-packets'], {
@@ -32,7 +32,7 @@ test('a race that few runs have is named once, and the proposal reverses it', ()
     config: { 'min.insync.replicas': 2 },
     workload: { consumers: 1 },
   })
-  const { rows, changes } = variant
+  const { failures, changes } = variant
   const text = reasonsOf(variant)
     .map((reason) => reason.text)
     .join(' ')
@@ -40,7 +40,7 @@ test('a race that few runs have is named once, and the proposal reverses it', ()
   expect(text.match(/is already reconnecting/g)).toHaveLength(1)
   expect(text).toMatch(/^Only \d of \d\d+ runs fails?\. After reconnect.backoff.ms=50, the producer/)
   expect([valuesOf(changes), changes.unmet]).toEqual([{ 'reconnect.backoff.ms': 250 }, []])
-  expect([rows[1], changes.rows[1]].map(verdictOf)).toEqual(['fails', 'holds'])
+  expect([failures[1], changes.failures[1]].map(verdictOf)).toEqual(['fails', 'holds'])
 })
 
 const REGISTRATION = 'initial.broker.registration.timeout.ms'
@@ -55,17 +55,21 @@ fullBudgetTest.each([
   ],
   ['broker-crashes', { retries: 5 }, 'lost = 0', 'not tested', { retries: 2 ** 31 - 1 }],
   ['brokers-restart', { [REGISTRATION]: 8000 }, 'lost = 0', 'not tested', { [REGISTRATION]: 60_000 }],
-])('the proposal changes a setting with which %s cannot hold: %j', (row, config, required, today, values) => {
+])('the proposal changes a setting with which %s cannot hold: %j', (failure, config, required, today, values) => {
   const requirements = ['failed = 0', required]
-  const { rows, changes } = reviewWith([row], { config, requirements, workload: { partitions: 3 } })
+  const { failures, changes } = reviewWith([failure], { config, requirements, workload: { partitions: 3 } })
   expect(valuesOf(changes)).toEqual(values)
-  expect([rows[1], changes.rows[1]].map(verdictOf)).toEqual([today, 'holds'])
+  expect([failures[1], changes.failures[1]].map(verdictOf)).toEqual([today, 'holds'])
   expect(changes.advice.map(({ note }) => note).join()).not.toContain('other changes')
 })
 
 test('a setting that the user keeps is not changed to get a verdict', () => {
-  const { rows, changes } = reviewWith(['broker-crashes'], { config: { retries: 5 }, keep: ['retries'], isQuick: true })
-  expect([verdictOf(rows[1]), changes.advice]).toEqual(['not tested', []])
+  const { failures, changes } = reviewWith(['broker-crashes'], {
+    config: { retries: 5 },
+    keep: ['retries'],
+    isQuick: true,
+  })
+  expect([verdictOf(failures[1]), changes.advice]).toEqual(['not tested', []])
 })
 
 test.each([
@@ -74,12 +78,16 @@ test.each([
   ['broker-pauses', 40, /^request.timeout.ms 30 s$/],
   ['follower-stalls', 20, /^the .* \(20 s\)$/],
   ['broker-drops-packets', 20, /^the .* \(20 s\)$/],
-])('only a timeout that expires is a cause: %s for %i s', (row, seconds, decider) => {
-  const variant = reviewWith([row], { lengths: [`${row}=${seconds} s`], workload: { partitions: 3 }, isQuick: true })
+])('only a timeout that expires is a cause: %s for %i s', (failureId, seconds, decider) => {
+  const variant = reviewWith([failureId], {
+    lengths: [`${failureId}=${seconds} s`],
+    workload: { partitions: 3 },
+    isQuick: true,
+  })
   expect(decidersOf(variant)[0]).toMatch(decider)
 })
 
-test('with 2 zones, both zone rows are decided by the majority of the controllers', () => {
+test('with 2 zones, both zone failures are decided by the majority of the controllers', () => {
   const workload = { zones: 2, replicas: 4 }
   const variant = reviewWith(['zone-killed', 'zone-drops-packets'], { nodes: 4, workload, isQuick: true })
   expect(decidersOf(variant)).toEqual(['the controllers’ majority', 'the controllers’ majority'])

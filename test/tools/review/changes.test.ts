@@ -16,13 +16,13 @@ import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { verify } from '../../support/smallBudgetEntries.ts'
 
-function reviewWith({ rows, config = {}, workload = {}, budget = SMALL_BUDGET, ...rest }, onProgress) {
+function reviewWith({ failures, config = {}, workload = {}, budget = SMALL_BUDGET, ...rest }, onProgress) {
   const system = parse({
     lab: 'failover',
     title: 'Orders',
     world: { nodes: 3, workload: { partitions: 1, recordEvery: 500, ...workload } },
     variants: [{ kafka: '3.9', config }],
-    review: { without: failureIds.filter((id) => !rows.includes(id)) },
+    review: { without: failureIds.filter((id) => !failures.includes(id)) },
     ...rest,
   })
   return perform(reviewOf({ ...readReview(system), budget }, onProgress))
@@ -32,19 +32,19 @@ const linesOf = ({ advice, system }) =>
     system,
     advice.flatMap(({ settings }) => settings),
   ).flatMap(({ lines }) => lines)
-const verdictsOf = (rows) => Object.fromEntries(rows.map((row) => [row.failure.id, verdictOf(row)]))
+const verdictsOf = (failures) => Object.fromEntries(failures.map((result) => [result.failure.id, verdictOf(result)]))
 
-test('the changes hold together, also in a row that only the first of them breaks', () => {
+test('the changes hold together, also in a failure that only the first of them breaks', () => {
   const steps = []
   const review = reviewWith(
     {
-      rows: ['broker-pauses', 'follower-stalls'],
+      failures: ['broker-pauses', 'follower-stalls'],
       config: { acks: 1, 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 },
     },
     (step) => steps.push(step),
   )
-  const [{ rows, changes, system }] = review.variants
-  expect(verdictsOf(rows)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
+  const [{ failures, changes, system }] = review.variants
+  expect(verdictsOf(failures)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
   expect(linesOf(changes)).toContain('acks=all')
   expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
   expect(changes.advice.at(-1)).toMatchObject({ note: 'This change is needed only because of the other changes.' })
@@ -54,54 +54,54 @@ test('the changes hold together, also in a row that only the first of them break
 
   const requirements = ['lost = 0', 'failed = 0']
   const changed = changes.advice.reduce((before, { apply }) => apply(before, 0), system)
-  for (const row of changes.rows) {
-    expect(verdictOf(row)).toBe('holds')
-    expect(verify(failureScenarioOf(changed, row.failure), { requirements }).holds).toBe(true)
+  for (const result of changes.failures) {
+    expect(verdictOf(result)).toBe('holds')
+    expect(verify(failureScenarioOf(changed, result.failure), { requirements }).holds).toBe(true)
   }
-  expect(verify(rows[1].scenario).holds).toBe(false)
-  expect(toPlainText(rows[1].decidedBy)).toBe('acks=1')
+  expect(verify(failures[1].scenario).holds).toBe(false)
+  expect(toPlainText(failures[1].decidedBy)).toBe('acks=1')
 
   const progress = steps.map((step) => step.progress)
   expect(progress).toEqual(progress.toSorted((a, b) => a - b))
   const early = steps.filter(({ activity }) => activity === steps[0].activity)
-  expect(early.flatMap((step) => step.variants[0].rows.map(verdictOf))).not.toContain('holds')
+  expect(early.flatMap((step) => step.variants[0].failures.map(verdictOf))).not.toContain('holds')
 })
 
 fullBudgetTest('what no setting meets gets a change of the design, and no advice', () => {
-  const review = reviewWith({ rows: ['broker-crashes'], workload: { replicas: 1 }, budget: FULL_BUDGET })
+  const review = reviewWith({ failures: ['broker-crashes'], workload: { replicas: 1 }, budget: FULL_BUDGET })
   const { advice, unmet } = review.variants[0].changes
   expect([statusOfReview(review), advice]).toEqual(['fails', []])
   expect(unmet).toMatchObject([{ failure: 'broker-crashes', design: { settings: [{ id: 'replicas', to: 3 }] } }])
 })
 
 test('a requirement that cannot be measured is no all-clear', () => {
-  const review = reviewWith({ rows: ['broker-crashes'], requirements: ['readGap <= 30 s'] })
+  const review = reviewWith({ failures: ['broker-crashes'], requirements: ['readGap <= 30 s'] })
   expect(statusOfReview(review)).toBe('not tested')
-  expect(review.variants[0].rows[1].problems.join()).toContain('does not apply')
+  expect(review.variants[0].failures[1].problems.join()).toContain('does not apply')
 })
 
-test('a consumer that cannot join its group fails each row', () => {
+test('a consumer that cannot join its group misses a requirement in each failure', () => {
   const review = reviewWith({
-    rows: ['broker-crashes'],
+    failures: ['broker-crashes'],
     workload: { consumers: 1 },
     config: { 'session.timeout.ms': 4000 },
   })
   expect([statusOfReview(review), review.runs]).toEqual(['fails', 0])
 })
 
-test('a row that depends on a setting that is not simulated is not tested', () => {
-  const review = reviewWith({ rows: ['brokers-restart'], unsimulated: ['controlled.shutdown.enable'] })
-  expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'brokers-restart': 'not tested' })
+test('a failure that depends on a setting that is not simulated is not tested', () => {
+  const review = reviewWith({ failures: ['brokers-restart'], unsimulated: ['controlled.shutdown.enable'] })
+  expect(verdictsOf(review.variants[0].failures)).toEqual({ 'no-failure': 'holds', 'brokers-restart': 'not tested' })
 })
 
-test('a row that no requirement is about is no all-clear', () => {
-  const review = reviewWith({ rows: ['broker-crashes'], requirements: ['failed = 0 with no faults'] })
-  expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'broker-crashes': 'not tested' })
+test('a failure that no requirement is about is no all-clear', () => {
+  const review = reviewWith({ failures: ['broker-crashes'], requirements: ['failed = 0 with no faults'] })
+  expect(verdictsOf(review.variants[0].failures)).toEqual({ 'no-failure': 'holds', 'broker-crashes': 'not tested' })
 })
 
 fullBudgetTest('a limit that the tried settings miss gets their best result, and one of them', () => {
   const review = reviewWith({
-    rows: ['consumer-hangs'],
+    failures: ['consumer-hangs'],
     workload: { partitions: 2, consumers: 2 },
     requirements: ['readGap <= 10 s'],
     budget: FULL_BUDGET,
@@ -110,67 +110,67 @@ fullBudgetTest('a limit that the tried settings miss gets their best result, and
 })
 
 const slowGroup = { partitions: 6, recordEvery: 1200, consumers: 2, timePerRecord: 100 }
-const rowIn = (review, id) => review.variants[0].rows.find(({ failure }) => failure.id === id)
+const failureIn = (review, id) => review.variants[0].failures.find(({ failure }) => failure.id === id)
 
 fullBudgetTest('a backlog that can overrun the poll interval gets smaller batches as a tested change', () => {
   const config = { 'max.poll.interval.ms': 10_000, 'enable.auto.commit': false }
   const review = reviewWith({
-    rows: ['consumer-crashes'],
+    failures: ['consumer-crashes'],
     workload: slowGroup,
     config,
     requirements: ['readGap <= 90 s'],
     budget: FULL_BUDGET,
   })
   const [{ changes }] = review.variants
-  expect(rowIn(review, 'consumer-crashes').status).toBe('fails')
+  expect(failureIn(review, 'consumer-crashes').status).toBe('fails')
   expect(linesOf(changes).join()).toContain('max.poll.records=')
   expect(changes.advice[0].result).toMatch(/^Benefit: if .*, reads stop for at most 90\ss/)
   expect(JSON.stringify(reasonsOf(review.variants[0]))).toContain('One poll can return a backlog')
-  expect(changes.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
+  expect(changes.failures.map(({ status }) => status)).toEqual(['holds', 'holds'])
 })
 
 test('a coordinator that cannot move is decided by the replicas of the offsets topic', () => {
   const review = reviewWith({
-    rows: ['broker-crashes'],
+    failures: ['broker-crashes'],
     workload: { consumers: 1 },
     config: { 'offsets.topic.replication.factor': 1, 'enable.auto.commit': false },
   })
-  expect(toPlainText(rowIn(review, 'broker-crashes').decidedBy)).toContain('offsets.topic.replication.factor')
+  expect(toPlainText(failureIn(review, 'broker-crashes').decidedBy)).toContain('offsets.topic.replication.factor')
 })
 
 test('an ISR that shrinks below its minimum does not end a wait, and the scale of the runs is said once', () => {
   const review = reviewWith({
-    rows: ['follower-stalls'],
+    failures: ['follower-stalls'],
     workload: { recordEvery: 2, recordSize: 100 },
     config: { 'min.insync.replicas': 3 },
     requirements: ['outage <= 30 s'],
   })
-  expect(rowIn(review, 'follower-stalls').problems.join(' ')).toContain('min.insync.replicas=3')
-  const [{ rows, changes }] = review.variants
-  const caveats = new Set([...rows, ...changes.rows].flatMap((row) => row.caveats))
+  expect(failureIn(review, 'follower-stalls').problems.join(' ')).toContain('min.insync.replicas=3')
+  const [{ failures, changes }] = review.variants
+  const caveats = new Set([...failures, ...changes.failures].flatMap((failure) => failure.caveats))
   expect([...caveats].filter((text) => text.startsWith('Reduced run'))).toHaveLength(1)
 })
 
 test('a lost majority on MSK is called an assumption, and a search without a result is reported once', () => {
   const review = reviewWith({
-    rows: ['zone-killed', 'broker-crashes'],
+    failures: ['zone-killed', 'broker-crashes'],
     workload: { zones: 2, recordEvery: 2000 },
     targets: { brokers: 'msk' },
     requirements: ['outage <= 2 s'],
   })
-  expect(rowIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS decides where')
+  expect(failureIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS decides where')
   expect(JSON.stringify(reasonsOf(review.variants[0])).match(/found no safe settings/g)).toHaveLength(1)
 })
 
-test('a change that only the others make necessary states the worst value of its row', () => {
+test('a change that only the others make necessary states the worst value of its failure', () => {
   const [{ changes }] = reviewWith({
-    rows: ['broker-crashes', 'follower-stalls'],
+    failures: ['broker-crashes', 'follower-stalls'],
     config: { acks: 1 },
     requirements: ['lost = 0', 'outage <= 30 s'],
   }).variants
   const { result, note } = changes.advice.at(-1)
   expect(note).toBe('This change is needed only because of the other changes.')
   expect(result).toContain(
-    `writes stop for ${formatResultDuration(changes.rows.at(-1).outcomes.outage.reading.value)} instead of`,
+    `writes stop for ${formatResultDuration(changes.failures.at(-1).outcomes.outage.reading.value)} instead of`,
   )
 })

@@ -11,24 +11,24 @@ import { toMarkdown, toText } from '../../../src/tools/doctor/formats/document.t
 import { toJson } from '../../../src/tools/doctor/formats/json.ts'
 import { rewrite } from '../../../src/tools/doctor/rewrite/rewrite.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
-import { failuresIn, withoutRow } from '../../../src/tools/review/rows.ts'
-import { rowTestsOf } from '../../../src/tools/review/rowTest.ts'
+import { failuresIn, withoutFailure } from '../../../src/tools/review/rows.ts'
+import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 import { runDirectly } from '../../support/doctor.ts'
 
 await loadAll('review')
 
 const check = (text: string, kafka = '4.3') => fullReport(readInput(text, { kafka }), { kafka }, runDirectly)
 
-/** The status of 1 row after the first cases of its review. */
-async function statusOfRow(system: Scenario | undefined, id: string): Promise<string | undefined> {
+/** The status of 1 failure after the first cases of its review. */
+async function statusOfFailure(system: Scenario | undefined, id: string): Promise<string | undefined> {
   if (!system) throw new Error('the report has no review')
-  const others = failuresIn(system, 0).filter((row) => row.id !== id && row.faults.length > 0)
-  const question = readReview(others.reduce(withoutRow, system))
+  const others = failuresIn(system, 0).filter((failure) => failure.id !== id && failure.faults.length > 0)
+  const question = readReview(others.reduce(withoutFailure, system))
   if ('problems' in question) throw new Error(question.problems[0].what)
-  const [, row] = rowTestsOf(question, question.system, question.failures[0])
-  await performWith(runJobs(row.first()), runDirectly.trials)
-  if (row.statusFor() === 'holds') await performWith(runJobs(row.sample(3, 0)), runDirectly.trials)
-  return row.statusFor()
+  const [, test] = failureTestsOf(question, question.system, question.failures[0])
+  await performWith(runJobs(test.first()), runDirectly.trials)
+  if (test.statusFor() === 'holds') await performWith(runJobs(test.sample(3, 0)), runDirectly.trials)
+  return test.statusFor()
 }
 
 // biome-ignore format: one line a case
@@ -38,23 +38,23 @@ test.for([
   ['broker.session.timeout.ms=180000', 'broker-session', 'broker-crashes'],
   ['replica.lag.time.max.ms=100000', 'M20', 'follower-stalls'],
   ['replication.factor=3\nmin.insync.replicas=3', 'M13', 'broker-crashes'],
-])('%j has the finding %s, and its fix mends the row %s', async ([text, id, row]) => {
+])('%j has the finding %s, and its fix mends the failure %s', async ([text, id, failureId]) => {
   const { sections, review } = await check(text)
   const fix = sections[0].findings.find((finding) => finding.id === id)?.fix
-  expect([review?.failing.includes(row), await statusOfRow(review?.system, row)]).toEqual([true, 'fails'])
+  expect([review?.failing.includes(failureId), await statusOfFailure(review?.system, failureId)]).toEqual([true, 'fails'])
   const changes = fix?.changes ?? []
   const kept = text.split('\n').filter((line) => !changes.some(({ key }) => line.startsWith(`${key}=`)))
   const set = changes.flatMap(({ key, value }) => (value === undefined ? [] : `${key}=${value}`))
   const fixed = await check([...kept, ...set].join('\n') || 'acks=all')
-  expect([fixed.review?.failing.includes(row), await statusOfRow(fixed.review?.system, row)]).toEqual([false, 'holds'])
+  expect([fixed.review?.failing.includes(failureId), await statusOfFailure(fixed.review?.system, failureId)]).toEqual([false, 'holds'])
 })
 
-test('a file without a finding is no all-clear if a row fails', async () => {
+test('a file without a finding is no all-clear if a failure misses a requirement', async () => {
   const report = await check('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
   expect(report.sections).toMatchObject([
     { severity: 'notable', headline: expect.stringContaining('in at least one failure') },
   ])
-  expect(await statusOfRow(report.review?.system, 'follower-stalls')).toBe('fails')
+  expect(await statusOfFailure(report.review?.system, 'follower-stalls')).toBe('fails')
   const args = [[{ path: '', report }], { pageUrl: 'https://example.com/', isVerbose: false }] as const
   const { link, failing } = JSON.parse(toJson(...args)).review
   expect(failing).toContain('follower-stalls')
@@ -62,13 +62,13 @@ test('a file without a finding is no all-clear if a row fails', async () => {
   expect(toMarkdown(...args)).toMatch(/if a follower stalls.*\[Open the review\]/)
 })
 
-test('a fix says if rows still fail with it', async () => {
+test('a fix says if requirements are still missed with it', async () => {
   const text = 'delivery.timeout.ms=5000\nrequest.timeout.ms=2000'
   const { fix } = await fullReport(readInput(text), {}, runDirectly, async (edits) => rewrite(text, {}, edits))
   expect(fix?.says).toMatch(/With the changed file, at least \d of those failures can still cause problems/)
 })
 
-test('the review has the release of the check, and no row is known to fail with the defaults', async () => {
+test('the review has the release of the check, and no requirement is known to be missed with the defaults', async () => {
   const { review } = await check('acks=all', '3.9')
   expect(review).toMatchObject({ failing: [], system: { view: { tab: 'review' }, variants: [{ kafka: '3.9' }] } })
 })

@@ -1,11 +1,11 @@
-// Law: each failing row of a review has a picture in its HTML document, with the figure that the list gives.
+// Law: each failure that misses a requirement of a review has a picture in its HTML document, with the figure that the list gives.
 
 import fc from 'fast-check'
 import { JSDOM } from 'jsdom'
 import { expect, test } from 'vitest'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { isSameCase } from '../../../src/analysis/trials/compare.ts'
-import { drawnCaseOf, drawnRowsOf } from '../../../src/tools/review/rowPicture.ts'
+import { drawnCaseOf, drawnFailuresOf } from '../../../src/tools/review/rowPicture.ts'
 import { buildReviewCell } from '../../../src/tools/review/words.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/labs.ts'
@@ -14,7 +14,7 @@ import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { writeReviewDocument } from '../../../src/tools/review/html/reviewDocument.ts'
-import { rowImagesOf } from '../../../src/tools/review/html/rowImages.ts'
+import { failureImagesOf } from '../../../src/tools/review/html/rowImages.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { mainMeasureOf } from '../../../src/tools/review/shownRows.ts'
@@ -28,7 +28,7 @@ async function documentOf(file) {
   const html = writeReviewDocument(
     review,
     { date: '2026-01-02', urlOf: () => undefined },
-    await rowImagesOf(review, runBand),
+    await failureImagesOf(review, runBand),
   )
   return { review, html, body: new JSDOM(html).window.document.body }
 }
@@ -54,28 +54,28 @@ const systems = fc
     }),
   )
 
-test('each failing row has a picture, whose lanes have the figures of the review’s runs of that case', async () => {
+test('each failure that misses a requirement has a picture, whose lanes have the figures of the review’s runs of that case', async () => {
   let pictures = 0
   const law = fc.asyncProperty(systems, async (file) => {
     const { review, html, body } = await documentOf(file)
-    const [{ rows, changes }] = review.variants
+    const [{ failures, changes }] = review.variants
     const lines = [...body.querySelectorAll('tbody tr')].filter((line) => textOf(line.cells[1]).includes('fails'))
     const figures = [...body.querySelectorAll('figure')]
     const titles = figures.map((figure) => textOf(figure.querySelector('strong')))
     expect(titles).toEqual(lines.map((line) => textOf(line.querySelector('a'))))
     for (const n of lines.keys()) {
-      const both = [rows, changes.rows].map((all) => all.find(({ failure }) => failure.title === titles[n]))
+      const both = [failures, changes.failures].map((all) => all.find(({ failure }) => failure.title === titles[n]))
       const measure = mainMeasureOf(
         review,
         both.find(({ status }) => status === 'fails'),
       )
-      const drawn = drawnRowsOf(review.variants[0], both[0])
+      const drawn = drawnFailuresOf(review.variants[0], both[0])
       const { where, worstOf } = drawnCaseOf(review, drawn, measure)
-      const cells = drawn.map(({ row }) => {
-        const reading = row.sharedRuns.find((run) => isSameCase(run.where, where)).readings[measure]
-        return buildReviewCell(review, { ...row, outcomes: { [measure]: { reading } } }, measure).text
+      const cells = drawn.map(({ failure }) => {
+        const reading = failure.sharedRuns.find((run) => isSameCase(run.where, where)).readings[measure]
+        return buildReviewCell(review, { ...failure, outcomes: { [measure]: { reading } } }, measure).text
       })
-      expect(cells[drawn.indexOf(worstOf)]).toBe(buildReviewCell(review, worstOf.row, measure).text)
+      expect(cells[drawn.indexOf(worstOf)]).toBe(buildReviewCell(review, worstOf.failure, measure).text)
       // These labels come from the picture's own runs.
       const labels = [...figures[n].querySelectorAll('[clip-path] text')].map(textOf).join(' | ')
       for (const figure of cells.map(normalizeSpaces).filter((each) => each !== '0'))

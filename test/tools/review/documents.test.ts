@@ -33,15 +33,16 @@ const textsOf = (body, selector: string): string[] =>
   [...body.querySelectorAll(selector)].map((each) => each.textContent)
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ')
 
-/** The same results under several names, with `change` in each row. */
+/** The same results under several names, with `change` in each failure. */
 function withVariants(names: readonly string[], change = {}) {
   const [variant] = review.variants
-  const rowsOf = (rows, n) => rows.map((row) => ({ ...row, ...change, scenario: { ...row.scenario, seed: n } }))
+  const failuresOf = (failures, n) =>
+    failures.map((failure) => ({ ...failure, ...change, scenario: { ...failure.scenario, seed: n } }))
   const variants = names.map((name, n) => ({
     ...variant,
     name,
-    rows: rowsOf(variant.rows, n),
-    changes: { ...variant.changes, rows: rowsOf(variant.changes.rows, n) },
+    failures: failuresOf(variant.failures, n),
+    changes: { ...variant.changes, failures: failuresOf(variant.changes.failures, n) },
   }))
   return { ...review, variants }
 }
@@ -67,17 +68,17 @@ test('lists the settings by owner, and marks what fails without color', () => {
   expect(reviewMarkdownOf(review, options)).toMatch(/\| \*\*fails\*\* → holds .*\| \*\*\d+\*\* → 0 \|/)
 })
 
-test('a caveat of many rows is written once, and the rows refer to it', () => {
+test('a caveat of many failures is written once, and the failures refer to it', () => {
   const all = withVariants(['A'], { caveats: ['It differs.'], nearMiss: undefined })
   const [variant] = all.variants
-  const rows = [{ ...variant.rows[0], caveats: [] }, ...variant.rows.slice(1)]
+  const failures = [{ ...variant.failures[0], caveats: [] }, ...variant.failures.slice(1)]
   const text = reviewTextOf(
-    { ...all, variants: [{ ...variant, rows, changes: { ...variant.changes, rows } }] },
+    { ...all, variants: [{ ...variant, failures, changes: { ...variant.changes, failures } }] },
     options,
   )
   expect(text.match(/.*It differs\./g)).toEqual(['  - Note 1: It differs.'])
   expect(text.match(/\(note 1\)/g)).toHaveLength(1)
-  // One that all rows have needs no reference.
+  // One that all failures have needs no reference.
   expect(reviewTextOf(all, options)).not.toContain('(note 1)')
 })
 
@@ -94,25 +95,27 @@ test('the changes come before the only table, and the limit to settings is said 
 const STATUSES = ['holds', 'fails', 'not tested']
 
 test.each(STATUSES.flatMap((today) => STATUSES.map((changed) => [today, changed])))(
-  'each reason is said once for rows that go from "%s" to "%s"',
+  'each reason is said once for failures that go from "%s" to "%s"',
   (today, changed) => {
     const [variant] = review.variants
     const reasonsOf = (status, id, when) => (status === 'holds' ? [] : ['Shared reason.', `Reason of ${id} ${when}.`])
-    const [rows, after] = [today, changed].map((status, when) =>
-      variant.rows.map((row) => ({
-        ...{ ...row, status, decidedBy: undefined },
-        problems: reasonsOf(status, row.failure.id, when),
+    const [failures, after] = [today, changed].map((status, when) =>
+      variant.failures.map((result) => ({
+        ...{ ...result, status, decidedBy: undefined },
+        problems: reasonsOf(status, result.failure.id, when),
       })),
     )
-    const variants = [{ ...variant, rows, leftOut: ['Shared reason.'], changes: { ...variant.changes, rows: after } }]
+    const variants = [
+      { ...variant, failures, leftOut: ['Shared reason.'], changes: { ...variant.changes, failures: after } },
+    ]
     const text = oneLine(reviewTextOf({ ...review, variants }, options))
-    const reasons = [...rows, ...after].flatMap(({ problems }) => problems)
+    const reasons = [...failures, ...after].flatMap(({ problems }) => problems)
     for (const reason of ['Shared reason.', ...reasons]) expect(text.split(reason), reason).toHaveLength(2)
   },
 )
 
 test('a wait is red only if it misses a requirement', () => {
-  const { outcomes } = review.variants[0].rows[1]
+  const { outcomes } = review.variants[0].failures[1]
   const missing = withVariants(['A'], { outcomes: { ...outcomes, outage: { ...outcomes.outage, status: 'fails' } } })
   const isRed = (each) => bodyOf(writeReviewDocument(each, options, [])).querySelector('rect.failed') !== null
   expect([review, missing].map(isRed)).toEqual([false, true])
@@ -124,7 +127,7 @@ test('text fits 120 columns, except for its link', () => {
   expect(lines.filter(({ length }) => length > 120)).toEqual([`  ${options.urlOf(sharedSystemOf(long))}`])
 })
 
-test('Markdown that is too long keeps the links of the review and of failing rows', () => {
+test('Markdown that is too long keeps the links of the review and of failures that miss a requirement', () => {
   const urlOf = (scenario) => options.urlOf(scenario).padEnd(10_000, 'x')
   const markdown = reviewMarkdownOf(withVariants(['A', 'B', 'C', 'D']), { ...options, urlOf })
   expect(markdown.length).toBeLessThanOrEqual(65_000)
@@ -140,7 +143,7 @@ test('Markdown that is too long even without links says where it ends', () => {
   expect(markdown).toMatch(/Results.*The rest of the review is too long.*\[Open the review\]/s)
 })
 
-test('the HTML file has a bar and a link for each row, and is a scenario file', () => {
+test('the HTML file has a bar and a link for each failure, and is a scenario file', () => {
   const scenario = asReview(review.system)
   const html = toHtmlFile({
     scenario,
@@ -148,9 +151,11 @@ test('the HTML file has a bar and a link for each row, and is a scenario file', 
     address: undefined,
     application: '',
   })
-  const row = bodyOf(html).querySelector('tbody tr:first-child')
-  expect(row.querySelectorAll('.bar rect').length).toBeGreaterThan(0)
-  expect(decode(row.querySelector('a').getAttribute('href')).scenario.world.faults).toMatchObject([{ kind: 'kill' }])
+  const failure = bodyOf(html).querySelector('tbody tr:first-child')
+  expect(failure.querySelectorAll('.bar rect').length).toBeGreaterThan(0)
+  expect(decode(failure.querySelector('a').getAttribute('href')).scenario.world.faults).toMatchObject([
+    { kind: 'kill' },
+  ])
   expect(readExport(html).scenario).toEqual(scenario)
 })
 
@@ -169,14 +174,14 @@ const textsInAllFormats = (each): string[] =>
 
 test('bars start together on one scale, and a wait that the changes alter has its earlier outline', () => {
   const [variant] = review.variants
-  const withOutage = (rows, value) =>
-    rows.map((row) => {
-      const { outage } = row.outcomes
-      return { ...row, outcomes: { outage: { ...outage, reading: { ...outage.reading, value } } } }
+  const withOutage = (failures, value) =>
+    failures.map((failure) => {
+      const { outage } = failure.outcomes
+      return { ...failure, outcomes: { outage: { ...outage, reading: { ...outage.reading, value } } } }
     })
   const barsOf = (after: number) => {
-    const changes = { ...variant.changes, rows: withOutage(variant.changes.rows, after) }
-    const variants = [{ ...variant, rows: withOutage(variant.rows, 40_000), changes }]
+    const changes = { ...variant.changes, failures: withOutage(variant.changes.failures, after) }
+    const variants = [{ ...variant, failures: withOutage(variant.failures, 40_000), changes }]
     const rects = bodyOf(writeReviewDocument({ ...review, variants }, options, [])).querySelector('.bar').children
     return [...rects].map((rect) => ['class', 'x', 'width'].map((name) => rect.getAttribute(name)))
   }

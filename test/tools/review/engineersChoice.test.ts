@@ -18,22 +18,22 @@ const RECORD_INTERVAL_MS = 1000
 
 const fullReviewOf = (question) => perform(reviewOf({ ...question, budget: FULL_BUDGET }))
 
-fullBudgetTest('a deadline that we propose has a fifth of its length to spare in each row', () => {
+fullBudgetTest('a deadline that we propose has a fifth of its length to spare in each failure', () => {
   const between = (min, max) => fc.integer({ min, max })
   const law = fc.property(between(10, 50), fc.constantFrom('java', 'librdkafka'), fc.nat(99), (lag, client, seed) => {
     const own = client === 'java' ? SHORT_TIMEOUTS : { 'message.timeout.ms': 8000 }
     const config = { ...own, 'replica.lag.time.max.ms': 1000 * lag }
     const review = fullReviewOf(smallQuestion(['follower-stalls'], config, { seed, client }))
-    const [, row] = review.variants[0].changes.rows
-    expect(row.status).toBe('holds')
+    const [, failure] = review.variants[0].changes.failures
+    expect(failure.status).toBe('holds')
 
     const proposed = proposedValuesOf(review)
     const tighter = { ...proposed, [DELIVERY]: 0.8 * proposed[DELIVERY] }
     // The outage counts from the last acknowledgment, and the first record that waits is sent up to one interval later.
-    expect(row.outcomes.outage.reading.value - RECORD_INTERVAL_MS).toBeLessThanOrEqual(tighter[DELIVERY])
+    expect(failure.outcomes.outage.reading.value - RECORD_INTERVAL_MS).toBeLessThanOrEqual(tighter[DELIVERY])
     const proposals = [{ set: Object.entries(tighter).map(([key, value]) => `${key}=${value}`) }]
     const tighterReview = fullReviewOf(smallQuestion(['follower-stalls'], config, { seed, client, proposals }))
-    expect(tighterReview.variants[0].changes.rows[1].status).toBe('holds')
+    expect(tighterReview.variants[0].changes.failures[1].status).toBe('holds')
   })
   // biome-ignore format: one line a case.
   const examples = [[30, 'java', 1], [11, 'librdkafka', 27]]
@@ -81,7 +81,7 @@ fullBudgetTest('a poll interval of librdkafka is not shortened for the sake of t
 test('a document has a near miss that the changes remove, with the time that the longest outage leaves', () => {
   const rest = { client: 'librdkafka', proposals: [{ set: ['message.timeout.ms=90000'] }] }
   const review = perform(reviewOf(smallQuestion(['follower-stalls'], native(47_000), rest)))
-  const [, { nearMiss, outcomes }] = review.variants[0].rows
+  const [, { nearMiss, outcomes }] = review.variants[0].failures
   expect(nearMiss.margin).toBe(47_000 - outcomes.outage.reading.value)
   expect(reviewTextOf(review, { date: '', urlOf: () => undefined })).toContain('today: Near miss: message.timeout.ms')
 })

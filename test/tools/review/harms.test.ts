@@ -1,4 +1,4 @@
-// Laws: a row says only what its runs show, and does not hold for a group that can never commit.
+// Laws: a failure says only what its runs show, and does not hold for a group that can never commit.
 
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/smallReview.ts'
@@ -21,35 +21,35 @@ function pausedSystem(kafka, cluster, seed = 1) {
     requirements: ['lost = 0', 'failed = 0'],
   })
   const review = perform(reviewOf({ ...readSmallReview(fromValue(file).scenario), isQuick: true }))
-  return { review, rows: review.variants[0].rows }
+  return { review, failures: review.variants[0].failures }
 }
 
 const offsets = { 'offsets.topic.replication.factor': 1, 'broker.min.insync.replicas': 2 }
 
-test('each row names an offsets topic with fewer replicas than its minimum ISR, if the release refuses its writes', () => {
+test('each failure names an offsets topic with fewer replicas than its minimum ISR, if the release refuses its writes', () => {
   for (const [kafka, isRefused] of [
     ['3.6', true],
     ['3.7', false],
   ])
-    for (const { problems } of pausedSystem(kafka, offsets).rows)
+    for (const { problems } of pausedSystem(kafka, offsets).failures)
       expect(problems.join().includes('every commit fails'), kafka).toBe(isRefused)
 })
 
 test('records fail until the run ends only if writes do not resume', () => {
   const law = fc.property(fc.integer({ min: 11_000, max: 20_000 }), fc.nat(99), (delivery, seed) => {
     const producer = { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': delivery }
-    const { review, rows } = pausedSystem('3.6', { ...offsets, ...producer, 'min.insync.replicas': 2 }, seed)
-    const [, row] = rows
-    expect(row.outcomes.failed.reading.value).toBeGreaterThan(0)
-    expect(row.outcomes.outage.reading.atLeast).toBeFalsy()
-    const texts = [...harmsOf(review, row).map(({ text }) => text), buildReviewCell(review, row, 'failed').text]
+    const { review, failures } = pausedSystem('3.6', { ...offsets, ...producer, 'min.insync.replicas': 2 }, seed)
+    const [, failure] = failures
+    expect(failure.outcomes.failed.reading.value).toBeGreaterThan(0)
+    expect(failure.outcomes.outage.reading.atLeast).toBeFalsy()
+    const texts = [...harmsOf(review, failure).map(({ text }) => text), buildReviewCell(review, failure, 'failed').text]
     expect(texts.join()).not.toMatch(/until the run ends|unlimited/)
   })
   fc.assert(law, { numRuns: sampledRuns(3) })
 })
 
-test('a row that fails by a rule names a risk, and no loss', () => {
-  const { review, rows } = pausedSystem('3.9', { acks: '1' })
-  const row = { ...rows[1], outcomes: { lost: { ...rows[0].outcomes.lost, status: 'fails' } } }
-  expect(harmsOf(review, row)).toEqual([{ id: 'lost', text: 'Risk that records are lost' }])
+test('a failure that misses a requirement by a rule names a risk, and no loss', () => {
+  const { review, failures } = pausedSystem('3.9', { acks: '1' })
+  const failure = { ...failures[1], outcomes: { lost: { ...failures[0].outcomes.lost, status: 'fails' } } }
+  expect(harmsOf(review, failure)).toEqual([{ id: 'lost', text: 'Risk that records are lost' }])
 })

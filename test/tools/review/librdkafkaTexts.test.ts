@@ -11,9 +11,9 @@ const PRODUCER = '# producer\nacks=all\nmessage.timeout.ms=20000\n'
 const TOPIC = '# topic\nmin.insync.replicas=2\n'
 const BROKER = '# broker\nlog.retention.hours=100\nreplica.lag.time.max.ms=10000\nmessage.max.bytes=2000000\n'
 
-const systemOf = (texts: string[], row = 'follower-stalls', required = 'failed = 0') =>
+const systemOf = (texts: string[], failureId = 'follower-stalls', required = 'failed = 0') =>
   withConfigurations(
-    parse(smallSystem([row], { requirements: [required] })),
+    parse(smallSystem([failureId], { requirements: [required] })),
     texts.map((text, n) => ({ name: `${n}.properties`, text })),
   ).system
 

@@ -1,4 +1,4 @@
-// A setting must be applied, or known to be harmless, before a row holds.
+// A setting must be applied, or known to be harmless, before a failure holds.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -13,9 +13,9 @@ import { sampledRuns } from '../../support/sample.ts'
 import { command, review, verify } from '../../support/smallBudgetEntries.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
 
-function reviewOf(row, text, { kafka = '3.9', requirements = ['failed = 0'], workload = {}, ...rest } = {}) {
+function reviewOf(failure, text, { kafka = '3.9', requirements = ['failed = 0'], workload = {}, ...rest } = {}) {
   const world = { workload: { recordEvery: 1000, ...workload } }
-  const system = smallSystem([row], { world, variants: [{ kafka }], requirements, ...rest })
+  const system = smallSystem([failure], { world, variants: [{ kafka }], requirements, ...rest })
   return review(system, { configs: [{ name: 'application.properties', text }] })
 }
 
@@ -56,8 +56,8 @@ test.each([
   ['a placeholder that the file defines', 'not tested', 'broker-crashes', `spring.kafka.producer.acks=\${app.acks:all}\napp.acks=1`, {}],
   ['Kafka Streams', 'not tested', 'consumers-deployed', 'application.id=a\nnum.stream.threads=1', reads],
   ['Quarkus', 'not tested', 'consumer-hangs', 'mp.messaging.incoming.a.connector=smallrye-kafka\nmp.messaging.incoming.a.max.poll.interval.ms=30000', reads],
-])('with %s, the status is "%s"', (_, status, row, text, options) => {
-  expect(reviewOf(row, text, options).failures[1]).toMatchObject({ id: row, status })
+])('with %s, the status is "%s"', (_, status, failureId, text, options) => {
+  expect(reviewOf(failureId, text, options).failures[1]).toMatchObject({ id: failureId, status })
 })
 
 test('an assumption or a value settles an open setting, and --quick never holds', async () => {
@@ -89,8 +89,8 @@ test('consumers that never catch up do not pass', () => {
   expect([status, JSON.stringify(failures)]).toEqual(['not tested', expect.stringContaining('never catch up')])
 })
 
-test('a row agrees with verify on its link, and a shared link has the author’s status', () => {
-  const rows = fc.constantFrom('broker-crashes', 'broker-drops-packets', 'brokers-restart')
+test('a failure agrees with verify on its link, and a shared link has the author’s status', () => {
+  const results = fc.constantFrom('broker-crashes', 'broker-drops-packets', 'brokers-restart')
   const lines = fc.subarray(
     [
       'request.timeout.ms=5000\ndelivery.timeout.ms=10500',
@@ -101,8 +101,8 @@ test('a row agrees with verify on its link, and a shared link has the author’s
     { maxLength: 2 },
   )
   fc.assert(
-    fc.property(rows, lines, fc.integer({ min: 1, max: 99 }), (row, settings, seed) => {
-      const { status, link, failures } = reviewOf(row, ['acks=all', ...settings].join('\n'), { seed })
+    fc.property(results, lines, fc.integer({ min: 1, max: 99 }), (failureId, settings, seed) => {
+      const { status, link, failures } = reviewOf(failureId, ['acks=all', ...settings].join('\n'), { seed })
       expect(verify(fromLink(failures[1].link)).status).toBe(failures[1].status)
       expect(review(fromLink(toLink(fromLink(link)))).status).toBe(status)
     }),
@@ -173,7 +173,7 @@ test('a topic that a chart provisions has its replicas', () => {
   ).toBe(1)
 })
 
-test('a row that fails by a rule does not explain a count of 0', () => {
+test('a failure that misses a requirement by a rule does not explain a count of 0', () => {
   const keep = ['producer', 'brokers', 'controllers']
   const { failures } = reviewOf('broker-crashes', 'transactional.id=a\ntransaction.timeout.ms=5000', { keep })
   expect(failures[1].status).toBe('fails')

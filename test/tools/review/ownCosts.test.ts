@@ -1,4 +1,4 @@
-// Law: the user's proposal names each row and measure that it makes worse, and the risks that no run shows.
+// Law: the user's proposal names each failure and measure that it makes worse, and the risks that no run shows.
 
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/smallReview.ts'
@@ -25,7 +25,7 @@ function questionOf(ids, cluster, entry, seed = 1) {
   return { ...readSmallReview(fromValue(file).scenario), isQuick: true }
 }
 
-test('each value that the list shows as worse is a cost, with its row', () => {
+test('each value that the list shows as worse is a cost, with its failure', () => {
   let named = 0
   const anyEntry = fc.oneof(
     fc.integer({ min: 10, max: 60 }).map((s) => `broker.session.timeout.ms=${s} s`),
@@ -35,17 +35,17 @@ test('each value that the list shows as worse is a cost, with its row', () => {
     const review = perform(
       reviewOf(questionOf(['broker-crashes', 'broker-pauses', 'broker-drops-packets'], {}, entry, seed)),
     )
-    const [{ rows, changes }] = review.variants
-    for (const [n, row] of rows.entries())
+    const [{ failures, changes }] = review.variants
+    for (const [n, result] of failures.entries())
       for (const id of review.columns) {
-        const [was, is] = [row, changes.rows[n]].map(({ outcomes }) => outcomes[id]?.reading)
-        if (!differsIn(review, id, row, changes.rows[n]) || is.value < was.value) continue
+        const [was, is] = [result, changes.failures[n]].map(({ outcomes }) => outcomes[id]?.reading)
+        if (!differsIn(review, id, result, changes.failures[n]) || is.value < was.value) continue
         const cost = changes.advice[0].costs.find(
           ({ text }) =>
-            lowerFirst(text).includes(describeAsCondition(row.failure)) &&
+            lowerFirst(text).includes(describeAsCondition(result.failure)) &&
             text.includes(describeMove(review.system, { id, was, is }, 'today')),
         )
-        expect(cost?.measures, `${id} ${describeAsCondition(row.failure)}`).toEqual([id])
+        expect(cost?.measures, `${id} ${describeAsCondition(result.failure)}`).toEqual([id])
         named++
       }
   })

@@ -15,13 +15,13 @@ import { ReviewWork, reviewOf } from '../../../src/tools/review/review.ts'
 import '../../support/propertySeed.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../../support/smallSystem.ts'
 
-const fileOf = (rows, cluster, rest = {}) =>
-  smallSystem(rows, {
+const fileOf = (failures, cluster, rest = {}) =>
+  smallSystem(failures, {
     world: { faults: [], workload: { rate: 1, partitions: 1 } },
     variants: [{ kafka: '3.9', config: { cluster } }],
     ...rest,
   })
-const systemOf = (rows, cluster, rest = {}) => fromValue(fileOf(rows, cluster, rest)).scenario
+const systemOf = (failures, cluster, rest = {}) => fromValue(fileOf(failures, cluster, rest)).scenario
 const proposalOf = (values) => Object.entries(values).map(([id, value]) => ({ id, value }))
 const reviewed = (system, isQuick = false) => perform(reviewOf({ ...readSmallReview(system), isQuick }))
 const CRASH = ['broker-crashes']
@@ -50,15 +50,15 @@ const anyValues = fc.record(
 )
 
 test('a proposal gets the verdicts of a system that has its values, and no run has the proposal', () => {
-  const anyRow = fc.constantFrom('broker-crashes', 'follower-stalls')
-  const law = fc.property(anyRow, anyValues, anyValues, fc.nat(99), (row, today, values, seed) => {
-    const withValues = (more) => systemOf([row], { ...SHORT_TIMEOUTS, ...today, ...more }, { seed })
-    const [{ rows, changes }] = reviewed(withProposal(withValues({}), 0, proposalOf(values))).variants
+  const anyFailure = fc.constantFrom('broker-crashes', 'follower-stalls')
+  const law = fc.property(anyFailure, anyValues, anyValues, fc.nat(99), (failureId, today, values, seed) => {
+    const withValues = (more) => systemOf([failureId], { ...SHORT_TIMEOUTS, ...today, ...more }, { seed })
+    const [{ failures, changes }] = reviewed(withProposal(withValues({}), 0, proposalOf(values))).variants
     // An empty proposal saves the search.
     const [changed] = reviewed(withProposal(withValues(values), 0, [])).variants
-    for (const [n, own] of changed.rows.entries()) expectAllCasesOf(own, changes.rows[n])
+    for (const [n, own] of changed.failures.entries()) expectAllCasesOf(own, changes.failures[n])
     expect([changes.isOwn, changes.proposal]).toEqual([true, proposalOf(values)])
-    for (const { scenario, outcomes } of [...rows, ...changes.rows])
+    for (const { scenario, outcomes } of [...failures, ...changes.failures])
       for (const each of [scenario, ...Object.values(outcomes).map((outcome) => outcome.scenario)])
         expect(each).not.toHaveProperty('proposals')
   })
@@ -75,7 +75,7 @@ test('a review is the same whatever was proposed or locked before', () => {
   for (const each of [system, own, locked, system]) {
     const review = perform(work.review(readSmallReview(each)))
     expect(plain(review)).toEqual(plain(reviewed(each)))
-    expect(review.variants[0].rows[1].scenario.keep).toEqual(each.keep)
+    expect(review.variants[0].failures[1].scenario.keep).toEqual(each.keep)
   }
 })
 
@@ -85,19 +85,20 @@ test('the values of the search hold as a proposal, in the same runs', () => {
   const own = reviewed(withProposal(system, 0, shownProposalOf(system, 0, ours)))
   const [searched, tested] = [ours, own].map(({ variants }) => variants[0].changes)
   expect(tested.system).toEqual(searched.system)
-  expect(tested.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
+  expect(tested.failures.map(({ status }) => status)).toEqual(['holds', 'holds'])
   expect(tested.advice[0].result).toBe('The system now meets the requirements if a broker crashes')
   expect([tested.isOwn, own.runs]).toEqual([true, ours.runs])
 })
 
-test('a row counts the runs that fail, and says if only a rule fails it', () => {
+test('a failure counts the runs that fail, and says if only a rule decides its verdict', () => {
   const world = { faults: [{ kind: 'kill', node: 0, at: 10_500 }], workload: { rate: 1, partitions: 1 } }
-  const rowOf = (cluster, requirement) =>
-    reviewed(systemOf([], cluster, { world, requirements: [requirement], proposals: [{}] }), true).variants[0].rows[1]
-  const missed = rowOf({}, 'outage <= 1 s')
+  const failureOf = (cluster, requirement) =>
+    reviewed(systemOf([], cluster, { world, requirements: [requirement], proposals: [{}] }), true).variants[0]
+      .failures[1]
+  const missed = failureOf({}, 'outage <= 1 s')
   expect([missed.failedRuns, missed.outcomes.outage.failedRuns]).toEqual([missed.runs, missed.runs])
   expect([missed.failsByRule, missed.outcomes.lost.failedRuns]).toEqual([false, 0])
-  const ruled = rowOf({ acks: '1' }, 'lost = 0')
+  const ruled = failureOf({ acks: '1' }, 'lost = 0')
   expect(ruled).toMatchObject({ status: 'fails', failedRuns: 0, failsByRule: true })
   expect(ruled.outcomes.lost.failsByRule).toBe(true)
 })
@@ -126,10 +127,10 @@ test.each([
   ['nodes=1', /proposal/],
 ])('the proposal %s gets a sentence and no verdict', (entry, sentence) => {
   const system = systemOf(['follower-stalls'], SHORT_TIMEOUTS, { proposals: [{ set: [entry] }] })
-  const [{ rows, changes }] = reviewed(system, true).variants
+  const [{ failures, changes }] = reviewed(system, true).variants
   expect(changes.rejection).toMatch(sentence)
-  expect([changes.advice, changes.rows.map(({ status }) => status)]).toEqual([[], [undefined, undefined]])
-  expect(rows[1].status).toBe('fails')
+  expect([changes.advice, changes.failures.map(({ status }) => status)]).toEqual([[], [undefined, undefined]])
+  expect(failures[1].status).toBe('fails')
 })
 
 test.each([

@@ -79,28 +79,28 @@ describe('the placement', () => {
   })
 })
 
-const zoneRowOf = (rows) => rows.find(({ id }) => id === 'zone-killed')
+const zoneFailureOf = (failures) => failures.find(({ id }) => id === 'zone-killed')
 const linesOf = ({ changes }) => changes.flatMap(({ applied }) => applied.flatMap(({ lines }) => lines))
 const RACK_LINE = `broker.rack=\${ZONE}`
 
 describe('the review', () => {
-  test('a zone row holds only if it does with any choice of the zone’s brokers, and racks make it hold', () => {
+  test('a zone failure holds only if it does with any choice of the zone’s brokers, and racks make it hold', () => {
     const property = fc.property(sizes(9), (size) => {
       const withRacks = assignmentsIn(parse(systemOf({ ...size, placement: 'kafka' })), 0)
       fc.pre(fewestOutside(withRacks, brokersInZone(0, size)) >= size.minIsr)
       const isSafe = fewestSurvivorsOf(size) >= size.minIsr
       const report = review(systemOf(size))
-      expect(zoneRowOf(report.failures).status).toBe(isSafe ? 'holds' : 'fails')
+      expect(zoneFailureOf(report.failures).status).toBe(isSafe ? 'holds' : 'fails')
       expect(linesOf(report).includes(RACK_LINE)).toBe(!isSafe)
       expect(report.holdsWithChanges).toBe(true)
     })
     fc.assert(property, { numRuns: sampledRuns(20), endOnFailure: true })
   })
 
-  test('six brokers without racks fail, and the row says where the replicas are', () => {
+  test('six brokers without racks fail, and the failure says where the replicas are', () => {
     const config = { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 }
     const report = review(systemOf({ partitions: 6, config }))
-    expect(zoneRowOf(report.failures).problems.join(' ')).toContain(
+    expect(zoneFailureOf(report.failures).problems.join(' ')).toContain(
       'Without broker.rack, Kafka can put 2 of the 3 replicas of a partition into one zone. Here they are on broker',
     )
     expect(linesOf(report)).toEqual(expect.arrayContaining([RACK_LINE, expect.stringMatching(/^delivery.timeout.ms=/)]))

@@ -1,5 +1,5 @@
 import { bandOf, drawnCaseOf } from '../../../src/tools/review/rowPicture.ts'
-import { bandHeadOf, commonCaveatsOf, describeDrawnCase, rowNotesOf } from '../../../src/tools/review/rowTexts.ts'
+import { bandHeadOf, commonCaveatsOf, describeDrawnCase, failureNotesOf } from '../../../src/tools/review/rowTexts.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
@@ -13,7 +13,7 @@ import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { withProposal } from '../../../src/tools/review/proposal.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
-import { rowLanesOf } from '../../../src/tools/review/rowLanes.ts'
+import { failureLanesOf } from '../../../src/tools/review/rowLanes.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { buildReviewCell } from '../../../src/tools/review/words.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -21,11 +21,11 @@ import { smallSystem } from '../../support/smallSystem.ts'
 
 await loadAll('review')
 
-const named = (rows) => rows.map((row, n) => ({ name: n > 0 ? 'Proposed' : 'Today', row }))
+const named = (failures) => failures.map((failure, n) => ({ name: n > 0 ? 'Proposed' : 'Today', failure }))
 
-function bandsOf(review, rows, measure) {
-  const { where } = drawnCaseOf(review, named(rows), measure)
-  return named(rows).map(({ name, row }) => runBand(bandOf(name, row.declared, where)))
+function bandsOf(review, failures, measure) {
+  const { where } = drawnCaseOf(review, named(failures), measure)
+  return named(failures).map(({ name, failure }) => runBand(bandOf(name, failure.declared, where)))
 }
 
 function reviewed(id, set, proposal, rest = {}) {
@@ -34,9 +34,11 @@ function reviewed(id, set, proposal, rest = {}) {
     reviewOf({ ...readSmallReview(withProposal(scenario, 0, proposal)), isQuick: true }, () => undefined),
   )
   const [variant] = review.variants
-  const rowsOf = (failure) =>
-    [variant.rows, variant.changes.rows].map((rows) => rows.find((row) => row.failure.id === failure))
-  return { review, variant, rowsOf }
+  const failuresOf = (failure) =>
+    [variant.failures, variant.changes.failures].map((failures) =>
+      failures.find((result) => result.failure.id === failure),
+    )
+  return { review, variant, failuresOf }
 }
 
 const SHORT = ['request.timeout.ms=5000', 'delivery.timeout.ms=8000']
@@ -54,22 +56,22 @@ test('the picture of a side’s worst case has the figure that the list gives fo
   fc.assert(
     fc.property(systems, ({ id, rate, consumers, acks, proposed }) => {
       const set = [...SHORT, `rate=${rate}`, `consumers=${consumers}`, `acks=${acks}`]
-      const { review, rowsOf } = reviewed(id, set, delivery(proposed))
-      for (const rows of [id, 'no-failure'].map(rowsOf))
-        for (const measure of review.columns.filter((each) => rows[0].outcomes[each]).slice(0, 4)) {
-          const bands = named(rows).map(({ name, row }) =>
-            runBand(bandOf(name, row.declared, row.outcomes[measure].where)),
+      const { review, failuresOf } = reviewed(id, set, delivery(proposed))
+      for (const failures of [id, 'no-failure'].map(failuresOf))
+        for (const measure of review.columns.filter((each) => failures[0].outcomes[each]).slice(0, 4)) {
+          const bands = named(failures).map(({ name, failure }) =>
+            runBand(bandOf(name, failure.declared, failure.outcomes[measure].where)),
           )
-          const { groups, declared, measures } = rowLanesOf(rows[0].failure, bands, measure)
+          const { groups, declared, measures } = failureLanesOf(failures[0].failure, bands, measure)
           expect(groups[1].lanes.map((lane) => lane.id)).toEqual(groups[0].lanes.map((lane) => lane.id))
           for (const [n, band] of bands.entries()) {
-            const { reading } = rows[n].outcomes[measure]
-            const what = `${band.name}, ${rows[n].failure.id}, ${measure}`
+            const { reading } = failures[n].outcomes[measure]
+            const what = `${band.name}, ${failures[n].failure.id}, ${measure}`
             expect(band.run.readings[0][measure].value, what).toBe(reading.value)
             const amount = formatMeasureAmount(band.run, measure, 0)
             if (reading.value > 0 && !reading.atLeast) {
               expect(groups[n].lanes[measures.indexOf(measure)].captions.join(), what).toContain(amount)
-              expect(amount, what).toContain(buildReviewCell(review, rows[n], measure).text)
+              expect(amount, what).toContain(buildReviewCell(review, failures[n], measure).text)
             }
             expect(band.scenario.world.faults.map(({ at }) => at - band.delay)).toEqual(
               declared.world.faults.map(({ at }) => at),
@@ -82,9 +84,9 @@ test('the picture of a side’s worst case has the figure that the list gives fo
 })
 
 const stall = reviewed('follower-stalls', SHORT, [...delivery(60_000), { id: 'request.timeout.ms', value: 6000 }])
-const stallRows = stall.rowsOf('follower-stalls')
+const stallFailures = stall.failuresOf('follower-stalls')
 const lanesOf = (measure, kept, required) =>
-  rowLanesOf(stallRows[0].failure, bandsOf(stall.review, stallRows, measure), measure, { kept, required })
+  failureLanesOf(stallFailures[0].failure, bandsOf(stall.review, stallFailures, measure), measure, { kept, required })
 
 test('both bands have the timer that decides, the one that changes and the limit, from the start of the fault', () => {
   const { groups, timers, faults, until } = lanesOf('outage')
@@ -101,7 +103,7 @@ test('a count has its wait beside it, which is the longest one if no run has tha
   const { groups } = lanesOf('failed')
   expect(groups[1].lanes.slice(0, 2).map(({ name }) => name)).toEqual(['Failed', 'Writes stop'])
   expect(groups[1].lanes[0].captions[0]).toBe('No records failed in this run')
-  expect(groups[1].lanes[1].captions[0]).toContain(buildReviewCell(stall.review, stallRows[1], 'outage').text)
+  expect(groups[1].lanes[1].captions[0]).toContain(buildReviewCell(stall.review, stallFailures[1], 'outage').text)
 })
 
 test('records that fail have a lane in place of a count of 0, and a required limit is a line', () => {
@@ -118,7 +120,7 @@ test('a drag changes neither the lanes nor the axis, and an edit keeps an axis t
 
 test('the recipient of a link has the lanes of its sender, whatever the sender edited before', () => {
   const measures = ['outage', 'failed', 'lost']
-  const bandsBy = Object.fromEntries(measures.map((id) => [id, bandsOf(stall.review, stallRows, id)]))
+  const bandsBy = Object.fromEntries(measures.map((id) => [id, bandsOf(stall.review, stallFailures, id)]))
   const [{ run }] = bandsBy.outage
   const all = run.model.timers(run.scenario, 0)
   const earlier = fc.record({
@@ -131,7 +133,7 @@ test('the recipient of a link has the lanes of its sender, whatever the sender e
     fc.property(fc.constantFrom(...measures), earlier, inputs, (measure, kept, ids) => {
       const proposal = ids.map((id) => ({ id, value: inputOf(run.scenario, id)?.get(run.scenario, 0) }))
       const [sender, recipient] = [kept, undefined].map((before) =>
-        rowLanesOf(stallRows[0].failure, bandsBy[measure], measure, { kept: before, proposal }),
+        failureLanesOf(stallFailures[0].failure, bandsBy[measure], measure, { kept: before, proposal }),
       )
       const idsIn = ({ groups }) => groups.map(({ lanes }) => lanes.map(({ id }) => id))
       expect(idsIn(sender)).toEqual(idsIn(recipient))
@@ -143,32 +145,32 @@ test('the recipient of a link has the lanes of its sender, whatever the sender e
   )
 })
 
-test('a row that fails by the rule about acks says so once', () => {
+test('a failure that misses a requirement by the rule about acks says so once', () => {
   const world = { faults: [{ kind: 'kill', node: 0, at: 10_100 }] }
-  const { variant, rowsOf } = reviewed('own-1', ['acks=1', 'rate=1/s'], delivery(60_000), { world })
+  const { variant, failuresOf } = reviewed('own-1', ['acks=1', 'rate=1/s'], delivery(60_000), { world })
   const texts = [
-    ...rowNotesOf(variant, rowsOf('own-1')[0].failure).map(({ text }) => text),
+    ...failureNotesOf(variant, failuresOf('own-1')[0].failure).map(({ text }) => text),
     ...commonCaveatsOf(variant),
   ]
   expect(texts.filter((text) => text.includes('no follower has fetched yet'))).toHaveLength(1)
 })
 
 test('a band that is not tested says so, and why, and gives no all-clear', () => {
-  const heads = bandsOf(stall.review, stallRows, 'outage').map((band, n) =>
-    bandHeadOf(stall.review, stallRows[n], band, ['outage']),
+  const heads = bandsOf(stall.review, stallFailures, 'outage').map((band, n) =>
+    bandHeadOf(stall.review, stallFailures[n], band, ['outage']),
   )
   expect(heads[0].release).toBe('fails')
   expect(heads[0].figures[0].words.join('')).toMatch(/^Failed: \d+\srecords$/)
   expect(heads[1]).toMatchObject({ release: 'not tested', remark: '' })
-  expect(rowNotesOf(stall.variant, stallRows[0].failure)).toContainEqual(
+  expect(failureNotesOf(stall.variant, stallFailures[0].failure)).toContainEqual(
     expect.objectContaining({ band: 'Proposed', kind: 'problem', text: expect.stringContaining('quick review') }),
   )
 })
 
 test.each([
-  [{ name: 'Today', row: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
+  [{ name: 'Today', failure: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
   [
-    { name: 'Proposed', row: { runs: 41 } },
+    { name: 'Proposed', failure: { runs: 41 } },
     2,
     'The failure starts at the moment that is worst for the proposed settings.',
   ],

@@ -10,10 +10,10 @@ import {
   asReview,
   failuresIn,
   removedFailuresOf,
-  withOwnRow,
-  withoutRow,
-  withRow,
-  withRowLength,
+  withFailure,
+  withFailureLength,
+  withOwnFailure,
+  withoutFailure,
 } from '../../../src/tools/review/rows.ts'
 import { failureScenarioOf } from '../../../src/tools/review/rowTest.ts'
 import { waitLimitsOf } from '../../../src/tools/review/waitLimits.ts'
@@ -21,10 +21,10 @@ import { waitLimitsOf } from '../../../src/tools/review/waitLimits.ts'
 const systemWith = (...set) => withOptions(review.usualSystem, { set }).scenario
 const standardIds = review.failureIds.filter((id) => !review.optionalIds.includes(id))
 const idsOf = (system) => failuresIn(system, 0).map(({ id }) => id)
-const rowOf = (system, id) => failuresIn(system, 0).find((each) => each.id === id)
+const failureOf = (system, id) => failuresIn(system, 0).find((each) => each.id === id)
 const kill = (node) => ({ kind: 'kill', node, at: 5000, on: true })
 
-test('the usual system has each failure, after the row without one', () => {
+test('the usual system has each failure, after normal operation', () => {
   expect(idsOf(review.usualSystem)).toEqual(['no-failure', ...standardIds])
 })
 
@@ -32,11 +32,11 @@ test.each([
   ['zones=1', ['zone-killed', 'zone-drops-packets']],
   ['consumers=0', ['coordinator-crashes', 'consumer-crashes', 'consumer-hangs', 'consumers-deployed']],
   ['replicas=1', ['follower-stalls']],
-])('with %s, the failures that cannot occur have no row', (set, missing) => {
+])('with %s, the failures that cannot occur are not listed', (set, missing) => {
   expect(standardIds.filter((id) => !idsOf(systemWith(set)).includes(id))).toEqual(missing)
 })
 
-test('a cluster with ZooKeeper has no row for its controller, and says so', () => {
+test('a cluster with ZooKeeper has no failure of its controller, and says so', () => {
   const system = withOptions(review.usualSystem, { kafka: ['2.8'] }).scenario
   expect(idsOf(system)).not.toContain('controller-crashes')
   expect(review.leftOutOf(system).join()).toContain('ZooKeeper')
@@ -54,15 +54,15 @@ test.each([
 })
 
 test('a broker that drops all packets is the coordinator, which is the worst case', () => {
-  const { faults, detail } = rowOf(systemWith('coordinator=3'), 'broker-drops-packets')
+  const { faults, detail } = failureOf(systemWith('coordinator=3'), 'broker-drops-packets')
   expect([faults[0].node, detail]).toEqual([2, 'a leader and coordinator'])
 })
 
 test('without acks=all, a leader that crashes loses what its followers have not fetched', () => {
   const system = systemWith('acks=1', 'consumers=0')
-  const [{ measures }] = run(failureScenarioOf(system, rowOf(system, 'broker-crashes'))).variants
+  const [{ measures }] = run(failureScenarioOf(system, failureOf(system, 'broker-crashes'))).variants
   expect(measures.lost.value).toBeGreaterThan(0)
-  expect(rowOf(review.usualSystem, 'broker-crashes').faults).toHaveLength(1)
+  expect(failureOf(review.usualSystem, 'broker-crashes').faults).toHaveLength(1)
 })
 
 test('a limit of the short form is a requirement next to the usual ones', () => {
@@ -79,7 +79,7 @@ test.each([
   const doubtsAbout = (id) =>
     model
       .doubtsAbout(
-        { ...failureScenarioOf(review.usualSystem, rowOf(review.usualSystem, id)), unsimulated: [key] },
+        { ...failureScenarioOf(review.usualSystem, failureOf(review.usualSystem, id)), unsimulated: [key] },
         { id: 'readGap' },
         {},
       )
@@ -91,9 +91,9 @@ test.each([
   [['min.insync.replicas=1'], [/min\.insync\.replicas=2/]],
   [['min.insync.replicas=2', 'timePerRecord=200', 'max.poll.interval.ms=60s'], [/max\.poll\.records to 75 or less/]],
   [['min.insync.replicas=2', 'timePerRecord=20s', 'max.poll.interval.ms=60s'], [/max\.poll\.records=1, and/]],
-])('%j is a risk that no row has, so a crash has a caveat', (set, changes) => {
+])('%j is a risk that no failure has, so a crash has a caveat', (set, changes) => {
   const system = systemWith(...set)
-  expect(review.caveatsAbout(failureScenarioOf(system, rowOf(system, 'broker-crashes')))).toHaveLength(1)
+  expect(review.caveatsAbout(failureScenarioOf(system, failureOf(system, 'broker-crashes')))).toHaveLength(1)
   expect(review.recommendedFor(system)).toEqual(changes.map((each) => expect.stringMatching(each)))
   expect(review.recommendedFor(systemWith('min.insync.replicas=2'), [])).toEqual([])
 })
@@ -106,26 +106,26 @@ test('the name of a variant has its cluster mode once', () => {
   expect(variantNamesOf(system)[0].match(/ZooKeeper/g)).toHaveLength(1)
 })
 
-test('the choice of rows survives a link and a file', () => {
-  let system = withoutRow(review.usualSystem, rowOf(review.usualSystem, 'zone-killed'))
-  system = withRowLength(system, rowOf(system, 'broker-pauses'), Infinity)
-  system = withRowLength(system, rowOf(system, 'broker-crashes'), 40_000)
-  system = asReview(withOwnRow(system, [kill(0), kill(1)]))
+test('the choice of failures survives a link and a file', () => {
+  let system = withoutFailure(review.usualSystem, failureOf(review.usualSystem, 'zone-killed'))
+  system = withFailureLength(system, failureOf(system, 'broker-pauses'), Infinity)
+  system = withFailureLength(system, failureOf(system, 'broker-crashes'), 40_000)
+  system = asReview(withOwnFailure(system, [kill(0), kill(1)]))
   for (const opened of [fromLink(toLink(system)), parse(JSON.stringify(system))]) {
     expect(opened.view).toEqual({ tab: 'review' })
     expect(failuresIn(opened, 0)).toEqual(failuresIn(system, 0))
   }
-  expect(rowOf(system, 'broker-pauses').faults[0].until).toBeUndefined()
-  expect(rowOf(system, 'broker-crashes').faults[0]).toMatchObject({ at: 10_000, until: 50_000 })
+  expect(failureOf(system, 'broker-pauses').faults[0].until).toBeUndefined()
+  expect(failureOf(system, 'broker-crashes').faults[0]).toMatchObject({ at: 10_000, until: 50_000 })
   expect(removedFailuresOf(system).map(({ id }) => id)).toEqual(['zone-killed'])
-  expect(idsOf(withRow(system, 'zone-killed'))).toContain('zone-killed')
+  expect(idsOf(withFailure(system, 'zone-killed'))).toContain('zone-killed')
 })
 
-test('removing an own row keeps the faults of the others together', () => {
-  const system = withOwnRow(withOwnRow(review.usualSystem, [kill(0)]), [kill(1), kill(2)])
-  const rest = withoutRow(system, rowOf(system, 'own-1'))
+test('removing an own failure keeps the faults of the others together', () => {
+  const system = withOwnFailure(withOwnFailure(review.usualSystem, [kill(0)]), [kill(1), kill(2)])
+  const rest = withoutFailure(system, failureOf(system, 'own-1'))
   expect(failuresIn(rest, 0).at(-1).faults).toEqual([kill(1), kill(2)])
-  expect(withoutRow(rest, rowOf(rest, 'own-1-2'))).toEqual(review.usualSystem)
+  expect(withoutFailure(rest, failureOf(rest, 'own-1-2'))).toEqual(review.usualSystem)
 })
 
 test.each([

@@ -8,8 +8,8 @@ import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { resultsTable } from '../../../src/tools/review/formats/tables.ts'
 import { withProposal } from '../../../src/tools/review/proposal.ts'
 import { ReviewWork, reviewOf } from '../../../src/tools/review/review.ts'
-import { RowComparison } from '../../../src/tools/review/rowComparison.ts'
-import { bandOf, drawnCaseOf, drawnRowsOf } from '../../../src/tools/review/rowPicture.ts'
+import { FailureComparison } from '../../../src/tools/review/rowComparison.ts'
+import { bandOf, drawnCaseOf, drawnFailuresOf } from '../../../src/tools/review/rowPicture.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { hasArrow } from '../../../src/tools/review/shownRows.ts'
 import { Today } from '../../../src/tools/review/today.ts'
@@ -24,7 +24,7 @@ import { describe, expect, test } from 'vitest'
 
 const proposing = (...set) => ({ proposals: [{ set }] })
 
-test('a proposal whose settings cannot affect a row shows no arrow there, at any moment', () => {
+test('a proposal whose settings cannot affect a failure shows no arrow there, at any moment', () => {
   // A lag time also changes which fault times are tested. A killed broker is fenced before any of these.
   const anyEntry = fc.constantFrom('replica.lag.time.max.ms=20000', 'max.block.ms=50000', 'buffer.memory=67108864')
   const law = fc.property(
@@ -43,9 +43,11 @@ test('a proposal whose settings cannot affect a row shows no arrow there, at any
       const last = perform(work.review(question, { onProgress: (review) => steps.push(review) }))
       expect(steps.length).toBeGreaterThan(1)
       for (const review of [...steps, last]) {
-        const [{ rows, changes }] = review.variants
+        const [{ failures, changes }] = review.variants
         expect(
-          rows.flatMap((row, n) => review.columns.filter((id) => hasArrow(review, id, row, changes.rows[n]))),
+          failures.flatMap((failure, n) =>
+            review.columns.filter((id) => hasArrow(review, id, failure, changes.failures[n])),
+          ),
         ).toEqual([])
       }
     },
@@ -61,23 +63,23 @@ const anySystem = fc.record({
   seed: fc.nat(99),
 })
 
-test('no drawn run is worse than its row’s worst, and neither is the other side’s worst case', () => {
+test('no drawn run is worse than its failure’s worst, and neither is the other side’s worst case', () => {
   const law = fc.property(anySystem, ({ id, config, entry, consumers, seed }) => {
     const review = perform(
       reviewOf(smallQuestion([id], config, { seed, workload: { consumers }, ...proposing(entry) })),
     )
     const [variant] = review.variants
-    const rows = drawnRowsOf(variant, variant.rows[1])
+    const failures = drawnFailuresOf(variant, variant.failures[1])
     const cases = review.columns.flatMap((measure) => [
-      drawnCaseOf(review, rows, measure).where,
-      ...rows.map(({ row }) => row.outcomes[measure].where),
+      drawnCaseOf(review, failures, measure).where,
+      ...failures.map(({ failure }) => failure.outcomes[measure].where),
     ])
     for (const [where] of groupBy(cases, keyOfCase).values())
-      for (const { name, row } of rows) {
-        const [readings] = runBand(bandOf(name, row.declared, where)).run.readings
+      for (const { name, failure } of failures) {
+        const [readings] = runBand(bandOf(name, failure.declared, where)).run.readings
         for (const measure of review.columns)
           expect(readings[measure].value, `${name}: ${measure}`).toBeLessThanOrEqual(
-            row.outcomes[measure].reading.value,
+            failure.outcomes[measure].reading.value,
           )
       }
   })
@@ -93,7 +95,7 @@ describe('a case that only the other side’s test has', () => {
     const question = smallQuestion(['follower-stalls'], {}, { requirements: ['outage <= 40 s'] })
     const sides = [0, 1].map(() => new Today(question, 0).tests[1])
     sides[lucky].finish = sides[lucky].runFirst
-    return perform(new RowComparison(...sides).test())
+    return perform(new FailureComparison(...sides).test())
   }
 
   test('gives today a warning and its value, but leaves its verdict', () => {
@@ -118,16 +120,16 @@ test.each([
     const question = smallQuestion(['follower-stalls'], {})
     const review = new ReviewWork(question).knownReviewOf(question)
     const cases = [1, 2].map((seed) => ({ arrangement: 0, delay: 0, seed }))
-    const rowWith = (counts, worst) => ({
-      ...review.variants[0].rows[1],
+    const failureWith = (counts, worst) => ({
+      ...review.variants[0].failures[1],
       outcomes: { failed: { reading: { value: counts[worst] }, where: cases[worst] } },
       sharedRuns: cases.map((where, n) => ({ where, readings: { failed: { value: counts[n] } } })),
     })
-    const rows = [
-      { name: 'Today', row: rowWith([5, today], 0) },
-      { name: 'Proposed', row: rowWith([0, proposed], 1) },
+    const failures = [
+      { name: 'Today', failure: failureWith([5, today], 0) },
+      { name: 'Proposed', failure: failureWith([0, proposed], 1) },
     ]
-    expect(drawnCaseOf(review, rows, 'failed').worstOf.name).toBe(name)
+    expect(drawnCaseOf(review, failures, 'failed').worstOf.name).toBe(name)
   },
 )
 
@@ -142,13 +144,13 @@ test('a document has the figures and the arrows of the list, and none that a lim
   const anyWait = fc.integer({ min: 17_000, max: 23_000 })
   const law = fc.property(anyWait, anyWait, (...waits) => {
     const [today, changed] = waits.map((value) => ({
-      ...{ ...variant.rows[1], runs: 4, sharedRuns: [] },
+      ...{ ...variant.failures[1], runs: 4, sharedRuns: [] },
       outcomes: { outage: { reading: { value }, status: value > 20_000 ? 'fails' : 'holds' } },
     }))
-    const shown = { ...variant, rows: [today], changes: { ...variant.changes, rows: [changed] } }
+    const shown = { ...variant, failures: [today], changes: { ...variant.changes, failures: [changed] } }
     const [, , { before, text }] = resultsTable(review, shown, [[]]).rows[0].cells
     const listed = (hasArrow(review, 'outage', today, changed) ? [today, changed] : [today]).map(
-      (row) => buildReviewCell(review, row, 'outage').text,
+      (failure) => buildReviewCell(review, failure, 'outage').text,
     )
     expect([...(before?.text ?? []), ...text]).toEqual(listed)
     expect(Number.parseFloat(listed[0]) > 20, listed[0]).toBe(waits[0] > 20_000)
@@ -156,12 +158,12 @@ test('a document has the figures and the arrows of the list, and none that a lim
   fc.assert(law, { numRuns: sampledRuns(500) })
 })
 
-test('a cost about a row has that row’s figures, and stands under the change that causes it', () => {
+test('a cost about a failure has that failure’s figures, and stands under the change that causes it', () => {
   const review = perform(
     reviewOf(smallQuestion(['broker-crashes', 'follower-stalls'], { acks: '1', 'delivery.timeout.ms': 31_000 })),
   )
-  const [{ rows, changes }] = review.variants
-  const [was, is] = [rows, changes.rows].map((all) => all.at(-1).outcomes.outage.reading)
+  const [{ failures, changes }] = review.variants
+  const [was, is] = [failures, changes.failures].map((all) => all.at(-1).outcomes.outage.reading)
   const costs = changes.advice.map((each) =>
     each.costs.map(({ text }) => text).filter((text) => /stalls.*, writes stop/.test(text)),
   )

@@ -85,7 +85,7 @@ fullBudgetTest('a minimum of the brokers is lowered for the offsets topic too', 
   ])
 })
 
-test('a row names the cause of each requirement that it misses', () => {
+test('a failure names the cause of each requirement that it misses', () => {
   const world = { workload: { zones: 3, consumers: 3, partitions: 3, recordEvery: 1000 } }
   const requirements = ['outage <= 20 s', 'readGap <= 20 s']
   const keep = ['producer', 'consumers', 'brokers', 'controllers']

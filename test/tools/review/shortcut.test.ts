@@ -1,6 +1,6 @@
-// The later runs of a full test can take the lab's shortcut, which has no consumers. A row's picture always has them.
+// The later runs of a full test can take the lab's shortcut, which has no consumers. A failure's picture always has them.
 
-import { buildRowResult } from '../../../src/tools/review/rowResult.ts'
+import { buildFailureResult } from '../../../src/tools/review/rowResult.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
@@ -14,19 +14,19 @@ import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { bandOf } from '../../../src/tools/review/rowPicture.ts'
 import { failuresIn, reviewedVariantOf } from '../../../src/tools/review/rows.ts'
-import { rowTestsOf } from '../../../src/tools/review/rowTest.ts'
+import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 
 await loadAll('review')
 
-/** The test of a row whose whole runs are used up, so that each further run can take the shortcut. */
+/** The test of a failure whose whole runs are used up, so that each further run can take the shortcut. */
 function lateTestOf(id, set) {
   const { scenario } = withOptions(fromFile(JSON.stringify(smallSystem([id]))).scenario, { set })
   const failures = failuresIn(scenario, 0).filter((each) => each.id === id)
-  const [rowTest] = rowTestsOf(readReview(scenario), reviewedVariantOf(scenario, 0), failures)
-  for (let n = 0; n < WHOLE_RUNS; n++) rowTest.trialOf(rowTest.cases.first(1)[0])
-  return { rowTest, scenario }
+  const [failureTest] = failureTestsOf(readReview(scenario), reviewedVariantOf(scenario, 0), failures)
+  for (let n = 0; n < WHOLE_RUNS; n++) failureTest.trialOf(failureTest.cases.first(1)[0])
+  return { failureTest, scenario }
 }
 
 const NO_SPARE_REPLICA = ['replicas=2', 'min.insync.replicas=2', 'delivery.timeout.ms=35000']
@@ -45,16 +45,16 @@ const ids = [
   'consumer-crashes',
 ]
 
-test('a row’s picture has the figure of the list, also if the worst run comes late in the full test', () => {
+test('a failure’s picture has the figure of the list, also if the worst run comes late in the full test', () => {
   const systems = [fc.constantFrom(...ids), fc.constantFrom(...settings), fc.integer({ min: 1, max: 2 }), fc.nat(4)]
   fc.assert(
     fc.property(...systems, (id, set, consumers, n) => {
-      const { rowTest, scenario } = lateTestOf(id, ['partitions=3', `consumers=${consumers}`, ...set])
-      perform(runJobs([{ check: rowTest, case: rowTest.cases.first(5)[n] }]))
-      const row = buildRowResult(rowTest, scenario, [])
+      const { failureTest, scenario } = lateTestOf(id, ['partitions=3', `consumers=${consumers}`, ...set])
+      perform(runJobs([{ check: failureTest, case: failureTest.cases.first(5)[n] }]))
+      const failure = buildFailureResult(failureTest, scenario, [])
       for (const measure of ['outage', 'failed', 'lost']) {
-        const { run } = runBand(bandOf('Today', row.declared, row.outcomes[measure].where))
-        expect(run.readings[0][measure].value, measure).toBe(row.outcomes[measure].reading.value)
+        const { run } = runBand(bandOf('Today', failure.declared, failure.outcomes[measure].where))
+        expect(run.readings[0][measure].value, measure).toBe(failure.outcomes[measure].reading.value)
       }
     }),
     {

@@ -6,8 +6,8 @@ test.each([
   [[12, 12, 12, 50], 50],
   [[12, 40, 70, 364], 70],
 ])('waits of %j s have a scale of %i s', (seconds, scale) => {
-  const rows = seconds.map((each) => ({ outcomes: { outage: { reading: { value: 1000 * each } } } }))
-  expect(findWaitScaleMs({ system: smallReview, variants: [{ rows }] })).toBe(1000 * scale)
+  const failures = seconds.map((each) => ({ outcomes: { outage: { reading: { value: 1000 * each } } } }))
+  expect(findWaitScaleMs({ system: smallReview, variants: [{ failures }] })).toBe(1000 * scale)
 })
 
 test.each([

@@ -13,8 +13,8 @@ import { command } from '../../support/smallBudgetEntries.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { java, msk, python, strimzi, textOf } from '../../support/targetFiles.ts'
 
-const small = (rows, { latency = 1, ...workload } = {}) =>
-  smallSystem(rows, { world: { latency, workload: { zones: 3, partitions: 3, rate: 3, ...workload } } })
+const small = (failures, { latency = 1, ...workload } = {}) =>
+  smallSystem(failures, { world: { latency, workload: { zones: 3, partitions: 3, rate: 3, ...workload } } })
 const read = (file) => withConfigurations(parse(small([], { consumers: 3, recordSize: 1000 })), [textOf(file)])
 
 function changesFor(file) {
@@ -47,9 +47,9 @@ test.each([
   ['a full queue rejects at once', { 'queue.buffering.max.kbytes': 4096 }, 'follower-stalls', { rate: 200, recordSize: 1000 }, 'failed = 0', true],
   ['a queue counts records, and no unused room of batches', { 'queue.buffering.max.kbytes': 512 }, 'follower-stalls', { recordSize: 1000 }, 'failed = 0', false],
   ['batches are large', { 'message.timeout.ms': 120_000 }, 'broker-crashes', { rate: 5000, recordSize: 1000, latency: 20 }, 'failed = 0', false],
-])('with librdkafka, %s', async (_, settings, row, workload, required, fails) => {
+])('with librdkafka, %s', async (_, settings, failureId, workload, required, fails) => {
   const configs = [textOf(python('Producer', { acks: 'all', ...settings }))]
-  const { system } = withConfigurations(parse({ ...small([row], workload), requirements: [required] }), configs)
+  const { system } = withConfigurations(parse({ ...small([failureId], workload), requirements: [required] }), configs)
   const { failures } = JSON.parse((await command('review - --quick --format json', JSON.stringify(system))).stdout)
   expect(failures.map(({ status }) => status === 'fails')).toEqual([false, fails])
 })

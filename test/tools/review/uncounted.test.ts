@@ -1,4 +1,4 @@
-// Laws: no output of a review reads as an all-clear if a row holds only in part, or if no failure could be tested.
+// Laws: no output of a review reads as an all-clear if a failure holds only in part, or if no failure could be tested.
 
 import { shortHeadlineOf } from '../../../src/tools/review/pageHeadline.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
@@ -14,7 +14,7 @@ import { reviewReportOf } from '../../../src/tools/review/formats/report.ts'
 import { headlineNotesOf, headlineOf } from '../../../src/tools/review/headline.ts'
 import { writeReviewDocument } from '../../../src/tools/review/html/reviewDocument.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
-import { rowNotesOf } from '../../../src/tools/review/rowTexts.ts'
+import { failureNotesOf } from '../../../src/tools/review/rowTexts.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
@@ -39,7 +39,7 @@ const documentsOf = (review): string[] =>
     plain,
   )
 
-test('each output says that a row holds although it misses a requirement, and why', () => {
+test('each output says that a failure holds although it misses a requirement, and why', () => {
   const anyTimeout = fc.constantFrom(31_000, 300_000)
   const anyLimit = fc.constantFrom('failed = 0', 'outage <= 20 s', 'outage <= 10 min')
   const seen = new Set<string>()
@@ -54,17 +54,19 @@ test('each output says that a row holds although it misses a requirement, and wh
       },
     )
     const [variant] = review.variants
-    const both = [variant.rows[1], variant.changes.rows[1]]
+    const both = [variant.failures[1], variant.changes.failures[1]]
     const required = review.requirements[1]
-    const misses = both.map((row) => !holds(required, row.outcomes[required.id].reading))
+    const misses = both.map((failure) => !holds(required, failure.outcomes[required.id].reading))
     expect(both.map(({ status }) => status)).toEqual(['holds', 'holds'])
     seen.add(String(misses))
     const report = reviewReportOf(review)
-    const ofRows = [report.failures[1], report.failuresWithChanges[1]].map(({ notCounted }) => notCounted !== undefined)
-    expect([report.status, ofRows]).toEqual(['holds', misses])
+    const ofFailures = [report.failures[1], report.failuresWithChanges[1]].map(
+      ({ notCounted }) => notCounted !== undefined,
+    )
+    expect([report.status, ofFailures]).toEqual(['holds', misses])
     const isMissed = misses.includes(true)
     for (const text of headlinesOf(review)) expect(text.includes('only in part'), text).toBe(isMissed)
-    const notes = [headlineNotesOf(review), rowNotesOf(variant, both[0].failure)].map((all) =>
+    const notes = [headlineNotesOf(review), failureNotesOf(variant, both[0].failure)].map((all) =>
       plain(JSON.stringify(all)),
     )
     for (const text of [...notes, ...documentsOf(review)]) {
@@ -87,7 +89,7 @@ test.each([
   ['a failure that no requirement is about', { requirements: ['failed = 0 with no faults'] }, false],
 ])('the headline of %s says that no failure could be tested, and the outputs say why', (_, rest, isQuick) => {
   const review = reviewed('broker-crashes', {}, rest, isQuick)
-  const [reason] = review.variants[0].rows[1].problems
+  const [reason] = review.variants[0].failures[1].problems
   for (const text of headlinesOf(review)) expect(text).toContain('no failure could be tested')
   for (const text of [JSON.stringify(headlineNotesOf(review)), ...documentsOf(review)]) expect(text).toContain(reason)
 })

@@ -11,21 +11,21 @@ import { runJobs } from '../../../src/analysis/trials/check.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
 import { reviewedVariantOf } from '../../../src/tools/review/rows.ts'
-import { rowTestsOf } from '../../../src/tools/review/rowTest.ts'
+import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 
-function rowsOf(text, required, { kafka = '3.9', latency = 1, review, assume, name = 'pasted', ...workload } = {}) {
+function failuresOf(text, required, { kafka = '3.9', latency = 1, review, assume, name = 'pasted', ...workload } = {}) {
   const world = { faults: [], latency, workload: { rate: 1, ...workload } }
   const file = { lab: 'failover', world, variants: [{ kafka }], requirements: required.split(', '), review, assume }
   const { system } = withConfigurations(fromValue(JSON.parse(JSON.stringify(file))).scenario, [{ name, text }])
   const question = readSmallReview(system)
-  return rowTestsOf(question, reviewedVariantOf(system, 0), question.failures[0])
+  return failureTestsOf(question, reviewedVariantOf(system, 0), question.failures[0])
 }
-const rowOf = (id, ...system) => rowsOf(...system).find(({ failure }) => failure.id === id)
+const failureOf = (id, ...system) => failuresOf(...system).find(({ failure }) => failure.id === id)
 
-/** The status after the first run of a row. */
-function statusOf(row) {
-  perform(runJobs(row.first()))
-  return row.statusFor()
+/** The status after the first run of a failure. */
+function statusOf(failure) {
+  perform(runJobs(failure.first()))
+  return failure.statusFor()
 }
 
 const [CRASH, HANG] = ['broker-crashes', 'consumer-hangs']
@@ -109,13 +109,13 @@ const rules = {
 }
 
 describe.each(Object.entries(rules))('%s', (_, cases) => {
-  test.each(cases)('%s: %s with %j, %s and %j', (status, ...row) => {
-    expect(statusOf(rowOf(...row))).toBe(status)
+  test.each(cases)('%s: %s with %j, %s and %j', (status, ...failure) => {
+    expect(statusOf(failureOf(...failure))).toBe(status)
   })
 })
 
 test('no run outlasts a poll interval of days, which matters only for reads', () => {
-  const obstacleFor = (required) => rowOf(HANG, 'max.poll.interval.ms=2147483647', required, group).obstacle
+  const obstacleFor = (required) => failureOf(HANG, 'max.poll.interval.ms=2147483647', required, group).obstacle
   expect(['readGap <= 2 h', 'lost = 0'].map(obstacleFor)).toEqual([
     expect.stringContaining('review.lengths'),
     undefined,
@@ -123,7 +123,7 @@ test('no run outlasts a poll interval of days, which matters only for reads', ()
 })
 
 test('a loss that no run shows is not printed as 0', () => {
-  const { scenario, required, failure } = rowOf(CRASH, 'acks=1', 'lost = 0')
+  const { scenario, required, failure } = failureOf(CRASH, 'acks=1', 'lost = 0')
   const outcomes = { lost: { reading: { value: 0 }, status: 'fails' } }
   expect(buildReviewCell({ system: scenario, requirements: required }, { outcomes, failure }, 'lost').text).toBe(
     'possible',
@@ -139,14 +139,14 @@ test.each([
   [CRASH, saturated, 400_000, 1],
   [CRASH, saturated, 200_000, 0],
 ])('a reduced run of %s with %j and a wait of %i ms has %i doubts', (id, workload, value, count) => {
-  const { scenario, required } = rowOf(id, 'acks=all', 'readGap <= 10 min', workload)
+  const { scenario, required } = failureOf(id, 'acks=all', 'readGap <= 10 min', workload)
   const readings = { readGap: { value }, failed: { value: 0, isRough: workload === saturated } }
   expect(model.doubtsAbout(scenario, required[0], readings)).toHaveLength(count)
 })
 
 test('a hang of half an hour gets a verdict in a busy system', () => {
   const workload = { partitions: 12, consumers: 6, rate: 2000, recordSize: 500, timePerRecord: 0.5 }
-  expect(statusOf(rowOf(HANG, 'max.poll.interval.ms=1800000', 'lost = 0', workload))).toBe('holds')
+  expect(statusOf(failureOf(HANG, 'max.poll.interval.ms=1800000', 'lost = 0', workload))).toBe('holds')
 })
 
 const productionFiles = {
@@ -190,9 +190,9 @@ spec:
     replicas: 3`,
 }
 
-test.each(Object.entries(productionFiles))('an ordinary %s gets a verdict in each row', (name, text) => {
-  const rows = rowsOf(text, 'lost = 0, failed = 0, readGap <= 10 min', { ...group, zones: 3, name })
-  expect(rows.filter((row) => statusOf(row) === 'not tested').map(({ failure }) => failure.id)).toEqual([])
+test.each(Object.entries(productionFiles))('an ordinary %s gets a verdict in each failure', (name, text) => {
+  const failures = failuresOf(text, 'lost = 0, failed = 0, readGap <= 10 min', { ...group, zones: 3, name })
+  expect(failures.filter((test) => statusOf(test) === 'not tested').map(({ failure }) => failure.id)).toEqual([])
 })
 
 test.each([

@@ -12,7 +12,7 @@ import { stepsField, viewField } from './view.ts'
 export const springFiles = ['spring', 'spring-environment'] as const
 
 export const MAX_UNSIMULATED = 100
-export const MAX_REVIEW_ROWS = 20
+export const MAX_REVIEW_FAILURES = 20
 
 export const MAX_DELAY_MS = limits.untilMs / 4
 
@@ -160,37 +160,40 @@ export const optionalFields = {
   assumedSizes: typedTexts({
     of: 'sizes',
     help: 'The sizes that a review has assumed because you did not state them, such as "nodes=3". An entry applies only while the system still has that value.',
-    max: MAX_REVIEW_ROWS,
+    max: MAX_REVIEW_FAILURES,
   }),
   review: record(
     {
       without: typedTexts({
         of: 'failures',
         help: 'The ids of the failures that the review leaves out.',
-        max: MAX_REVIEW_ROWS,
+        max: MAX_REVIEW_FAILURES,
       }),
       with: typedTexts({
         of: 'failures',
         help: 'The ids of the optional failures that the review also tests.',
-        max: MAX_REVIEW_ROWS,
+        max: MAX_REVIEW_FAILURES,
       }),
       lengths: typedTexts({
         of: 'lengths',
         help: 'How long a failure lasts, such as "broker-pauses=40 s".',
-        max: MAX_REVIEW_ROWS,
+        max: MAX_REVIEW_FAILURES,
       }),
       own: typedTexts({
         of: 'failures',
         help: 'Groups of the scenario’s own faults, such as "faults 1 and 2". The review tests each group as one failure. All other enabled faults together form one more failure.',
-        max: MAX_REVIEW_ROWS,
+        max: MAX_REVIEW_FAILURES,
       }),
       ifFailing: typedTexts({
         of: 'failures',
         help: 'The ids of optional failures that the review tests, but shows only if the system does not pass.',
-        max: MAX_REVIEW_ROWS,
+        max: MAX_REVIEW_FAILURES,
       }),
     },
-    { help: 'The failures that a review tests.', check: (rows) => (Object.keys(rows).length > 0 ? rows : undefined) },
+    {
+      help: 'The failures that a review tests.',
+      check: (failures) => (Object.keys(failures).length > 0 ? failures : undefined),
+    },
   ),
   proposals: list(() => proposal, {
     of: 'proposals',

@@ -60,7 +60,7 @@ export function setQuestion(scenario: Scenario, change: Pick<Scenario, 'vary' | 
 }
 
 /** Changes the failures of a review. An empty list is removed. */
-export function setReviewRows(scenario: Scenario, change: NonNullable<Scenario['review']>): Scenario {
+export function setReviewFailures(scenario: Scenario, change: NonNullable<Scenario['review']>): Scenario {
   const { without, with: added, lengths, own, ifFailing } = { ...scenario.review, ...change }
   const lists = Object.entries({ without, with: added, lengths, own, ifFailing }).filter(([, texts]) => texts?.length)
   return withChange(scenario, { review: lists.length > 0 ? Object.fromEntries(lists) : undefined })
@@ -393,7 +393,7 @@ export function removeFault(scenario: Scenario, index: number): Scenario {
       )
       return isNamed ? [] : changed
     })
-  const rest = setQuestion(setReviewRows(scenario, { own: renumbered(scenario.review?.own) }), {
+  const rest = setQuestion(setReviewFailures(scenario, { own: renumbered(scenario.review?.own) }), {
     vary: renumbered(scenario.vary),
     requirements: renumbered(scenario.requirements),
   })

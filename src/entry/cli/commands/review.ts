@@ -12,7 +12,7 @@ import type { DocumentOptions } from '../../../tools/review/formats/blocks.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../tools/review/formats/report.ts'
 import { writeReviewDocument } from '../../../tools/review/html/reviewDocument.ts'
-import { rowImagesOf } from '../../../tools/review/html/rowImages.ts'
+import { failureImagesOf } from '../../../tools/review/html/rowImages.ts'
 import { NEEDS_ANSWER } from '../../../tools/review/openQuestions.ts'
 import { readReview } from '../../../tools/review/question.ts'
 import { ReviewWork } from '../../../tools/review/review.ts'
@@ -34,7 +34,7 @@ import { createTrialRunner } from '../threads.ts'
 type Format = (review: Review, options: DocumentOptions, base: string | undefined) => string | Promise<string>
 
 const toHtml: Format = async (review, options, base) => {
-  const images = await rowImagesOf(review, runBand)
+  const images = await failureImagesOf(review, runBand)
   const document = writeReviewDocument(
     review,
     { ...options, ...(!teamAddress(base) && { urlOf: () => undefined }) },

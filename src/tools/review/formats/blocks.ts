@@ -11,5 +11,5 @@ export type DocumentOptions = CardOptions & {
   readonly isPlainText?: boolean
 }
 
-/** The place of the pictures of a variant's failing rows. `said` are the sentences about those rows that stand elsewhere. */
+/** The place of the pictures of a variant's failures that miss a requirement. `said` are the sentences about those failures that stand elsewhere. */
 export type Pictures = { readonly kind: 'pictures'; readonly variant: number; readonly said: readonly string[] }

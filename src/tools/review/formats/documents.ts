@@ -16,7 +16,7 @@ const CUT =
 export const reviewTextOf = (review: Review, options: DocumentOptions): string =>
   blocksToText(outlineOf(review, { ...options, isPlainText: true }), options.urlOf)
 
-/** Links are references, which are listed at the end. If not all fit, those of rows that hold are dropped first. */
+/** Links are references, which are listed at the end. If not all fit, those of failures that hold are dropped first. */
 export function reviewMarkdownOf(review: Review, options: DocumentOptions): string {
   const blocks = outlineOf(review, options)
   const rows = blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))

@@ -18,14 +18,14 @@ import { assumedSizesOf } from '../assumedSizes.ts'
 import { headlineOf, uncountedNotesOf } from '../headline.ts'
 import { labReviewOf } from '../rows.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
-import { changedRowsOf, listedRowsOf } from '../shownRows.ts'
+import { changedResultsOf, listedFailuresOf } from '../shownRows.ts'
 import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
 import {
   describeRequirements,
   describeSample,
   describeUpgrade,
   describeWhere,
-  formatRowCount,
+  formatFailureCount,
   SCOPE,
 } from '../words.ts'
 import type { DocumentOptions, Pictures } from './blocks.ts'
@@ -124,27 +124,29 @@ function changedSettingsOf(system: Scenario): RichText[] {
   })
 }
 
-/** The near misses and the caveats of a row with the changes, and then today's. */
+/** The near misses and the caveats of a failure with the changes, and then today's. */
 const notesOf = (today: FailureResult, changed: FailureResult): string[] =>
   [changed, today].flatMap(({ nearMiss, caveats }) => [...(nearMiss ? [nearMiss.text] : []), ...caveats])
 
-/** Notes have numbers, which the rows refer to. So one that many rows share is written once. */
+/** Notes have numbers, which the failures refer to. So one that many failures share is written once. */
 function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: DocumentOptions): Block[] {
-  const changedRows = changedRowsOf(variant)
-  const last = changedRows ?? variant.rows
-  const ofRows = variant.rows.map((row, n) => notesOf(row, last[n]))
-  const notes = [...new Set(listedRowsOf(variant).flatMap((row) => ofRows[variant.rows.indexOf(row)]))]
-  const common = notes.filter((text) => ofRows.every((own) => own.includes(text)))
+  const changedResults = changedResultsOf(variant)
+  const last = changedResults ?? variant.failures
+  const ofFailures = variant.failures.map((failure, n) => notesOf(failure, last[n]))
+  const notes = [
+    ...new Set(listedFailuresOf(variant).flatMap((failure) => ofFailures[variant.failures.indexOf(failure)])),
+  ]
+  const common = notes.filter((text) => ofFailures.every((own) => own.includes(text)))
   const numbered = notes.filter((text) => !common.includes(text))
-  const numbers = ofRows.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
-  const hasFailingRow = [...variant.rows, ...last].some(({ status }) => status === 'fails')
+  const numbers = ofFailures.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
+  const isAnyFailing = [...variant.failures, ...last].some(({ status }) => status === 'fails')
   const item = (label: string, text: string): RichText =>
-    labeled(last.some((row) => notesOf(row, row).includes(text)) ? label : `${label}, today`, [text])
+    labeled(last.some((failure) => notesOf(failure, failure).includes(text)) ? label : `${label}, today`, [text])
   return [
     paragraph(
       'Each value is the worst that the runs of that failure found.',
-      isPlainText && hasFailingRow ? ' A value with "!" misses a requirement.' : '',
-      changedRows
+      isPlainText && isAnyFailing ? ' A value with "!" misses a requirement.' : '',
+      changedResults
         ? ' An arrow leads from today’s value to the value with the changes. The review stops testing a failure once a requirement is missed, so the real worst value can be higher.'
         : '',
     ),
@@ -158,23 +160,23 @@ function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: D
 
 function variantBlocks(review: Review, variant: VariantReview, level: Level, options: DocumentOptions): Part[] {
   const { rejection, changes } = variant
-  const changedRows = changedRowsOf(variant)
+  const changedResults = changedResultsOf(variant)
   const first = [
     ...section(level, 'Kafka does not start', rejection === undefined ? [] : [paragraph(rejection)]),
     ...section(level, 'Changes', changes ? [...ownershipBlocks(changes), ...changes.advice.flatMap(adviceBlocks)] : []),
   ]
-  if (rejection !== undefined && !changedRows) return first
+  if (rejection !== undefined && !changedResults) return first
   const reasons = reasonsOf(variant)
   const about = (topic: Topic): Block[] =>
-    list(reasons.filter((each) => each.topic === topic).map(({ rows, text }) => labeled(rows, [text])))
+    list(reasons.filter((each) => each.topic === topic).map(({ titles, text }) => labeled(titles, [text])))
   const said = [...reasons.map(({ text }) => text), rejection ?? '']
   const pictures: Pictures = { kind: 'pictures', variant: review.variants.indexOf(variant), said }
-  // The user's proposal can make a row fail that holds today.
+  // The user's proposal can make a failure miss a requirement that holds today.
   const failsWithChanges = changes?.isOwn ? 'What fails with the changes' : 'What still fails'
   return [
     ...first,
     ...section(level, 'Results', [...resultBlocks(review, variant, options), pictures]),
-    ...section(level, changedRows ? failsWithChanges : 'What fails', about('fails')),
+    ...section(level, changedResults ? failsWithChanges : 'What fails', about('fails')),
     ...section(level, 'What was not tested', about('untested')),
     ...section(level, 'What fails without the changes', about('fixed')),
     ...section(level, 'Also recommended, but not tested', list(sentences(changes?.recommended ?? []))),
@@ -182,16 +184,16 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level, opt
 }
 
 /** Says that the changes are the user's proposal, and what its test found. */
-function ownershipBlocks({ isOwn, rejection, advice, rows }: Changes): Block[] {
+function ownershipBlocks({ isOwn, rejection, advice, failures }: Changes): Block[] {
   if (!isOwn) return []
   const whose = 'This is the user’s own proposal, so the review did not search for changes.'
   if (rejection !== undefined) return [paragraph(whose), paragraph(...labeled('It was not tested', [rejection]))]
   if (advice.length === 0) return [paragraph(`${whose} The proposal is to change nothing.`)]
   const verdicts = VERDICT_VERBS.flatMap(([status, verb]) => {
-    const withStatus = rows.filter((row) => row.status === status)
-    return withStatus.length > 0 ? `${verb} in ${formatRowCount(withStatus)}` : []
+    const withStatus = failures.filter((failure) => failure.status === status)
+    return withStatus.length > 0 ? `${verb} in ${formatFailureCount(withStatus)}` : []
   })
-  const inPart = rows.filter(({ status, uncounted }) => status === 'holds' && uncounted)
+  const inPart = failures.filter(({ status, uncounted }) => status === 'holds' && uncounted)
   const part = inPart.length > 0 ? ` They hold only in part ${describeWhere(inPart)}.` : ''
   return [paragraph(`${whose} With the proposal, the requirements ${verdicts.join(', and ')}.${part}`)]
 }

@@ -13,7 +13,7 @@ import { failureScenarioOf } from '../rowTest.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
 import { describeUncounted } from '../uncounted.ts'
-import { describeTests, statusOfReview, statusOfRows } from '../words.ts'
+import { describeTests, statusOfFailures, statusOfReview } from '../words.ts'
 import type { FailureReport, ReviewedVariant, ReviewReport } from './reportTypes.ts'
 
 /** The review must be complete. */
@@ -36,20 +36,20 @@ export function reviewReportOf(review: Review, notes: readonly string[] = []): R
 }
 
 function variantReportOf(variant: VariantReview): ReviewedVariant {
-  const { name, system, rejection, rows, changes, assumed, method, leftOut } = variant
-  const [status, changedRows] = [statusOfRows(rows), changes?.rows ?? rows]
+  const { name, system, rejection, failures, changes, assumed, method, leftOut } = variant
+  const [status, changedResults] = [statusOfFailures(failures), changes?.failures ?? failures]
   return {
     name,
     kafka: system.variants[0].kafka,
     status,
     holds: status === 'holds',
     ...(rejection !== undefined && { rejection }),
-    failures: rows.map((row) => failureReportOf(system, row)),
+    failures: failures.map((failure) => failureReportOf(system, failure)),
     changes: changeReportsOf(changes?.advice ?? []),
     ...(changes?.isOwn && { isOwnProposal: true }),
     ...(changes?.rejection !== undefined && { proposalProblem: normalizeSpaces(changes.rejection) }),
-    holdsWithChanges: statusOfRows(changedRows) === 'holds',
-    failuresWithChanges: changedRows.map((row) => failureReportOf(changes?.system ?? system, row)),
+    holdsWithChanges: statusOfFailures(changedResults) === 'holds',
+    failuresWithChanges: changedResults.map((failure) => failureReportOf(changes?.system ?? system, failure)),
     unmet: (changes?.unmet ?? []).map(({ failure, requirement, sentences }) => ({
       failure,
       requirement: normalizeSpaces(requirement),
@@ -61,9 +61,9 @@ function variantReportOf(variant: VariantReview): ReviewedVariant {
   }
 }
 
-function failureReportOf(system: Scenario, row: FailureResult): FailureReport {
-  const { failure, status = 'not tested', scenario, nearMiss, decidedBy, uncounted } = row
-  const readings = Object.entries(row.outcomes).map(([id, outcome]) => [id, outcome?.reading])
+function failureReportOf(system: Scenario, result: FailureResult): FailureReport {
+  const { failure, status = 'not tested', scenario, nearMiss, decidedBy, uncounted } = result
+  const readings = Object.entries(result.outcomes).map(([id, outcome]) => [id, outcome?.reading])
   return {
     id: failure.id,
     title: normalizeSpaces(failure.title),
@@ -73,9 +73,9 @@ function failureReportOf(system: Scenario, row: FailureResult): FailureReport {
     measures: measureReportsOf(scenario, Object.fromEntries(readings)),
     link: `#${encode({ ...failureScenarioOf(system, failure), requirements: scenario.requirements ?? [] })}`,
     worst: `#${encode(scenario)}`,
-    runs: row.runs,
-    problems: row.problems.map(normalizeSpaces),
-    caveats: row.caveats.map(normalizeSpaces),
+    runs: result.runs,
+    problems: result.problems.map(normalizeSpaces),
+    caveats: result.caveats.map(normalizeSpaces),
     ...(uncounted && { notCounted: normalizeSpaces(describeUncounted(uncounted)) }),
     ...(nearMiss && { nearMisses: [{ key: nearMiss.key, margin: nearMiss.margin, measure: nearMiss.measure }] }),
     ...(decidedBy && { decidedBy: normalizeSpaces(toPlainText(decidedBy)) }),

@@ -12,22 +12,29 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { labReviewOf } from '../rows.ts'
-import { changedRowsOf, comparedValuesOf, findWaitScaleMs, hasArrow, listedRowsOf, waitBarOf } from '../shownRows.ts'
+import {
+  changedResultsOf,
+  comparedValuesOf,
+  findWaitScaleMs,
+  hasArrow,
+  listedFailuresOf,
+  waitBarOf,
+} from '../shownRows.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
 import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
 
-/** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.rows`. */
+/** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.failures`. */
 export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
   const { measures } = labOf(review.system)
-  const changedRows = changedRowsOf(variant)
+  const changedResults = changedResultsOf(variant)
   // A cell with a wait has a bar. This is the wait that fills it.
   const barScaleMs = findWaitScaleMs(review)
   const measureHeadings = review.columns.map((id) => capitalize(measures[id].column))
-  const header = ['Failure', 'Result', ...measureHeadings, changedRows ? 'Decided today by' : 'Decided by']
+  const header = ['Failure', 'Result', ...measureHeadings, changedResults ? 'Decided today by' : 'Decided by']
 
-  const rows = listedRowsOf(variant).map((today) => {
-    const index = variant.rows.indexOf(today)
-    const changed = changedRows?.[index] ?? today
+  const rows = listedFailuresOf(variant).map((today) => {
+    const index = variant.failures.indexOf(today)
+    const changed = changedResults?.[index] ?? today
     const cells: DocumentCell[] = [
       { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
       { ...compareVerdicts(today, changed), note: formatNoteNumbers(noteNumbers[index]) },
@@ -42,7 +49,7 @@ export function resultsTable(review: Review, variant: VariantReview, noteNumbers
 /** Returns a column for each variant. A cell has the verdict, and the values that fail or in which the variants differ. */
 export function comparisonTable(review: Review): DocumentTable {
   const header = ['Failure', ...review.variants.map(({ name }) => name)]
-  const rows = comparisonOf(review).map(({ failure, rows: resultByVariant }) => {
+  const rows = comparisonOf(review).map(({ failure, failures: resultByVariant }) => {
     const valuesByVariant = comparedValuesOf(review, resultByVariant)
     const variantCells = resultByVariant.map((result, variant): DocumentCell => {
       if (!result) return { text: ['does not apply'] }
@@ -53,7 +60,7 @@ export function comparisonTable(review: Review): DocumentTable {
   return { kind: 'table', header, rows }
 }
 
-/** Returns the cell with a row's verdicts. A verdict that the changes leave as it is stands once. */
+/** Returns the cell with a failure's verdicts. A verdict that the changes leave as it is stands once. */
 function compareVerdicts(today: FailureResult, changed: FailureResult): DocumentCell {
   const todayCell = buildVerdictCell(today)
   const changedCell = buildVerdictCell(changed)
@@ -61,13 +68,13 @@ function compareVerdicts(today: FailureResult, changed: FailureResult): Document
   return isSame ? changedCell : { ...changedCell, before: todayCell }
 }
 
-function buildVerdictCell(row: FailureResult): DocumentCell {
-  const verdict = verdictOf(row)
-  if (row.status === 'fails') return { text: [verdict], tone: 'failed' }
-  if (row.status !== 'holds') return { text: [verdict], tone: 'near' }
-  // The row holds, but its runs miss a requirement that it does not count. For example, records fail in a row that only
+function buildVerdictCell(failure: FailureResult): DocumentCell {
+  const verdict = verdictOf(failure)
+  if (failure.status === 'fails') return { text: [verdict], tone: 'failed' }
+  if (failure.status !== 'holds') return { text: [verdict], tone: 'near' }
+  // The failure holds, but its runs miss a requirement that it does not count. For example, records fail in a failure that only
   // tests that none are lost.
-  if (row.uncounted) return { text: [verdict, ' in part'], tone: 'near' }
+  if (failure.uncounted) return { text: [verdict, ' in part'], tone: 'near' }
   return { text: [verdict], tone: 'plain' }
 }
 
@@ -89,10 +96,10 @@ function compareValues(
   return isEqual(todayCell.text, changedCell.text) ? changedCell : todayCell
 }
 
-function buildValueCell(review: Review, row: FailureResult, measureId: string, barScaleMs: number): DocumentCell {
-  const cell = buildReviewCell(review, row, measureId)
-  const note = row.uncounted?.measures.includes(measureId) ? 'not counted' : cell.note
-  const reading = row.outcomes[measureId]?.reading
+function buildValueCell(review: Review, failure: FailureResult, measureId: string, barScaleMs: number): DocumentCell {
+  const cell = buildReviewCell(review, failure, measureId)
+  const note = failure.uncounted?.measures.includes(measureId) ? 'not counted' : cell.note
+  const reading = failure.outcomes[measureId]?.reading
   const isWait = labReviewOf(review.system).waits.includes(measureId)
   const bar = reading && isWait ? waitBarOf(reading, barScaleMs) : undefined
   return { ...cell, note, text: [cell.text], bar }

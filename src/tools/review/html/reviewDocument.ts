@@ -22,11 +22,11 @@ import { fontElement } from '../../../drawing/image/font.ts'
 import { type Attributes, element, escapeXml } from '../../../drawing/svg/xml.ts'
 import type { DocumentOptions, Pictures } from '../formats/blocks.ts'
 import { outlineWithPicturesOf } from '../formats/outline.ts'
-import { type RowNote, rowNotesOf } from '../rowTexts.ts'
+import { type FailureNote, failureNotesOf } from '../rowTexts.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import type { Review } from '../types.ts'
 import { STYLE } from './reviewStyle.ts'
-import type { RowImage } from './rowImages.ts'
+import type { FailureImage } from './rowImages.ts'
 
 /** The small bar that shows the length of a wait in a table's cell, in pixels. A wait of a few milliseconds is still a line. */
 const BAR = { width: 80, height: 10, minWidth: 2 }
@@ -36,7 +36,7 @@ const BAR = { width: 80, height: 10, minWidth: 2 }
  * returns the address of a scenario on a hosted copy of the page ("the team's page"), if there is one. Only the blocks
  * of the kind `link` use it.
  */
-export function writeReviewDocument(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
+export function writeReviewDocument(review: Review, options: DocumentOptions, images: readonly FailureImage[]): string {
   // `sharedSystemOf` returns the scenario that opens this review in the page.
   const reviewLink = toFragmentLink(sharedSystemOf(review))
   const navigation = reviewLink ? `<nav>Timeout Lab ${element('a', { href: reviewLink }, 'Open the review')}</nav>` : ''
@@ -164,10 +164,10 @@ function drawBarRect({ share }: WaitBar, className: string | undefined): string 
 }
 
 /** Writes a figure for each failure of a variant that has a picture. */
-function writePictures({ variant, said }: Pictures, review: Review, images: readonly RowImage[]): string[] {
+function writePictures({ variant, said }: Pictures, review: Review, images: readonly FailureImage[]): string[] {
   const imagesOfVariant = images.filter((image) => image.variant === variant)
   return imagesOfVariant.map((image) => {
-    const notes = rowNotesOf(review.variants[variant], image.failure)
+    const notes = failureNotesOf(review.variants[variant], image.failure)
     // Of a failure's notes, the table has the caveats, and the problems go below the picture. `said` has the sentences
     // that stand elsewhere in the document, so that no problem is repeated.
     const problems = notes.filter((note) => note.kind === 'problem')
@@ -177,14 +177,14 @@ function writePictures({ variant, said }: Pictures, review: Review, images: read
 }
 
 /** `runs` is a sentence about which run is drawn, such as `This is the worst of 62 runs.` */
-function writeFigure({ failure, runs, svg }: RowImage, problems: readonly RowNote[]): string {
+function writeFigure({ failure, runs, svg }: FailureImage, problems: readonly FailureNote[]): string {
   const caption = tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`)
   const picture = tag('div', svg, { tabindex: 0 })
   return tag('figure', [caption, picture, ...problems.map(writeProblem)].join('\n'))
 }
 
 /** `band` names the part of the picture that the problem is about. */
-function writeProblem({ band, text }: RowNote): string {
+function writeProblem({ band, text }: FailureNote): string {
   if (!band) return tag('p', escapeXml(text))
   const prefix = tag('strong', `${band}:`)
   return tag('p', `${prefix} ${escapeXml(text)}`)

@@ -2,7 +2,7 @@
 
 import { FONT_FAMILY } from '../../../drawing/image/font.ts'
 import { type Palette, palettes } from '../../../drawing/svg/palette.ts'
-import { ROW_IMAGE_WIDTH } from './rowImages.ts'
+import { FAILURE_IMAGE_WIDTH } from './rowImages.ts'
 
 const colorsOf = (palette: Palette): string =>
   Object.entries(palette)
@@ -45,13 +45,13 @@ tr:has(a:hover){background:var(--paper)}
 .bar .failed{fill:var(--fail)}
 .bar .earlier{fill:none;stroke:var(--ink2);stroke-dasharray:3 2}
 .bar path{stroke:var(--card);stroke-width:3}
-figure{max-width:${ROW_IMAGE_WIDTH}px;margin:24px 0 0;break-inside:avoid}
+figure{max-width:${FAILURE_IMAGE_WIDTH}px;margin:24px 0 0;break-inside:avoid}
 figcaption{color:var(--ink2)}
 figcaption strong{margin-right:8px;font-size:15px;color:var(--ink)}
 figure div{overflow-x:auto}
 figure svg{display:block;width:100%}
 figure p{margin:2px 0}
-@media screen{figure svg{min-width:${ROW_IMAGE_WIDTH}px}}
+@media screen{figure svg{min-width:${FAILURE_IMAGE_WIDTH}px}}
 @media screen and (min-width:1000px){td:has(span+span){white-space:nowrap}small{white-space:normal}}
 @media print,(max-width:800px){.bar{width:64px;height:8px}}
 @media screen and (max-width:700px){

@@ -1,4 +1,4 @@
-// The picture of each failing row of a review, as SVG for a document. It has the same bands as the page's picture.
+// The picture of each failure that misses a requirement of a review, as SVG for a document. It has the same bands as the page's picture.
 //
 // The pictures of one failure have the same axis in all variants, so that 2 releases can be compared by eye. They take
 // their colors and their font from the HTML around them.
@@ -7,25 +7,25 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { bandsBlock } from '../../../drawing/image/bands.ts'
 import { sheetOf } from '../../../drawing/image/sheet.ts'
 import { element } from '../../../drawing/svg/xml.ts'
-import { type KeptLanes, type RowLanes, rowLanesOf } from '../rowLanes.ts'
+import { type FailureLanes, failureLanesOf, type KeptLanes } from '../rowLanes.ts'
 import {
   bandOf,
   type DrawnCase,
-  type DrawnRow,
+  type DrawnFailure,
   drawnCaseOf,
-  drawnRowsOf,
+  drawnFailuresOf,
   type PlannedBand,
   type RanBand,
 } from '../rowPicture.ts'
 import { bandHeadOf, describeDrawnCase } from '../rowTexts.ts'
-import { listedRowsOf, mainMeasureOf } from '../shownRows.ts'
+import { listedFailuresOf, mainMeasureOf } from '../shownRows.ts'
 import type { Failure, Review } from '../types.ts'
 import { requiredIn } from '../words.ts'
 
 /** In pixels. On A4 paper, the smallest text is then still 8 pt. */
-export const ROW_IMAGE_WIDTH = 780
+export const FAILURE_IMAGE_WIDTH = 780
 
-export type RowImage = {
+export type FailureImage = {
   /** The index of the variant. */
   readonly variant: number
   readonly failure: Failure
@@ -35,42 +35,42 @@ export type RowImage = {
   readonly svg: string
 }
 
-type Subject = Pick<RowImage, 'variant' | 'failure'> & {
+type Subject = Pick<FailureImage, 'variant' | 'failure'> & {
   readonly measure: string
-  readonly rows: readonly DrawnRow[]
+  readonly failures: readonly DrawnFailure[]
   readonly drawn: DrawnCase
 }
 
-/** The rows that fail today or with the changes, in the order of the list. A system that Kafka rejects has no run to draw. */
+/** The failures that miss a requirement today or with the changes, in the order of the list. A system that Kafka rejects has no run to draw. */
 function subjectsOf(review: Review): Subject[] {
   return review.variants.flatMap((reviewed, variant) =>
-    listedRowsOf(reviewed).flatMap((today) => {
-      const rows = drawnRowsOf(reviewed, today)
-      const failing = rows.find(({ row }) => row.status === 'fails')
+    listedFailuresOf(reviewed).flatMap((today) => {
+      const failures = drawnFailuresOf(reviewed, today)
+      const failing = failures.find(({ failure }) => failure.status === 'fails')
       if (!failing) return []
-      const measure = mainMeasureOf(review, failing.row)
-      return { variant, failure: today.failure, measure, rows, drawn: drawnCaseOf(review, rows, measure) }
+      const measure = mainMeasureOf(review, failing.failure)
+      return { variant, failure: today.failure, measure, failures, drawn: drawnCaseOf(review, failures, measure) }
     }),
   )
 }
 
 /** The review must have its verdicts. `run` gets one band at a time, and only the runs of one failure are kept at once. */
-export async function rowImagesOf(
+export async function failureImagesOf(
   review: Review,
   run: (band: PlannedBand) => RanBand | Promise<RanBand>,
-): Promise<RowImage[]> {
+): Promise<FailureImage[]> {
   const subjects = subjectsOf(review)
-  const images: RowImage[] = []
+  const images: FailureImage[] = []
   for (const same of groupBy(subjects, ({ failure }) => failure.id).values()) {
     const ran: RanBand[][] = []
-    for (const { rows, drawn } of same) {
+    for (const { failures, drawn } of same) {
       const own: RanBand[] = []
-      for (const { name, row } of rows) own.push(await run(bandOf(name, row.declared, drawn.where)))
+      for (const { name, failure } of failures) own.push(await run(bandOf(name, failure.declared, drawn.where)))
       ran.push(own)
     }
-    const lanesOf = ({ variant, failure, measure }: Subject, n: number, kept?: KeptLanes): RowLanes => {
+    const lanesOf = ({ variant, failure, measure }: Subject, n: number, kept?: KeptLanes): FailureLanes => {
       const proposal = review.variants[variant].changes?.proposal
-      return rowLanesOf(failure, ran[n], measure, { kept, proposal, required: requiredIn(review, failure) })
+      return failureLanesOf(failure, ran[n], measure, { kept, proposal, required: requiredIn(review, failure) })
     }
     const lanes = same.map((subject, n) => lanesOf(subject, n))
     const until = Math.max(...lanes.map((each) => each.until))
@@ -82,15 +82,15 @@ export async function rowImagesOf(
 
 function imageOf(
   review: Review,
-  { rows, drawn, variant, failure }: Subject,
+  { failures, drawn, variant, failure }: Subject,
   bands: readonly RanBand[],
-  lanes: RowLanes,
-): RowImage {
-  const sheet = sheetOf('inherited', ROW_IMAGE_WIDTH)
-  const heads = bands.map((band, n) => bandHeadOf(review, rows[n].row, band, lanes.measures))
+  lanes: FailureLanes,
+): FailureImage {
+  const sheet = sheetOf('inherited', FAILURE_IMAGE_WIDTH)
+  const heads = bands.map((band, n) => bandHeadOf(review, failures[n].failure, band, lanes.measures))
   const { xml, height } = bandsBlock({ ...lanes, scenario: lanes.declared, heads }, sheet)
   const label = bands
-    .map((band, n) => bandHeadOf(review, rows[n].row, band, []))
+    .map((band, n) => bandHeadOf(review, failures[n].failure, band, []))
     .map(({ name, release, figures }) => [`${name}: ${release}`, ...figures.map(({ words }) => words.join(''))])
     .flatMap((sentences) => sentences.map((sentence) => `${sentence}.`))
     .join(' ')
@@ -98,7 +98,7 @@ function imageOf(
   return {
     variant,
     failure,
-    runs: describeDrawnCase(drawn, rows.length),
+    runs: describeDrawnCase(drawn, failures.length),
     svg: element('svg', root, element('defs', {}, sheet.patterns.join('\n')) + xml),
   }
 }

@@ -9,13 +9,13 @@ import { FormDialog } from '../../../app/scenario/form/FormDialog.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { goToFirst } from '../../../app/state/panels.ts'
 import { appState, useAppState } from '../../../app/state/state.ts'
-import { copyFault, removeFault, setReviewRows } from '../../../base/scenario/edit/edit.ts'
+import { copyFault, removeFault, setReviewFailures } from '../../../base/scenario/edit/edit.ts'
 import { placementOfCopy } from '../../../base/scenario/edit/faultPlacement.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-import { failuresIn, withOwnRow } from '../rows.ts'
-import { selectRow } from './list/selection.ts'
+import { failuresIn, withOwnFailure } from '../rows.ts'
+import { selectFailure } from './list/selection.ts'
 import { useEditedFailure } from './state/editedFailure.ts'
 
 /** Opens the form of the failure that has this fault. */
@@ -28,7 +28,7 @@ export function addOwnFailure(): void {
   const { scenario, page } = appState().draft
   const fault = page.model.verification?.(withOnlyVariant(scenario, 0)).usualFaults[0].fault
   if (!fault) return
-  edit((system) => withOwnRow(system, [fault]))
+  edit((system) => withOwnFailure(system, [fault]))
   const isAdded = appState().draft.scenario !== scenario
   if (isAdded) useEditedFailure.setState({ fault: scenario.world.faults.length, without: scenario })
 }
@@ -44,7 +44,7 @@ function withCopyInFailure(system: Scenario, index: number): Scenario {
     if ('problem' in scope || !scope.value?.includes(index)) return text
     return formatScope([...scope.value, indexOfCopy])
   })
-  return setReviewRows(copied, { own })
+  return setReviewFailures(copied, { own })
 }
 
 /** The form that `editFailure` has opened, if any. */
@@ -65,7 +65,7 @@ function FailureDialog({ fault }: { readonly fault: number }) {
   const failureId = failure?.id
   const faultIndexes = failure?.own ?? []
   useEffect(() => {
-    if (failureId !== undefined) selectRow(failureId)
+    if (failureId !== undefined) selectFailure(failureId)
   }, [failureId])
 
   const remove = (index: number): void => {

@@ -1,4 +1,4 @@
-// The picture of each failing row, which the page has only on paper.
+// The picture of each failure that misses a requirement, which the page has only on paper.
 //
 // A browser lays out the pages as soon as the user prints, and does not wait for a worker. So the pictures are drawn
 // when the review is complete, and kept as text until then.
@@ -6,8 +6,8 @@
 import { useEffect } from 'react'
 import { withNonBreakingSpaces } from '../../../app/controls/RichTextView.tsx'
 import { usePrinting } from '../../../app/frame/screenSize.ts'
-import type { RowImage } from '../html/rowImages.ts'
-import { type RowNote, rowNotesOf } from '../rowTexts.ts'
+import type { FailureImage } from '../html/rowImages.ts'
+import { type FailureNote, failureNotesOf } from '../rowTexts.ts'
 import type { Review } from '../types.ts'
 import { drawPrintedPictures, stopPrintedPictures } from './printedImages.ts'
 import { usePrintedPictures } from './state/printedPictures.ts'
@@ -31,7 +31,7 @@ export function PrintedPictures({ review }: { readonly review: Review }) {
         <Figure
           key={`${image.variant} ${image.failure.id}`}
           image={image}
-          notes={rowNotesOf(review.variants[image.variant], image.failure)}
+          notes={failureNotesOf(review.variants[image.variant], image.failure)}
           name={review.variants.length > 1 ? review.variants[image.variant].name : undefined}
         />
       ))}
@@ -39,7 +39,11 @@ export function PrintedPictures({ review }: { readonly review: Review }) {
   )
 }
 
-type FigureProps = { readonly image: RowImage; readonly notes: readonly RowNote[]; readonly name: string | undefined }
+type FigureProps = {
+  readonly image: FailureImage
+  readonly notes: readonly FailureNote[]
+  readonly name: string | undefined
+}
 
 const Figure = ({ image, notes, name }: FigureProps) => (
   <figure>

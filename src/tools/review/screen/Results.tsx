@@ -10,7 +10,7 @@ import { ListActions } from './list/ListActions.tsx'
 import { keepSelection, type Selection } from './list/selection.ts'
 import { OpenSettingsNotice } from './OpenSettingsNotice.tsx'
 import { PremiseNotice } from './PremiseNotice.tsx'
-import { RowPicture } from './picture/RowPicture.tsx'
+import { FailurePicture } from './picture/RowPicture.tsx'
 import { Assumptions } from './proposal/Assumptions.tsx'
 import { ProposalPanel } from './proposal/ProposalPanel.tsx'
 import { Remaining } from './proposal/Remaining.tsx'
@@ -18,9 +18,9 @@ import { useReview } from './state/review.ts'
 
 type Props = { readonly review: Review; readonly selection: Selection }
 
-/** The list beside the proposal and the picture of the selected row. A phone has either the list or the picture. */
+/** The list beside the proposal and the picture of the selected failure. A phone has either the list or the picture. */
 export function Results({ review, selection }: Props) {
-  const { variant, row, measure } = selection
+  const { variant, failure: result, measure } = selection
   const earlier = useReview((state) => state.earlier)
   const isNarrow = useScreenSize() === 'narrow'
   const [openedBy, setOpenedBy] = useState<'link' | 'click' | undefined>(() =>
@@ -70,9 +70,9 @@ export function Results({ review, selection }: Props) {
                   ‹ All failures
                 </button>
               )}
-              <RowPicture
-                key={`${review.variants.indexOf(variant)} ${row.failure.id}`}
-                {...{ review, variant, row, measure }}
+              <FailurePicture
+                key={`${review.variants.indexOf(variant)} ${result.failure.id}`}
+                {...{ review, variant, failure: result, measure }}
               />
             </div>
           )}

@@ -27,7 +27,7 @@ export default function ReviewShareMenu({ close }: { readonly close: () => void 
   return <ShareMenu close={close} entries={[linkCopy, ...documentsOf(isPending), scenarioDownload]} />
 }
 
-/** Calls `write` with the causes of all rows. If they are known, that is during the click, as Safari's clipboard requires. */
+/** Calls `write` with the causes of all failures. If they are known, that is during the click, as Safari's clipboard requires. */
 async function withCauses<Result>(write: (review: Review) => Promise<Result>): Promise<Result> {
   const review = reviewWithCauses()
   if (!(review instanceof Promise)) return write(review)

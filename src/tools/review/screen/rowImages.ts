@@ -1,12 +1,12 @@
-// The pictures of a review's failing rows, for its HTML file and for printing. Their runs have a worker of their own.
+// The pictures of a review's failures that miss a requirement, for its HTML file and for printing. Their runs have a worker of their own.
 
 import { createWorkerClient, type WorkerClient, type WorkerResponse } from '../../../analysis/workers/client.ts'
-import { type RowImage, rowImagesOf } from '../html/rowImages.ts'
+import { type FailureImage, failureImagesOf } from '../html/rowImages.ts'
 import { bandTrialOf, type PlannedBand, type RanBand, withRun } from '../rowPicture.ts'
 import type { Review } from '../types.ts'
 
 /** The review must have its verdicts. Rejects if a run fails or is aborted. */
-export async function rowImagesInWorker(review: Review, signal?: AbortSignal): Promise<RowImage[]> {
+export async function failureImagesInWorker(review: Review, signal?: AbortSignal): Promise<FailureImage[]> {
   let client: WorkerClient | undefined
   let receive: (response: WorkerResponse) => void
   let id = 0
@@ -21,7 +21,7 @@ export async function rowImagesInWorker(review: Review, signal?: AbortSignal): P
       client.send({ kind: 'run', id: ++id, plan: trial.plan, trial })
     })
   try {
-    return await rowImagesOf(review, run)
+    return await failureImagesOf(review, run)
   } finally {
     client?.close()
   }

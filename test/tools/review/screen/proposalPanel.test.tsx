@@ -213,7 +213,7 @@ test('an edit removes what was said about our values, and one click returns to t
   expect(currentScenario().keep).toBeUndefined()
 })
 
-test('a change with which a row fails is called worse than today', async () => {
+test('a change with which a failure misses a requirement is called worse than today', async () => {
   runTrials()
   await open(smallReview)
   await finished()

@@ -10,7 +10,7 @@ import { changeView } from '../../../../src/app/state/view/changeView.ts'
 import { setNodeCount, setSeed, setTitle } from '../../../../src/base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../../../src/base/scenario/findPreset.ts'
 import { exampleOf, withoutExample } from '../../../../src/tools/review/example.ts'
-import { labReviewOf, withRowLength } from '../../../../src/tools/review/rows.ts'
+import { labReviewOf, withFailureLength } from '../../../../src/tools/review/rows.ts'
 import { openRun } from '../../../../src/tools/review/screen/openRun.ts'
 import { followSystem, useReview } from '../../../../src/tools/review/screen/state/review.ts'
 import { currentScenario, openLab } from '../../../support/page.ts'
@@ -42,7 +42,7 @@ test('an edited scenario becomes the system once, and a run of the review never 
   await goToReview()
   expect(currentScenario().title).toBe('Orders')
   const system = currentScenario()
-  openRun(useReview.getState().review.variants[0].rows[1].scenario)
+  openRun(useReview.getState().review.variants[0].failures[1].scenario)
   await goToReview()
   expect(currentScenario()).toEqual(system)
   stop()
@@ -71,7 +71,7 @@ test('the example opens with its draft, which a new length keeps and other setti
   const variant = () => useReview.getState().review.variants[0]
   const draft = { isDraft: true, proposal: [{ id: 'delivery.timeout.ms', value: 60_000 }] }
   expect(variant().changes).toMatchObject(draft)
-  edit((system) => withRowLength(system, variant().rows[1].failure, 20_000))
+  edit((system) => withFailureLength(system, variant().failures[1].failure, 20_000))
   expect(variant().changes).toMatchObject(draft)
   edit(withoutExample)
   expect(variant().changes).toBeUndefined()

@@ -32,13 +32,13 @@ const systemWith = (rest = {}) => fromFile(JSON.stringify(smallSystem(FAILURES, 
 const one = asReview(systemWith())
 const two = asReview(systemWith({ variants: [{ kafka: '3.9' }, { kafka: '4.1' }] }))
 
-/** What has been found in a row. `wait` is in ms. */
+/** What has been found in a failure. `wait` is in ms. */
 const result = fc.record({
   status: fc.constantFrom('holds', 'fails', 'not tested'),
   isFinal: fc.boolean(),
   wait: fc.integer({ min: 1000, max: 400_000 }),
 })
-/** For 4 rows in 2 variants, today and as proposed. */
+/** For 4 failures in 2 variants, today and as proposed. */
 const results = fc.array(result, { minLength: 16, maxLength: 16 })
 const proposal = fc.option(
   fc.integer({ min: 40, max: 200 }).map((s) => [{ id: 'delivery.timeout.ms', value: 1000 * s }]),
@@ -46,12 +46,12 @@ const proposal = fc.option(
 )
 const runs = { numRuns: sampledRuns(30) }
 
-function rowWith(row, { status, isFinal, wait }) {
+function failureWith(failure, { status, isFinal, wait }) {
   const outcomes = {
     outage: { reading: { value: wait, severity: 'problem' } },
     failed: { reading: { value: status === 'fails' ? 2800 : 0, severity: 'none' }, status },
   }
-  return { ...row, status, isFinal, outcomes, runs: 4, sharedRuns: isFinal ? [] : undefined }
+  return { ...failure, status, isFinal, outcomes, runs: 4, sharedRuns: isFinal ? [] : undefined }
 }
 
 function emptyReviewOf(system) {
@@ -63,15 +63,17 @@ function emptyReviewOf(system) {
 function reviewWith(system, found) {
   const review = emptyReviewOf(system)
   const variants = review.variants.map((variant, v) => {
-    const rowsFrom = (first) => variant.rows.map((row, n) => rowWith(row, found[first + n]))
-    const rows = rowsFrom(8 * v).sort((a, b) => b.outcomes.outage.reading.value - a.outcomes.outage.reading.value)
-    const changed = rowsFrom(8 * v + 4)
-    const [today, changes] = [rows, changed].map((some) => some.some((row) => verdictOf(row) === 'testing'))
+    const failuresFrom = (first) => variant.failures.map((failure, n) => failureWith(failure, found[first + n]))
+    const failures = failuresFrom(8 * v).sort(
+      (a, b) => b.outcomes.outage.reading.value - a.outcomes.outage.reading.value,
+    )
+    const changed = failuresFrom(8 * v + 4)
+    const [today, changes] = [failures, changed].map((some) => some.some((failure) => verdictOf(failure) === 'testing'))
     return {
       ...variant,
-      rows,
+      failures,
       isTesting: { today, changes },
-      changes: variant.changes && { ...variant.changes, rows: changed },
+      changes: variant.changes && { ...variant.changes, failures: changed },
     }
   })
   return { ...review, variants }
@@ -105,7 +107,7 @@ const selected = () => document.querySelector('[aria-current]').title
 const lineOf = (id) => document.getElementById(`row-${id}`).closest('tr')
 const verdictsOf = (line) => all('.review-verdict', line).map((cell) => cell.textContent)
 
-test('failing rows are first and name their harm, and a row holds only when it is final', () =>
+test('failures that miss a requirement are first and name their harm, and a failure holds only when it is final', () =>
   fc.assert(
     fc.property(results, (found) => {
       const review = reviewWith(withProposal(one, 0, [{ id: 'linger.ms', value: 7 }]), found)
@@ -113,20 +115,20 @@ test('failing rows are first and name their harm, and a row holds only when it i
       const fails = all('.review-line').map((line) => verdictsOf(line)[0] === 'fails')
       expect(fails).toEqual(fails.toSorted().toReversed())
       expect(all('.review-line')[0].className).toContain('selected')
-      const [{ rows, changes }] = review.variants
-      for (const [column, some] of [rows, changes.rows].entries())
+      const [{ failures, changes }] = review.variants
+      for (const [column, some] of [failures, changes.failures].entries())
         for (const { failure, status, isFinal } of some) {
           const line = lineOf(failure.id)
           expect(verdictsOf(line)[column]).toBe(status === 'fails' || isFinal ? status : 'testing')
           if (status === 'fails') expect(line.querySelector('small.failed').textContent).toMatch(/2800\srecords fail/)
         }
-      if (changes.rows.some(({ status, isFinal }) => status !== 'fails' && !isFinal))
+      if (changes.failures.some(({ status, isFinal }) => status !== 'fails' && !isFinal))
         expect(toPlainText(shortHeadlineOf(review))).not.toMatch(/^(?!.*so far).*change/)
     }),
     runs,
   ))
 
-test('rows keep their order after any edit of the proposal', () =>
+test('failures keep their order after any edit of the proposal', () =>
   fc.assert(
     fc.property(
       fc.constantFrom(one, two),
@@ -160,7 +162,7 @@ test('no row moves under the pointer, and the order follows when it leaves', () 
     runs,
   ))
 
-test('a link gives its recipient the same row, measure and proposal, whatever has been tested there', () =>
+test('a link gives its recipient the same failure, measure and proposal, whatever has been tested there', () =>
   fc.assert(
     fc.property(
       fc.constantFrom(one, two),
@@ -178,7 +180,7 @@ test('a link gives its recipient the same row, measure and proposal, whatever ha
         const [sent, got] = [
           selectionIn(review, appState().view.chosen),
           selectionIn(reviewWith(received, there), readStoredView(received, 0).chosen),
-        ].map(({ variant, row, measure }) => [variant.name, row.failure.id, measure])
+        ].map(({ variant, failure: result, measure }) => [variant.name, result.failure.id, measure])
         expect(got).toEqual(sent)
         expect(ownProposalOf(received, 0)).toEqual(values)
       },
@@ -191,7 +193,7 @@ test('a longer wait never has a shorter bar, and only a cut bar is shorter than 
     fc.property(results, (found) => {
       const review = reviewWith(one, found)
       open(review)
-      const bars = review.variants[0].rows.map(({ failure, outcomes }) => {
+      const bars = review.variants[0].failures.map(({ failure, outcomes }) => {
         const bar = lineOf(failure.id).querySelector('.now')
         const share = Number(bar.style.getPropertyValue('--share'))
         return { share, scale: outcomes.outage.reading.value / share, isCut: bar.matches('.cut') }
@@ -232,7 +234,7 @@ test('the arrow keys select rows and waits', () => {
   expect(selected()).toBe(first)
 })
 
-test('a view with "withChanges", or with a row that the review lacks, opens with the first row', () => {
+test('a view with "withChanges", or with a failure that the review lacks, opens with the first failure', () => {
   const system = systemWith({
     view: { tab: 'review', withChanges: true, row: 'zone-killed', rowMeasure: 'constructor' },
   })
@@ -240,7 +242,7 @@ test('a view with "withChanges", or with a row that the review lacks, opens with
   expect(selected()).toBe(all('th > button')[0].title)
 })
 
-test('the headline of a running review counts a row once, even if it fails in both variants', () => {
+test('the headline of a running review counts a failure once, even if it fails in both variants', () => {
   const headlineWith = (failing) => {
     const found = Array.from({ length: 16 }, (_, n) => ({
       status: failing.includes(n) ? 'fails' : 'holds',
@@ -259,17 +261,17 @@ function finishedReview(today, proposed, changes = {}) {
   const statuses = { h: 'holds', p: 'holds', f: 'fails', u: 'not tested' }
   const review = emptyReviewOf(withProposal(one, 0, [{ id: 'linger.ms', value: 7 }]))
   const [variant] = review.variants
-  const rowsOf = (letters) =>
-    variant.rows.map((row) => {
-      const letter = letters[FAILURES.indexOf(row.failure.id)] ?? 'h'
+  const failuresOf = (letters) =>
+    variant.failures.map((result) => {
+      const letter = letters[FAILURES.indexOf(result.failure.id)] ?? 'h'
       const uncounted = letter === 'p' ? { measures: ['failed'], harm: 'records fail', reason: '' } : undefined
-      return { ...rowWith(row, { status: statuses[letter], isFinal: true, wait: 1000 }), uncounted }
+      return { ...failureWith(result, { status: statuses[letter], isFinal: true, wait: 1000 }), uncounted }
     })
   const finished = {
     ...variant,
-    rows: rowsOf(today),
+    failures: failuresOf(today),
     isTesting: { today: false, changes: false },
-    changes: { ...variant.changes, rows: rowsOf(proposed), ...changes },
+    changes: { ...variant.changes, failures: failuresOf(proposed), ...changes },
   }
   return { ...review, variants: [finished] }
 }
@@ -297,11 +299,12 @@ test.each([
   ['ffu', 'hhh', true],
   ['fff', 'hhu', true],
 ])(
-  'with %s today and %s as proposed, a setting is blamed only for a row without a verdict',
+  'with %s today and %s as proposed, a setting is blamed only for a failure without a verdict',
   (today, proposed, isBlamed) => {
     const review = finishedReview(today, proposed)
     const [variant] = review.variants
-    for (const row of [...variant.rows, ...variant.changes.rows]) row.open = row.status === 'holds' ? [] : ['retries']
+    for (const failure of [...variant.failures, ...variant.changes.failures])
+      failure.open = failure.status === 'holds' ? [] : ['retries']
     show(review)
     render(<Remaining {...{ review, variant }} />)
     expect(document.body.textContent.includes('not tested because')).toBe(isBlamed)
@@ -313,7 +316,7 @@ test.each([
   [2, '2 records fail'],
 ])('a line counts %i failed records in a clause, and leaves a wait to its column', (value, text) => {
   const review = finishedReview('fhh', 'hhh')
-  const { outcomes } = review.variants[0].rows.find(({ status }) => status === 'fails')
+  const { outcomes } = review.variants[0].failures.find(({ status }) => status === 'fails')
   outcomes.failed.reading.value = value
   outcomes.outage.status = 'fails'
   open(review)

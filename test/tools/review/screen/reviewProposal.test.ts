@@ -67,7 +67,7 @@ const completeReviewOf = memoizeByValue((link: string) => perform(reviewOf(readS
 function expectOnlyCurrentVerdicts() {
   const system = currentScenario()
   if (system.lab !== 'failover') return
-  const { rows, changes } = shown()
+  const { failures, changes } = shown()
   const own = ownProposalOf(system, 0)
   // A draft has the verdicts that its values have as a proposal.
   const tested = changes?.isDraft ? withProposal(system, 0, changes.proposal) : system
@@ -76,14 +76,14 @@ function expectOnlyCurrentVerdicts() {
   ).variants
   expect(changes?.isOwn ?? false).toBe(own !== undefined)
   for (const [some, all] of [
-    [rows, complete.rows],
-    [changes?.rows ?? [], complete.changes.rows],
+    [failures, complete.failures],
+    [changes?.failures ?? [], complete.changes.failures],
   ])
-    for (const row of some) {
-      const expected = all.find(({ failure }) => failure.id === row.failure.id)
-      expect(row.scenario.variants[0].config).toEqual(expected.scenario.variants[0].config)
-      if (row.isFinal) expect(row.status).toBe(expected.status)
-      if (row.sharedRuns && changes && row.status === 'holds') expect(row.runs).toBe(expected.runs)
+    for (const result of some) {
+      const expected = all.find(({ failure }) => failure.id === result.failure.id)
+      expect(result.scenario.variants[0].config).toEqual(expected.scenario.variants[0].config)
+      if (result.isFinal) expect(result.status).toBe(expected.status)
+      if (result.sharedRuns && changes && result.status === 'holds') expect(result.runs).toBe(expected.runs)
     }
 }
 
@@ -112,31 +112,31 @@ test('after any edits, the store has no verdict of earlier values as current', a
   await fc.assert(law, { numRuns: sampledRuns(8), endOnFailure: true })
 })
 
-test('an edit of the proposal keeps today’s rows, a drag runs nothing, and ours and undo need no run', async () => {
+test('an edit of the proposal keeps today’s failures, a drag runs nothing, and ours and undo need no run', async () => {
   const { waiting, respond } = await openReview(-1)
   await respond()
   const ours = useReview.getState().review
-  const statuses = (rows) => rows.map(({ status, isFinal }) => isFinal && status)
+  const statuses = (failures) => failures.map(({ status, isFinal }) => isFinal && status)
   for (const value of [20_000, 6000]) propose(value, { kind: 'drag', id: DELIVERY })
   expect([waiting.length, useReview.getState().earlier]).toEqual([0, ours])
-  expect([statuses(shown().rows), statuses(shown().changes.rows)]).toEqual([
+  expect([statuses(shown().failures), statuses(shown().changes.failures)]).toEqual([
     ['holds', 'fails'],
     [false, false],
   ])
   endGesture()
   await respond(1)
-  expect(shown().changes.rows.map(({ runs, isFinal }) => [runs, isFinal])).toEqual([
+  expect(shown().changes.failures.map(({ runs, isFinal }) => [runs, isFinal])).toEqual([
     [1, false],
     [1, false],
   ])
   await respond()
-  expect(statuses(shown().changes.rows)).toEqual(['holds', 'fails'])
+  expect(statuses(shown().changes.failures)).toEqual(['holds', 'fails'])
   returnToOurs()
   expect([waiting.length, shown()]).toEqual([0, ours.variants[0]])
   undo()
-  expect([waiting.length, statuses(shown().changes.rows)]).toEqual([0, ['holds', 'fails']])
+  expect([waiting.length, statuses(shown().changes.failures)]).toEqual([0, ['holds', 'fails']])
   edit((system) => ({ ...withProposal(system, 0, undefined), keep: [DELIVERY] }))
-  expect([statuses(shown().rows), shown().changes]).toEqual([['holds', 'fails'], undefined])
+  expect([statuses(shown().failures), shown().changes]).toEqual([['holds', 'fails'], undefined])
 })
 
 async function respondUntilComplete(respond) {
@@ -148,7 +148,7 @@ test('the causes are tested in the background, so that a later export does not w
   await respondUntilComplete(respond)
   expect(waiting.length).toBe(1)
   await respond(Infinity, () => expect(useReview.getState().review.activity).toBeUndefined())
-  expect(reviewWithCauses().variants[0].rows[1].decidedBy).toBeDefined()
+  expect(reviewWithCauses().variants[0].failures[1].decidedBy).toBeDefined()
   expect(waiting.length).toBe(0)
 })
 

@@ -1,8 +1,8 @@
-// The review of a checked file: its system, and a first run of the rows that most often fail.
+// The review of a checked file: its system, and a first run of the failures that most often miss a requirement.
 //
 // A check tries one setting with one record or one partition, so it can miss what a review finds. For example,
 // delivery.timeout.ms=15000 outlasts a killed leader, but not a stalled follower. A whole review takes a minute, so
-// the check runs only 1 case of a few rows. That can show that a row fails, but never that it holds.
+// the check runs only 1 case of a few failures. That can show that a failure misses a requirement, but never that it holds.
 
 import { canBeOverridden, type Section } from '../../../../analysis/configFiles/types.ts'
 import { Cases } from '../../../../analysis/trials/cases.ts'
@@ -26,8 +26,8 @@ import type { Failure } from '../../../review/types.ts'
 import type { CheckRunner, LabDoctor } from '../../check.ts'
 import { worstStallAt } from './replicaLag.ts'
 
-/** The rows that are run, each with the IDs of the checks that ask the same. */
-const ROWS: { readonly [id: string]: readonly string[] } = {
+/** The failures that are run, each with the IDs of the checks that ask the same. */
+const FAILURES: { readonly [id: string]: readonly string[] } = {
   'broker-crashes': ['broker-session'],
   'broker-pauses': [],
   'broker-drops-packets': ['failover'],
@@ -65,17 +65,17 @@ function couldFail(system: Scenario): boolean {
 }
 
 /** The consumers are left out. They take most of the time, and do not change what becomes of a write. */
-async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[]> {
+async function findFailing(system: Scenario, run: CheckRunner): Promise<Failure[]> {
   const writers = withWorkload(system, { consumers: 0 })
   if (!couldFail(writers)) return []
-  const rows = review.failuresOf(writers, new Map()).filter(({ id }) => id in ROWS)
-  const trials = rows.map((row) => {
-    const cases = new Cases(model, failureScenarioOf(writers, row))
-    const delay = row.id === 'follower-stalls' ? worstDelayOf(cases.scenario) : 0
+  const failures = review.failuresOf(writers, new Map()).filter(({ id }) => id in FAILURES)
+  const trials = failures.map((failure) => {
+    const cases = new Cases(model, failureScenarioOf(writers, failure))
+    const delay = failure.id === 'follower-stalls' ? worstDelayOf(cases.scenario) : 0
     return cases.trialOf({ ...cases.first(1)[0], delay }, cases.scenario, MEASURES)
   })
   const results = await run.trials(trials)
-  return rows.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
+  return failures.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
 }
 
 /** The file is the only source of this system, so even a guessed number of brokers fits better than our usual one. */
@@ -103,7 +103,7 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
   components.delete('cluster')
   if (problems.length > 0 || components.size === 0) return undefined
   components.delete('consumer')
-  const failing = components.size > 0 ? await failingRows(system, run) : []
+  const failing = components.size > 0 ? await findFailing(system, run) : []
   const [{ detail: size }, { main: rate }] = review.factsOf(system)
   const failures = formatList(
     failing.map(({ title }) => lowerFirst(title)),
@@ -116,7 +116,7 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
   return {
     system: asReview(marked),
     failing: failing.map(({ id }) => id),
-    overrules: failing.flatMap(({ id }) => ROWS[id]),
+    overrules: failing.flatMap(({ id }) => FAILURES[id]),
     says:
       failing.length > 0
         ? `With ${rate} on ${size}, records fail or are lost if ${failures}. A review tests more failures, and proposes changes.${lack}`

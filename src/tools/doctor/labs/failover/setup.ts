@@ -59,10 +59,10 @@ export function clusterSetup(
   }
 }
 
-/** The faults of a row of the review in this cluster. They start at `at`, and have no end. */
+/** The faults of a failure of the review in this cluster. They start at `at`, and have no end. */
 export const listReviewFaults = (id: string, at: number): Fault[] =>
-  failuresOf(lab.blank, new Map([[id, Infinity]])).flatMap((row) =>
-    row.id === id ? row.faults.map((fault) => ({ ...fault, at })) : [],
+  failuresOf(lab.blank, new Map([[id, Infinity]])).flatMap((failure) =>
+    failure.id === id ? failure.faults.map((fault) => ({ ...fault, at })) : [],
   )
 
 /** With heartbeats more frequent than this in a run, it could reach the event limit. */

@@ -33,7 +33,7 @@ type Declared = {
   readonly measures?: readonly string[]
 }
 
-/** What the rows depend on. Brokers are indexes. */
+/** What the failures depend on. Brokers are indexes. */
 type Roles = {
   readonly scenario: Scenario
   readonly workload: CompleteFailover
@@ -46,7 +46,7 @@ type Roles = {
 }
 
 function rolesOf(system: Scenario): Roles {
-  // A zone fault of the user can move replicas, and the usual rows do not have that fault.
+  // A zone fault of the user can move replicas, and the usual failures do not have that fault.
   const scenario = withWorld(system, { faults: [] })
   const workload = failoverOf(scenario)
   const brokers = scenario.world.nodes.length
@@ -81,7 +81,7 @@ const pollIntervalOf = ({ variants }: Scenario): number =>
 const hangLengthOf = (system: Scenario): number =>
   Math.max(USUAL_HANG_MS, pollIntervalOf(system) <= MAX_POLL_INTERVAL_MS ? pollIntervalOf(system) + 60_000 : 0)
 
-/** Whether a row is the hang, and should outlast the poll interval but does not. */
+/** Whether a failure is the hang, and should outlast the poll interval but does not. */
 export const endsBeforePollTimeout = (system: Scenario, { id, hasOwnLength }: Failure): boolean =>
   id === 'consumer-hangs' && !hasOwnLength && pollIntervalOf(system) > MAX_POLL_INTERVAL_MS
 
@@ -221,7 +221,7 @@ export const failureIds = Object.keys(declared)
 
 /**
  * Without acks=all, a leader that fails loses what its followers have not fetched. Simulated followers fetch within 1 ms,
- * so hardly any run would show that, and the row would pass. Here they are a little behind, by at least 1 record.
+ * so hardly any run would show that, and the failure would pass. Here they are a little behind, by at least 1 record.
  */
 function lagBefore({ scenario, workload }: Roles, faults: readonly Fault[], broker: number | undefined): Fault[] {
   if (waitsForIsrIn(scenario)) return []

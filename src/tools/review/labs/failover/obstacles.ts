@@ -1,4 +1,4 @@
-// Why no run of a row can show that a requirement on reads holds in the real system.
+// Why no run of a failure can show that a requirement on reads holds in the real system.
 
 import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'

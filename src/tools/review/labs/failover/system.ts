@@ -32,7 +32,7 @@ import { caveatsAbout, recommendedFor, unrequiredRisksOf } from './risks.ts'
 
 /**
  * Everything that the shared review needs from this lab. The review tests the system against a list of failures, one in
- * each row. `LabReview` explains each field.
+ * each failure. `LabReview` explains each field.
  */
 export const review: LabReview = {
   ...description,

@@ -7,9 +7,9 @@ import { type Harm, harmsOf } from '../../shownRows.ts'
 import type { FailureResult, Review } from '../../types.ts'
 import { remarkAbout } from '../../uncounted.ts'
 import { buildReviewCell, verdictOf } from '../../words.ts'
-import { type RowVersions, WaitCell } from './WaitCell.tsx'
+import { type FailureVersions, WaitCell } from './WaitCell.tsx'
 
-type Props = RowVersions & {
+type Props = FailureVersions & {
   readonly review: Review
   /** The name of the variant, if the list has several. It then takes the place of the failure's title. */
   readonly name: string | undefined
@@ -25,12 +25,12 @@ type Props = RowVersions & {
 
 /** One failure in one variant: its title and harm, its waits, and its verdicts. Only the selected line is a tab stop. */
 export function FailureLine({ review, name, hasId, scale, measure, onSelect, onOpen, ...versions }: Props) {
-  const { row, proposed } = versions
-  const { id, title, detail } = row.failure
+  const { failure: result, proposed } = versions
+  const { id, title, detail } = result.failure
   const { measures } = labOf(review.system)
   const { waits } = labReviewOf(review.system)
   const isSelected = measure !== undefined
-  const remark = remarkOf(review, row, proposed)
+  const remark = remarkOf(review, result, proposed)
   const clicked = ({ target }: MouseEvent): void => {
     onSelect((target as Element).closest<HTMLElement>('[data-measure]')?.dataset.measure)
     onOpen()
@@ -62,8 +62,8 @@ export function FailureLine({ review, name, hasId, scale, measure, onSelect, onO
           </button>
         </td>
       ))}
-      <Verdict row={row} />
-      <Verdict row={proposed} isChanged={proposed && verdictOf(proposed) !== verdictOf(row)} />
+      <Verdict failure={result} />
+      <Verdict failure={proposed} isChanged={proposed && verdictOf(proposed) !== verdictOf(result)} />
     </tr>
   )
 }
@@ -72,47 +72,47 @@ export function FailureLine({ review, name, hasId, scale, measure, onSelect, onO
 type Remark = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly id?: string }
 
 /** The line below the title: today's harm, or else that of the proposal, one that does not count, a limit that is near, or a length of the failure that the user has set. */
-function remarkOf(review: Review, row: FailureResult, proposed: FailureResult | undefined): Remark | undefined {
-  for (const each of proposed ? [row, proposed] : [row]) {
+function remarkOf(review: Review, result: FailureResult, proposed: FailureResult | undefined): Remark | undefined {
+  for (const each of proposed ? [result, proposed] : [result]) {
     const harms = namedHarmsOf(review, each)
-    const text = `${each === row ? '' : 'Proposed: '}${harms.map((harm) => lowerFirst(harm.text)).join(', ')}`
+    const text = `${each === result ? '' : 'Proposed: '}${harms.map((harm) => lowerFirst(harm.text)).join(', ')}`
     if (harms.length > 0) return { text: capitalize(text), tone: 'failed', id: harms[0].id }
   }
-  if (row.warning) return { text: 'An extra run fails with today’s settings', tone: 'near' }
-  const uncounted = row.uncounted ?? proposed?.uncounted
+  if (result.warning) return { text: 'An extra run fails with today’s settings', tone: 'near' }
+  const uncounted = result.uncounted ?? proposed?.uncounted
   if (uncounted) {
-    const text = row.uncounted ? remarkAbout(uncounted) : `Proposed: ${lowerFirst(remarkAbout(uncounted))}`
+    const text = result.uncounted ? remarkAbout(uncounted) : `Proposed: ${lowerFirst(remarkAbout(uncounted))}`
     return { text, tone: 'near', id: uncounted.measures[0] }
   }
   const { measures } = labOf(review.system)
   for (const id of review.columns) {
-    const { note } = buildReviewCell(review, row, id)
+    const { note } = buildReviewCell(review, result, id)
     // "Failed: near miss" would read as a verdict.
-    const isWithoutLoss = measures[id].isLoss && row.outcomes[id]?.reading.value === 0
+    const isWithoutLoss = measures[id].isLoss && result.outcomes[id]?.reading.value === 0
     if (note) return { text: capitalize(isWithoutLoss ? note : `${measures[id].column}: ${note}`), tone: 'near', id }
   }
-  return row.failure.hasOwnLength ? { text: row.failure.detail, tone: 'plain' } : undefined
+  return result.failure.hasOwnLength ? { text: result.failure.detail, tone: 'plain' } : undefined
 }
 
 /** A wait has its own column, so the line names it only if there is no other harm. That keeps the line short. */
-function namedHarmsOf(review: Review, row: FailureResult): Harm[] {
+function namedHarmsOf(review: Review, failure: FailureResult): Harm[] {
   const { waits } = labReviewOf(review.system)
-  const harms = harmsOf(review, row)
+  const harms = harmsOf(review, failure)
   const withoutColumn = harms.filter(({ id }) => !waits.includes(id))
   return withoutColumn.length > 0 ? withoutColumn : harms.slice(0, 1)
 }
 
 const tones = { fails: 'bad', holds: 'good', 'not tested': 'plain', testing: 'open' }
 
-/** `row` is undefined until there is a proposal. */
+/** `failure` is undefined until there is a proposal. */
 function Verdict({
-  row,
+  failure,
   isChanged,
 }: {
-  readonly row: FailureResult | undefined
+  readonly failure: FailureResult | undefined
   readonly isChanged?: boolean | undefined
 }) {
-  const verdict = row && verdictOf(row)
+  const verdict = failure && verdictOf(failure)
   return (
     <td className={`review-verdict tone-${tones[verdict ?? 'testing']}${isChanged ? ' changed' : ''}`}>
       {verdict ?? (
@@ -121,7 +121,7 @@ function Verdict({
           <span className="unseen">not known yet</span>
         </>
       )}
-      {verdict === 'holds' && row?.uncounted && <small className="near"> in part</small>}
+      {verdict === 'holds' && failure?.uncounted && <small className="near"> in part</small>}
     </td>
   )
 }

@@ -17,8 +17,8 @@ type Props = {
   onOpen(): void
 }
 
-const rowIn = (rows: readonly FailureResult[] | undefined, id: string): FailureResult | undefined =>
-  rows?.find(({ failure }) => failure.id === id)
+const failureIn = (failures: readonly FailureResult[] | undefined, id: string): FailureResult | undefined =>
+  failures?.find(({ failure }) => failure.id === id)
 
 /** A line for each failure. With several variants, a failure has one line per variant, so that their bars can be compared. */
 export function FailureList({ review, earlier, selection, onOpen }: Props) {
@@ -31,8 +31,8 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
   const scale = findWaitScaleMs(review)
   const isCompared = variants.length > 1
 
-  function select(reviewed: number, row: string, rowMeasure: string | undefined): void {
-    changeView({ reviewed, row, rowMeasure })
+  function select(reviewed: number, failureId: string, rowMeasure: string | undefined): void {
+    changeView({ reviewed, row: failureId, rowMeasure })
     keepSelection()
   }
 
@@ -41,7 +41,7 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
     if (!target) return
     event.preventDefault()
     const lines = order.current?.ids.flatMap((id) =>
-      variants.flatMap(({ rows }, n) => (rowIn(rows, id) ? { id, n } : [])),
+      variants.flatMap(({ failures }, n) => (failureIn(failures, id) ? { id, n } : [])),
     )
     const { id, n } = lines?.[target.line] ?? {}
     if (id !== undefined && n !== undefined) select(n, id, waits[target.column - 1])
@@ -79,21 +79,21 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
           {isCompared && (
             <tr className="review-group">
               <th scope="rowgroup" colSpan={waits.length + 3}>
-                {variants.map(({ rows }) => rowIn(rows, id)).find(Boolean)?.failure.title}
+                {variants.map(({ failures }) => failureIn(failures, id)).find(Boolean)?.failure.title}
               </th>
             </tr>
           )}
           {variants.map((variant, n) => {
-            const row = rowIn(variant.rows, id)
-            return row ? (
+            const failure = failureIn(variant.failures, id)
+            return failure ? (
               <FailureLine
                 key={n}
-                {...{ review, row, scale, onOpen }}
-                proposed={rowIn(variant.changes?.rows, id)}
-                earlier={rowIn(earlier?.variants[n]?.rows, id)}
+                {...{ review, failure, scale, onOpen }}
+                proposed={failureIn(variant.changes?.failures, id)}
+                earlier={failureIn(earlier?.variants[n]?.failures, id)}
                 name={isCompared ? variant.name : undefined}
                 hasId={variant === selection.variant}
-                measure={row === selection.row ? selection.measure : undefined}
+                measure={failure === selection.failure ? selection.measure : undefined}
                 onSelect={(measure) => select(n, id, measure)}
               />
             ) : (

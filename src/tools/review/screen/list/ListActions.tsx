@@ -3,9 +3,9 @@ import { edit } from '../../../../app/state/edits.ts'
 import { goToElement } from '../../../../app/state/panels.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { absentFailuresOf, removedFailuresOf, withRow } from '../../rows.ts'
+import { absentFailuresOf, removedFailuresOf, withFailure } from '../../rows.ts'
 import { addOwnFailure } from '../FailureDialog.tsx'
-import { selectRow } from './selection.ts'
+import { selectFailure } from './selection.ts'
 
 type Props = { readonly system: Scenario }
 
@@ -21,11 +21,11 @@ export const ListActions = ({ system }: Props) => (
     >
       Add a failure
     </button>
-    <AbsentRows system={system} />
+    <AbsentFailures system={system} />
   </>
 )
 
-function AbsentRows({ system }: Props) {
+function AbsentFailures({ system }: Props) {
   const [absent, removed] = [absentFailuresOf(system), removedFailuresOf(system)]
   if (absent.length === 0) return null
   const label = removed.length > 0 ? `More failures (${removed.length} left out)` : 'More failures'
@@ -38,8 +38,8 @@ function AbsentRows({ system }: Props) {
             type="button"
             onClick={() => {
               close()
-              edit((before) => withRow(before, id))
-              selectRow(id)
+              edit((before) => withFailure(before, id))
+              selectFailure(id)
               goToElement(`row-${id}`, 'nearest')
             }}
           >

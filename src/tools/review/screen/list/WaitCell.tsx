@@ -11,15 +11,15 @@ import type { FailureResult, Review } from '../../types.ts'
 import { buildReviewCell } from '../../words.ts'
 
 /** The results of one failure in one variant. */
-export type RowVersions = {
+export type FailureVersions = {
   /** With today's settings. */
-  readonly row: FailureResult
+  readonly failure: FailureResult
   readonly proposed: FailureResult | undefined
   /** Before the last edit of the system. */
   readonly earlier: FailureResult | undefined
 }
 
-type Props = RowVersions & {
+type Props = FailureVersions & {
   readonly review: Review
   /** The id of the measure. */
   readonly id: string
@@ -27,7 +27,7 @@ type Props = RowVersions & {
   readonly scale: number
 }
 
-export function WaitCell({ review, id: measureId, scale: scaleMs, row: today, proposed, earlier }: Props) {
+export function WaitCell({ review, id: measureId, scale: scaleMs, failure: today, proposed, earlier }: Props) {
   const changedByProposal = hasArrow(review, measureId, today, proposed) ? proposed : undefined
   const bar = findBar(changedByProposal ?? today, measureId, scaleMs)
 

@@ -1,13 +1,13 @@
 // The order of the failures in the list.
 //
-// The review sorts its rows again with each result. The list follows that order only while nobody can be surprised by
-// it: it waits while the pointer or the keyboard focus is in the list, and until each row has a value. After an edit of
-// the proposal, it keeps its order until today's system changes. Rows that are added or removed come and go at once.
+// The review sorts its failures again with each result. The list follows that order only while nobody can be surprised by
+// it: it waits while the pointer or the keyboard focus is in the list, and until each failure has a value. After an edit of
+// the proposal, it keeps its order until today's system changes. Failures that are added or removed come and go at once.
 
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withProposal } from '../../proposal.ts'
-import { listedRowsOf } from '../../shownRows.ts'
+import { listedFailuresOf } from '../../shownRows.ts'
 import type { Review } from '../../types.ts'
 import { verdictOf } from '../../words.ts'
 
@@ -24,8 +24,12 @@ const todayOf = (system: Scenario): string =>
 
 /** The failures of all variants. Those that fail in any variant are first. */
 function sortedIdsOf({ variants }: Review): string[] {
-  const rows = variants.flatMap(listedRowsOf)
-  return [...new Set([...rows.filter((row) => verdictOf(row) === 'fails'), ...rows].map(({ failure }) => failure.id))]
+  const failures = variants.flatMap(listedFailuresOf)
+  return [
+    ...new Set(
+      [...failures.filter((failure) => verdictOf(failure) === 'fails'), ...failures].map(({ failure }) => failure.id),
+    ),
+  ]
 }
 
 /** `before` is the order on screen, and `isInUse` says that the pointer or the keyboard focus is in the list. */
@@ -37,7 +41,7 @@ export function nextOrder(before: ListOrder | undefined, review: Review, isInUse
     system === before.system || encode(system) === encode(before.system)
       ? before.isFixed
       : todayOf(system) === todayOf(before.system)
-  const hasValues = variants.every(({ rows }) => rows.every(({ status }) => status !== undefined))
+  const hasValues = variants.every(({ failures }) => failures.every(({ status }) => status !== undefined))
   if (hasValues && !isFixed && !isInUse) return { ids, system, isFixed }
   const kept = before.ids.filter((id) => ids.includes(id))
   return { ids: [...new Set([...kept, ...ids])], system, isFixed }

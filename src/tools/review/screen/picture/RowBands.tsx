@@ -1,4 +1,4 @@
-// The bands of a row on one axis, with the grips of the proposal and of the fault's length.
+// The bands of a failure on one axis, with the grips of the proposal and of the fault's length.
 //
 // The picture always has 2 groups, and the grips are in the second. Without a proposal, the first is empty, and the
 // second shows today. So a grip keeps its drag and its focus when its first move starts a proposal.
@@ -20,7 +20,7 @@ import { isDrag, type StoredRun, useAppState } from '../../../../app/state/state
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { Gesture } from '../../../../drawing/timeline/editGesture.ts'
 import { SPACINGS } from '../../../../drawing/timeline/laneRows.ts'
-import { type RowLanes, rowLanesOf } from '../../rowLanes.ts'
+import { type FailureLanes, failureLanesOf } from '../../rowLanes.ts'
 import type { RanBand } from '../../rowPicture.ts'
 import { failureScenarioOf } from '../../rowTest.ts'
 import type { Failure, Proposal } from '../../types.ts'
@@ -70,15 +70,19 @@ function runOf(bands: readonly RanBand[]): StoredRun {
 }
 
 /** A drag changes neither the lanes nor the axis. */
-function useLanes({ bands, measure, ...props }: Props): RowLanes {
+function useLanes({ bands, measure, ...props }: Props): FailureLanes {
   const isHeld = useAppState(({ gesture }) => isDrag(gesture))
-  const last = useRef<RowLanes>(undefined)
+  const last = useRef<FailureLanes>(undefined)
   const failure = useStable(props.failure)
   const proposal = useStable(props.proposal)
   const required = useStable(props.required)
   last.current = useMemo(
     () =>
-      rowLanesOf(failure, bands, measure, { kept: last.current && { ...last.current, isHeld }, proposal, required }),
+      failureLanesOf(failure, bands, measure, {
+        kept: last.current && { ...last.current, isHeld },
+        proposal,
+        required,
+      }),
     [bands, failure, measure, isHeld, proposal, required],
   )
   return last.current
@@ -88,7 +92,7 @@ function useLanes({ bands, measure, ...props }: Props): RowLanes {
 const endingWith = ({ faults, length }: Failure): number[] =>
   faults.flatMap(({ at, until = Infinity }, n) => (at === faults[0].at && until - at === length ? n : []))
 
-export function RowBands(props: Props) {
+export function FailureBands(props: Props) {
   const { bands, failure, proposed, onMeasure } = props
   const size = useScreenSize()
   const own = useLanes(props)

@@ -6,16 +6,16 @@ import { applyInput } from '../../../../app/state/typing.ts'
 import { readableDuration, timeUnitOf } from '../../../../base/scenario/inputs/readableValue.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { type Parsed, parseField } from '../../../../base/scenario/parse/bounds.ts'
-import { NO_END, withoutRow, withRowLength } from '../../rows.ts'
+import { NO_END, withFailureLength, withoutFailure } from '../../rows.ts'
 import type { Failure, FailureResult } from '../../types.ts'
 import { editFailure } from '../FailureDialog.tsx'
 import { KeyButton } from '../KeyButton.tsx'
 
-/** What the user can change in a row. */
-export function RowForm({ row: { failure, open } }: { readonly row: FailureResult }) {
+/** What the user can change in a failure. */
+export function FailureForm({ failure: { failure, open } }: { readonly failure: FailureResult }) {
   const { own, length } = failure
   const remove = (): void => {
-    edit((system) => withoutRow(system, failure))
+    edit((system) => withoutFailure(system, failure))
     goToFirst('.add-failure', 'nearest')
   }
   return (
@@ -55,7 +55,9 @@ function LengthField({ failure, length }: { readonly failure: Failure; readonly 
         plain={hasEnd ? String(length) : ''}
         placeholder={NO_END}
         timeUnit={hasEnd ? timeUnitOf(length) : 's'}
-        onText={(text) => applyInput(path, text, read(text), (ms) => (system) => withRowLength(system, failure, ms))}
+        onText={(text) =>
+          applyInput(path, text, read(text), (ms) => (system) => withFailureLength(system, failure, ms))
+        }
       />
     </span>
   )

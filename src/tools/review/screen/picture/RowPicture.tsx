@@ -5,16 +5,16 @@ import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx
 import { edit } from '../../../../app/state/edits.ts'
 import { goToFirst } from '../../../../app/state/panels.ts'
 import { withProposedValue } from '../../proposal.ts'
-import { drawnRowsOf, labScenarioOf, type PlannedBand } from '../../rowPicture.ts'
-import { withRowLength } from '../../rows.ts'
-import { bandHeadOf, describeDrawnCase, rowNotesOf } from '../../rowTexts.ts'
+import { drawnFailuresOf, labScenarioOf, type PlannedBand } from '../../rowPicture.ts'
+import { withFailureLength } from '../../rows.ts'
+import { bandHeadOf, describeDrawnCase, failureNotesOf } from '../../rowTexts.ts'
 import type { FailureResult, Review, VariantReview } from '../../types.ts'
 import { requiredIn, verdictOf } from '../../words.ts'
-import { selectRow } from '../list/selection.ts'
+import { selectFailure } from '../list/selection.ts'
 import { openRun } from '../openRun.ts'
-import { RowBands } from './RowBands.tsx'
-import { RowForm } from './RowForm.tsx'
-import { RowNotes } from './RowNotes.tsx'
+import { FailureBands } from './RowBands.tsx'
+import { FailureForm } from './RowForm.tsx'
+import { FailureNotes } from './RowNotes.tsx'
 import { useBands } from './useBands.ts'
 import './rowPicture.css'
 
@@ -22,55 +22,55 @@ type Props = {
   readonly review: Review
   readonly variant: VariantReview
   /** Today's. */
-  readonly row: FailureResult
+  readonly failure: FailureResult
   readonly measure: string
 }
 
 const tones = { fails: 'bad', holds: 'good', 'not tested': 'plain', testing: 'plain' } as const
 
-/** The caller mounts a new one for another variant or row. */
-export function RowPicture({ review, variant, row, measure }: Props) {
-  const { failure } = row
+/** The caller mounts a new one for another variant or failure. */
+export function FailurePicture({ review, variant, failure: result, measure }: Props) {
+  const { failure } = result
   const index = review.variants.indexOf(variant)
   const proposal = variant.changes?.proposal ?? []
-  const rows = drawnRowsOf(variant, row)
-  const { runs, drawn, isCurrent, error } = useBands(review, rows, measure)
+  const failures = drawnFailuresOf(variant, result)
+  const { runs, drawn, isCurrent, error } = useBands(review, failures, measure)
   const bands = drawn && runs?.length ? runs : undefined
   const isRunning = !isCurrent && error === undefined
   const drawnCase = drawn && bands && describeDrawnCase(isCurrent ? drawn : { where: drawn.where }, bands.length)
-  const rowOfBand = (name: PlannedBand['name']): FailureResult | undefined =>
-    rows.find((each) => each.name === name)?.row
-  const onMeasure = useCallback((_: number, id: string) => selectRow(failure.id, id), [failure.id])
+  const failureOfBand = (name: PlannedBand['name']): FailureResult | undefined =>
+    failures.find((each) => each.name === name)?.failure
+  const onMeasure = useCallback((_: number, id: string) => selectFailure(failure.id, id), [failure.id])
   return (
     <section className="row-picture" aria-labelledby="row-picture-title" aria-busy={isRunning}>
       <header>
         <h2 id="row-picture-title">{withNonBreakingSpaces(failure.title)}</h2>
         <p className="quiet">{drawnCase && withNonBreakingSpaces(drawnCase)}</p>
         {bands?.map((band) => (
-          <OpenInLab key={band.name} {...{ band, row, measure }} />
+          <OpenInLab key={band.name} {...{ band, failure: result, measure }} />
         ))}
       </header>
       {error !== undefined && <p className="notice fail">The picture could not be drawn. {error}</p>}
       {bands && (
-        <RowBands
+        <FailureBands
           key={measure}
           {...{ bands, measure, failure, proposal, onMeasure }}
           proposed={variant.changes?.system ?? variant.system}
           required={requiredIn(review, failure)}
           headOf={(band, inLanes) => {
-            const own = rowOfBand(band.name) ?? { ...row, status: undefined }
+            const own = failureOfBand(band.name) ?? { ...result, status: undefined }
             return { ...bandHeadOf(review, own, band, inLanes), tone: tones[verdictOf(own)] }
           }}
           onValue={(id, value, gesture) =>
             edit((system) => withProposedValue(system, index, proposal, id, value), gesture)
           }
-          onLength={(length, gesture) => edit((system) => withRowLength(system, failure, length), gesture)}
+          onLength={(length, gesture) => edit((system) => withFailureLength(system, failure, length), gesture)}
           onFault={() => goToFirst('.row-form :is(input, [aria-haspopup])', 'nearest')}
         />
       )}
       {!bands && isRunning && <p className="row-picture-waiting quiet">Running the first test…</p>}
-      <RowNotes row={row} notes={rowNotesOf(variant, failure)} />
-      <RowForm row={row} />
+      <FailureNotes failure={result} notes={failureNotesOf(variant, failure)} />
+      <FailureForm failure={result} />
     </section>
   )
 }
@@ -80,14 +80,14 @@ const openers = {
   Proposed: { id: 'open-proposed-row', label: 'Open as proposed' },
 }
 
-function OpenInLab({ band, row, measure }: Pick<Props, 'row' | 'measure'> & { readonly band: PlannedBand }) {
+function OpenInLab({ band, failure, measure }: Pick<Props, 'failure' | 'measure'> & { readonly band: PlannedBand }) {
   const { id, label } = openers[band.name]
   return (
     <button
       type="button"
       className="link"
       id={id}
-      onClick={() => openRun(labScenarioOf(band, row, measure), 'row-picture-title')}
+      onClick={() => openRun(labScenarioOf(band, failure, measure), 'row-picture-title')}
     >
       {label}
     </button>

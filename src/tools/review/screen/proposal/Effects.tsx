@@ -26,14 +26,14 @@ const OPEN_COSTS = 2
 export function Effects({ today, changes, advice }: Props) {
   const isPrinting = usePrinting()
   const allCosts = listDistinctCosts(advice)
-  const harms = changes.isOwn ? allCosts.filter((cost) => isHarm(cost, changes.rows)) : []
+  const harms = changes.isOwn ? allCosts.filter((cost) => isHarm(cost, changes.failures)) : []
   const costs = allCosts.filter((cost) => !harms.includes(cost))
 
   // The search has not checked a draft or the user's own values. The note of their advice is then a warning.
   const isUnchecked = changes.isOwn || changes.isDraft
   const warnings = harms.map(({ text }) => text)
   if (isUnchecked) {
-    const firstWarning = advice.at(0)?.note ?? describeNewFailures(today, changes.rows)
+    const firstWarning = advice.at(0)?.note ?? describeNewFailures(today, changes.failures)
     if (firstWarning) warnings.unshift(firstWarning)
   }
   const gains = listGains(advice, { includesNotes: !isUnchecked })

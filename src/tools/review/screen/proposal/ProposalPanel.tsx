@@ -68,11 +68,12 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
   }
   const isCompact = entries.length > MAX_FULL_CHANGES
   const hasOwnEffects = !isCompact && (changes?.advice.length ?? 0) > 1
-  const allEffects = changes && <Effects today={variant.rows} changes={changes} advice={changes.advice} />
+  const allEffects = changes && <Effects today={variant.failures} changes={changes} advice={changes.advice} />
   const textOf = ({ isProposed, advice }: ProposedSetting): ReactNode => {
     if (isCompact) return undefined
     if (!isProposed) return <p className="quiet">This is today’s value. Change it to test a different value.</p>
-    if (hasOwnEffects && changes && advice) return <Effects today={variant.rows} changes={changes} advice={[advice]} />
+    if (hasOwnEffects && changes && advice)
+      return <Effects today={variant.failures} changes={changes} advice={[advice]} />
     return entries.length === 1 && allEffects
   }
   return (

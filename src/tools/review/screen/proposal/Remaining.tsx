@@ -11,12 +11,12 @@ type Props = { readonly review: Review; readonly variant: VariantReview }
 
 /** What the proposal does not settle: requirements that still fail, open settings, and changes that were not tested. */
 export function Remaining({ review, variant }: Props) {
-  const { rows, changes } = variant
-  // A row that fails has its verdict, whatever the settings that the review lacks.
-  const untested = [...rows, ...(changes?.rows ?? [])].filter(({ status }) => status === 'not tested')
+  const { failures, changes } = variant
+  // A failure that misses a requirement has its verdict, whatever the settings that the review lacks.
+  const untested = [...failures, ...(changes?.failures ?? [])].filter(({ status }) => status === 'not tested')
   // The notice above the results asks about the others.
-  const open = untested.flatMap((row) => row.open).filter((key) => !review.openSettings.keys.includes(key))
-  const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
+  const open = untested.flatMap((failure) => failure.open).filter((key) => !review.openSettings.keys.includes(key))
+  const titleOfFailure = (id: string): string => failures.find(({ failure }) => failure.id === id)?.failure.title ?? id
   return (
     <div className="proposal-remaining">
       {changes && changes.unmet.length > 0 && (
@@ -24,7 +24,7 @@ export function Remaining({ review, variant }: Props) {
           <h3>What still fails</h3>
           {[...groupBy(changes.unmet, ({ sentences }) => sentences.join(' '))].map(([text, same]) => (
             <p key={text}>
-              <b>{[...new Set(same.map(({ failure }) => titleOfRow(failure)))].join('; ')}.</b>{' '}
+              <b>{[...new Set(same.map(({ failure }) => titleOfFailure(failure)))].join('; ')}.</b>{' '}
               {withNonBreakingSpaces(text)}{' '}
               {same[0].design && <DesignButton design={same[0].design} variant={review.variants.indexOf(variant)} />}
             </p>

@@ -2,26 +2,30 @@
 
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { VariantReview } from '../../types.ts'
-import { statusOfRows, verdictOf } from '../../words.ts'
+import { statusOfFailures, verdictOf } from '../../words.ts'
 
 export function describeTest({ changes, isTesting }: VariantReview): string {
-  const { rows = [], isOwn, rejection } = changes ?? {}
+  const { failures = [], isOwn, rejection } = changes ?? {}
   const whose = isOwn ? 'your values, ' : ''
-  const open = rows.filter((row) => verdictOf(row) === 'testing').length
+  const open = failures.filter((failure) => verdictOf(failure) === 'testing').length
   if (rejection) return `${whose}not tested`
   if (isTesting.changes) return `${whose}${open > 0 ? `${formatCount(open, 'test')} remaining` : 'still being tested'}`
-  return whose + (rows.some(({ status }) => status === 'not tested') ? 'only partly tested' : 'tested in each failure')
+  return (
+    whose + (failures.some(({ status }) => status === 'not tested') ? 'only partly tested' : 'tested in each failure')
+  )
 }
 
-export function whyNoChanges({ changes, rejection, rows }: VariantReview): string {
+export function whyNoChanges({ changes, rejection, failures }: VariantReview): string {
   if (rejection) return 'Correct the configuration first.'
   if (!changes)
-    return statusOfRows(rows) === 'fails' ? 'Looking for changes…' : 'The review has not found a problem so far.'
+    return statusOfFailures(failures) === 'fails'
+      ? 'Looking for changes…'
+      : 'The review has not found a problem so far.'
   return {
-    holds: rows.some(({ uncounted }) => uncounted)
+    holds: failures.some(({ uncounted }) => uncounted)
       ? 'The requirements hold wherever they count. The review does not propose changes for results that are marked “not counted”.'
       : 'The system meets these requirements without any change.',
     'not tested': 'The review found no problem, but it could not test everything.',
     fails: 'The review did not find a change of the settings that helps.',
-  }[statusOfRows(rows)]
+  }[statusOfFailures(failures)]
 }

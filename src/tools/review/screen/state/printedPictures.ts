@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import type { RowImage } from '../../html/rowImages.ts'
+import type { FailureImage } from '../../html/rowImages.ts'
 
 /** The pictures of the failures in which `system` misses a requirement, or why they could not be drawn. */
-type Printed = { readonly system?: Scenario; readonly images?: readonly RowImage[]; readonly error?: string }
+type Printed = { readonly system?: Scenario; readonly images?: readonly FailureImage[]; readonly error?: string }
 
 export const usePrintedPictures = create<Printed>()(() => ({}))

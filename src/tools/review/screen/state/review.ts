@@ -2,11 +2,11 @@
 //
 // The work on a system stops when the user edits it or opens a run in the lab. It is kept with the batch of trials that
 // it waits for. So Back and undo show a finished review at once, and continue an unfinished one. The user's proposals
-// belong to the work on their system, as do the locks, so an edit of either keeps today's rows.
+// belong to the work on their system, as do the locks, so an edit of either keeps today's failures.
 //
 // Each edit replaces the review before its listeners return. During a drag, no trial is run, so that the picture can follow.
 //
-// The screen needs the cause of only the selected row, but a document needs all. So the others are tested in the
+// The screen needs the cause of only the selected failure, but a document needs all. So the others are tested in the
 // background once the review is complete. Whatever the user asks for ends that work, which continues afterward.
 
 import { create } from 'zustand'
@@ -35,7 +35,7 @@ const MAX_KEPT = 8
 type ReviewState = {
   /** That of the system and the proposal as they are now. Undefined if there are problems. */
   readonly review: Review | undefined
-  /** The last review before an edit that had a value in each row. Its verdicts are not those of the values on screen. */
+  /** The last review before an edit that had a value in each failure. Its verdicts are not those of the values on screen. */
   readonly earlier: Review | undefined
   /** What keeps the review from being run. */
   readonly problems: readonly Problem[]
@@ -45,7 +45,7 @@ const NO_REVIEW: ReviewState = { review: undefined, earlier: undefined, problems
 
 export const useReview = create<ReviewState>()(() => NO_REVIEW)
 
-/** The system whose export the user has asked for. A document has the cause of each row. */
+/** The system whose export the user has asked for. A document has the cause of each failure. */
 const useExported = create<{ readonly system?: Scenario }>()(() => ({}))
 
 /** By the key of the system. The least recently used comes first. */
@@ -59,10 +59,12 @@ const keyOf = ({ proposals, keep, example, assumedSizes, ...system }: Scenario):
 const keyOfDraft = ({ review, assume, ...system }: Scenario): string => encode(withWorld(system, { faults: [] }))
 
 const hasValues = ({ variants }: Review): boolean =>
-  variants.every(({ rows, changes }) => [...rows, ...(changes?.rows ?? [])].every(({ status }) => status !== undefined))
+  variants.every(({ failures, changes }) =>
+    [...failures, ...(changes?.failures ?? [])].every(({ status }) => status !== undefined),
+  )
 
 const focusOf = ({ view: { chosen }, draft }: AppState): Focus => ({
-  row: chosen.row ?? chosen.draft?.row,
+  failureId: chosen.row ?? chosen.draft?.row,
   needsAllCauses: useExported.getState().system === draft.scenario,
 })
 
@@ -96,7 +98,7 @@ export function followSystem(budget: CaseBudget = FULL_BUDGET): () => void {
     const hasChanged = system !== before?.draft.scenario
     const hasDragEnded = isDrag(before?.gesture) && !isDrag(state.gesture)
     if (before && !hasChanged && !hasDragEnded)
-      return focusOf(state).row === focusOf(before).row ? undefined : continueIfIdle()
+      return focusOf(state).failureId === focusOf(before).failureId ? undefined : continueIfIdle()
     const isEdit = state.openings === openings
     showFileRemarks(keyOf(system), { isEdit })
     openings = state.openings

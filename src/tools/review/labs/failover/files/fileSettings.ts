@@ -32,7 +32,7 @@ export function accountsOf(settings: readonly FileSetting[], kafka: string): Acc
   return accountFor(settings, { component: 'cluster', kafka, clients, hasConsumers: true })
 }
 
-/** The row of a used setting, if the lab simulates it. */
+/** The failure of a used setting, if the lab simulates it. */
 export function findSimulatedSettingRow(
   system: Scenario,
   { key, given }: Account<FileSetting>,
