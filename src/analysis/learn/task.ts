@@ -9,7 +9,7 @@ import { parseInput } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { type Question, readQuestion } from '../sweep/question.ts'
+import { readQuestion, type SweepQuestion } from '../sweep/question.ts'
 import { describeReading, scenarioOfRun } from '../sweep/runs.ts'
 import { runsOf } from '../sweep/scope.ts'
 import { sweepOf } from '../sweep/sweep.ts'
@@ -43,7 +43,7 @@ export type TaskJudgment = {
   }[]
 }
 
-function questionOfTask(model: LabModel, scenario: Scenario, { checks }: Task): Question {
+function questionOfTask(model: LabModel, scenario: Scenario, { checks }: Task): SweepQuestion {
   const question = readQuestion(model, { ...scenario, requirements: checks.map(([, requirement]) => requirement) })
   assert(!('problems' in question), 'a requirement of the task is not valid')
   return question

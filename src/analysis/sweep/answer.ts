@@ -20,7 +20,7 @@ import { formatPosition, nameOfAxis, ownPositionOf, type SweepAxis } from './axi
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
 import { pointVerdictOf } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { formatRoundRange, formatSpans, formatTestedTime, roundedInward } from './rangeWords.ts'
 import { allReasonsUntested, type Remark } from './runs.ts'
 import { isNothingTested, overlapOf, type Sweep, safeRangesOf, type VariantSweep } from './sweep.ts'
@@ -81,7 +81,7 @@ function highlightRanges(axis: SweepAxis, spans: readonly Span[]): HeadlinePiece
 }
 
 /** Returns `the requirement elections = 0 holds`, or `both requirements hold`. */
-function describeHolding(question: Question): string {
+function describeHolding(question: SweepQuestion): string {
   // A requirement that `isOnlyShown` is measured for the chart, and bounds no safe range.
   const requirements = question.requirements.filter(({ isOnlyShown }) => !isOnlyShown)
   if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
@@ -130,7 +130,7 @@ function describeSecondAxis(axis: SweepAxis, variants: readonly VariantSweep[]):
 }
 
 /** Returns a sentence such as `Your value, 2000 ms, is safe, with a margin of 619 ms.` It is empty until that value has run. */
-export function describeOwnValue(question: Question, variant: VariantSweep): string {
+export function describeOwnValue(question: SweepQuestion, variant: VariantSweep): string {
   const [axis] = question.axes
   const { own: finding, ownPosition } = variant
   if (!finding) return ''
@@ -192,7 +192,7 @@ export function marginOf(axis: SweepAxis, { safe, ownPosition }: VariantSweep): 
 }
 
 /** Returns the details of a variant's answer. */
-export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
+export function remarksOf(question: SweepQuestion, variant: VariantSweep): Remark[] {
   const explainedRanges = variant.hasInput ? variant.safe.slice(0, MAX_RANGES) : []
   return [
     ...explainMissingRange(question, variant),
@@ -202,7 +202,7 @@ export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
 }
 
 /** If no value is safe, says why: all values are rejected, or each requirement needs other values. */
-function explainMissingRange({ axes: [axis], requirements }: Question, variant: VariantSweep): Remark[] {
+function explainMissingRange({ axes: [axis], requirements }: SweepQuestion, variant: VariantSweep): Remark[] {
   const { values, spans: spansByRequirement } = variant
   const areAllRejected = values.length > 0 && values.every(({ rejection }) => rejection !== undefined)
   if (areAllRejected) return [{ text: `All values are rejected. ${values[0].rejection}` }]
@@ -238,13 +238,13 @@ export function conflictsOf({ safe, spans: spansByRequirement, hasInput }: Varia
 }
 
 /** Returns a sentence such as `Both requirements hold from 1381 ms to 2930 ms.` It is empty if the variant lacks the input. */
-export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
+export function describeRange(question: SweepQuestion, { safe, hasInput }: VariantSweep): string {
   if (!hasInput) return ''
   return `${capitalize(describeHolding(question))} ${formatSpans(question.axes[0], safe, { isClosed: true })}.`
 }
 
 /** Returns a text such as `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
-export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
+export function describeRequirement({ scenario: { world, lab } }: SweepQuestion, requirement: Requirement): string {
   const { label, measure, faults: faultIndexes } = requirement
   if (label) return label
   const condition = `${measure.label} ${formatCondition(requirement)}`

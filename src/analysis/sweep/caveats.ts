@@ -15,7 +15,7 @@ import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
 import type { Span, SweepLine } from './findRanges.ts'
 import { checksOf, type PlacedPoint, type SweepPoint } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { describeUnrequired } from './runs.ts'
 import { FAILURE } from './sides/sides.ts'
 
@@ -23,7 +23,7 @@ const NO_JITTER =
   'Jitter is off in this scenario, but real Kafka varies its backoffs and setup timeouts at random by ±20%. Turn jitter on before you rely on this result.'
 
 /** Returns sentences about the values that the answer recommends. Without a safe range, they are about the axis's ends. */
-export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
+export function* sweepCaveatsOf(question: SweepQuestion, line: SweepLine): Experiment<string[]> {
   const axis = question.axes.at(0)
   const safeRanges = line.spansOf()
   const hasSafeRange = safeRanges.length > 0
@@ -59,7 +59,11 @@ function findAcceptedEnds(line: SweepLine, ranges: readonly Span[]): PlacedPoint
 }
 
 /** Returns the point whose runs the caveats describe: the start of the first safe range, or else the user's own values. */
-function choosePointToDescribe(question: Question, ownPoint: SweepPoint, safeEnds: readonly PlacedPoint[]): SweepPoint {
+function choosePointToDescribe(
+  question: SweepQuestion,
+  ownPoint: SweepPoint,
+  safeEnds: readonly PlacedPoint[],
+): SweepPoint {
   // For both sides of a timeout, the user's own point is preferred. The lab's notes name the values of the run, so they
   // would speak of the start of the range as if the user had set that value.
   const prefersOwnPoint = question.sides !== undefined && ownPoint.rejection === undefined
@@ -69,7 +73,7 @@ function choosePointToDescribe(question: Question, ownPoint: SweepPoint, safeEnd
 }
 
 /** Runs the first case of each check with its trace, and returns what the lab notes about those runs. */
-function* findLabNotes(question: Question, point: SweepPoint): Experiment<string[]> {
+function* findLabNotes(question: SweepQuestion, point: SweepPoint): Experiment<string[]> {
   const texts: string[] = []
   for (const { cases, scenario } of selectChecksWithOwnLoad(question, point)) {
     const [firstCase] = cases.first(1)
@@ -85,7 +89,7 @@ function* findLabNotes(question: Question, point: SweepPoint): Experiment<string
  * Returns the checks of a point, without that of a delay which the lab supplies. Such a delay can have a higher load than
  * the user's system, so notes about its runs would mislead.
  */
-function selectChecksWithOwnLoad(question: Question, point: SweepPoint): CaseCheck[] {
+function selectChecksWithOwnLoad(question: SweepQuestion, point: SweepPoint): CaseCheck[] {
   const sides = question.sides ?? question.ownSides
   function isAboutLabsDelay({ id, situation }: Requirement): boolean {
     // `faultsAre` is `delay` if the user's own faults serve as the delay. The lab then supplies none.
@@ -100,7 +104,7 @@ function selectChecksWithOwnLoad(question: Question, point: SweepPoint): CaseChe
  * Returns the checks of the user's own requirements. The two sides of a timeout are meant to do harm, so they need no
  * warning.
  */
-function selectPlainChecks({ requirements }: Question, point: SweepPoint): CaseCheck[] {
+function selectPlainChecks({ requirements }: SweepQuestion, point: SweepPoint): CaseCheck[] {
   const checks = point.checks.filter((_, index) => !requirements[index].situation)
   return checksOf([{ checks }])
 }
@@ -121,7 +125,7 @@ function* findNearMisses(checks: readonly CaseCheck[]): Experiment<NearMiss[]> {
  * For `verify`, describes a run that misses the limit only through a rare timing, and so does not count for the verdict. A
  * sweep of both sides reports such a run in its own answer.
  */
-function describeIgnoredRace({ ownSides }: Question, { checks }: SweepPoint): string[] {
+function describeIgnoredRace({ ownSides }: SweepQuestion, { checks }: SweepPoint): string[] {
   if (!ownSides) return []
   const reading = checks[FAILURE]?.[0].rareRaceOf(FAILURE)?.reading
   if (!reading) return []
@@ -131,7 +135,7 @@ function describeIgnoredRace({ ownSides }: Question, { checks }: SweepPoint): st
 }
 
 /** Describes the failures in a check's first run that no requirement is about. */
-function describeUnrequiredFailures({ scenario, requirements }: Question, check: CaseCheck): string[] {
+function describeUnrequiredFailures({ scenario, requirements }: SweepQuestion, check: CaseCheck): string[] {
   const sentences: string[] = []
   for (const [id, reading] of Object.entries(check.own ?? {})) {
     const isRequired = requirements.some((requirement) => requirement.id === id)
@@ -141,7 +145,7 @@ function describeUnrequiredFailures({ scenario, requirements }: Question, check:
 }
 
 /** Returns the lab's warnings about the user's own settings, and then those that first appear at an end of a range. */
-function describeSettings(question: Question, ownPoint: SweepPoint, ends: readonly PlacedPoint[]): string[] {
+function describeSettings(question: SweepQuestion, ownPoint: SweepPoint, ends: readonly PlacedPoint[]): string[] {
   const sentences = listSettingWarnings(question, ownPoint)
   const mentioned = new Set(sentences)
   for (const [position, point] of ends) {
@@ -155,7 +159,7 @@ function describeSettings(question: Question, ownPoint: SweepPoint, ends: readon
 }
 
 /** Returns the lab's warnings about the settings of a point. Each starts with the key of its setting. */
-function listSettingWarnings({ model, axes, sides }: Question, point: SweepPoint): string[] {
+function listSettingWarnings({ model, axes, sides }: SweepQuestion, point: SweepPoint): string[] {
   const scenario = checksOf([point]).at(0)?.scenario
   if (!scenario) return []
   const sweptKey = axes.at(0)?.input.keyIn?.(scenario, 0)
@@ -171,7 +175,7 @@ function listSettingWarnings({ model, axes, sides }: Question, point: SweepPoint
 }
 
 /** Warns of the first safe end whose value works in the runs, but lacks the margin that the lab knows it needs. */
-function describeFirstCaution({ model, axes: [axis] }: Question, safeEnds: readonly PlacedPoint[]): string[] {
+function describeFirstCaution({ model, axes: [axis] }: SweepQuestion, safeEnds: readonly PlacedPoint[]): string[] {
   for (const [position, point] of safeEnds) {
     const [{ scenario }] = checksOf([point])
     const sweptKey = axis.input.keyIn?.(scenario, 0) ?? ''

@@ -20,7 +20,7 @@ import { gridOf } from './grid.ts'
 import { withoutLuckyRanges } from './luckyRanges.ts'
 import { repeatFailingCases, repeatLongWaits } from './neighborJobs.ts'
 import { checksOf, holdsAt, type PlacedPoint, type Points, type SweepPoint, sampleAll, witnessesOf } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { isFailureEndless } from './sides/endlessFailure.ts'
 import { FAILURE, tradeOffIn } from './sides/sides.ts'
 import { chooseSidesGrid } from './sides/sidesAxis.ts'
@@ -317,7 +317,7 @@ export class SweepLine {
 }
 
 /** Returns the positions that a line starts with. A variant that lacks the input gets only the ends of the axis. */
-function chooseGrid({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {
+function chooseGrid({ sides }: SweepQuestion, axis: SweepAxis, variant: Scenario): number[] {
   if (!hasInput(axis, variant)) return [axis.from, axis.to]
   return sides ? chooseSidesGrid(axis, sides) : gridOf(axis, LINE_VALUES)
 }

@@ -16,7 +16,7 @@ import { type CardOptions, cardOf } from './card.ts'
 import { LINE_VALUES } from './findRanges.ts'
 import { gridOf, thinned } from './grid.ts'
 import { type PointVerdict, pointVerdictOf } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
 import type { Remark } from './runs.ts'
 import { ticketBlocksOf } from './sides/answer/ticket.ts'
@@ -64,13 +64,13 @@ export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): str
 }
 
 /** Returns the map of a sweep of two inputs, or else a curve for each requirement. */
-function buildCharts(question: Question, variant: VariantSweep): Block[] {
+function buildCharts(question: SweepQuestion, variant: VariantSweep): Block[] {
   if (variant.map) return mapTable(question, variant.map)
   return variant.hasInput ? curves(question, variant) : []
 }
 
 /** The bars are the worst runs, and the line is the limit. No text in it is the user's. */
-function curves({ axes: [axis], requirements }: Question, { values, safe }: VariantSweep): Block[] {
+function curves({ axes: [axis], requirements }: SweepQuestion, { values, safe }: VariantSweep): Block[] {
   const grid = gridOf(axis, LINE_VALUES)
   return requirements.flatMap((requirement, n) => {
     const measured = values.filter(({ tallies }) => tallies[n]?.worst.reading)
@@ -91,7 +91,7 @@ function curves({ axes: [axis], requirements }: Question, { values, safe }: Vari
   })
 }
 
-function mapTable({ axes: [x, y] }: Question, { columns, rows, cells }: SweptMap): Block[] {
+function mapTable({ axes: [x, y] }: SweepQuestion, { columns, rows, cells }: SweptMap): Block[] {
   const shownRows = thinned([...rows.keys()].filter((row) => cells[row][0])).reverse()
   const shownColumns = thinned([...columns.keys()].filter((column) => cells[0][column]))
   const table = [

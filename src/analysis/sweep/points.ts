@@ -12,7 +12,7 @@ import { type Case, Cases } from '../trials/cases.ts'
 import { CaseCheck, runJobs } from '../trials/check.ts'
 import { merged, statusOfTally, type Tally } from '../trials/tally.ts'
 import { type SweepAxis, withPosition } from './axis.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import type { Status } from './types.ts'
 
 export type SweepPoint = {
@@ -46,7 +46,7 @@ export class Points {
   /** The sets of faults of all cases. Undefined stands for the variant's own. */
   private readonly allFaultSets: readonly Requirement['faults'][]
 
-  constructor(readonly question: Question) {
+  constructor(readonly question: SweepQuestion) {
     const namedFaultSets = question.requirements.map(({ faults }) => faults).filter(Boolean)
     this.allFaultSets = [undefined, ...namedFaultSets]
   }

@@ -25,7 +25,7 @@ import { readSides, requirementsOfSides, settingIdNamed, twoSidedTimersOf } from
 import { chooseSidesAxis } from './sides/sidesAxis.ts'
 import type { EarlierLimit, Sides, SidesKey } from './sides/tradeOff.ts'
 
-export type Question = {
+export type SweepQuestion = {
   readonly model: LabModel
   readonly scenario: Scenario
   /** The safe range is along the first. Without any, only the scenario's own values are tested. */
@@ -44,7 +44,7 @@ export function readQuestion(
   model: LabModel,
   scenario: Scenario,
   measures: Measures = requirableMeasuresOf(scenario),
-): Question | { readonly problems: readonly Problem[] } {
+): SweepQuestion | { readonly problems: readonly Problem[] } {
   const reader = new Reader()
   const { vary = [], requirements: texts = [] } = scenario
   const axes = vary.flatMap((text, n) => reader.take(parseAxis(text, scenario, `vary.${n}`)) ?? [])
@@ -178,8 +178,8 @@ export function sweptVariantsOf(scenario: Scenario, axes: readonly SweepAxis[]):
 }
 
 /** Whether 2 questions have the same points, because their scenarios differ at most in the value of the first input. */
-export function differsOnlyInOwnValue(a: Question, b: Question): boolean {
-  const essenceOf = ({ scenario, axes: [axis] }: Question): unknown => {
+export function differsOnlyInOwnValue(a: SweepQuestion, b: SweepQuestion): boolean {
+  const essenceOf = ({ scenario, axes: [axis] }: SweepQuestion): unknown => {
     const { title, preset, until, variants, ...rest } = axis.input.set(
       scenario,
       [...scenario.variants.keys()],

@@ -11,7 +11,7 @@ import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'
 import { formatAxis, type SweepAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { pointVerdictOf, statusOfPoints } from './points.ts'
-import { describeSkippedSides, type Question } from './question.ts'
+import { describeSkippedSides, type SweepQuestion } from './question.ts'
 import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import { stateHeadlines } from './sides/answer/answer.ts'
@@ -22,7 +22,7 @@ import type { PointReport, SafeRange, SweepReport, SweepValue, VerifyReport } fr
 /** The scenario that opens with this sweep. */
 export const scenarioOfSweep = ({ question }: Sweep): Scenario => ({ ...question.scenario, view: { tab: 'sweep' } })
 
-function pointReportOf(question: Question, row: SweepRow): PointReport {
+function pointReportOf(question: SweepQuestion, row: SweepRow): PointReport {
   const { positions, rejection, tallies } = row
   const values = question.axes.flatMap((axis, n) =>
     positions[n] === undefined ? [] : [[axis.input.id, valueAt(axis, positions[n])]],
@@ -44,7 +44,7 @@ function pointReportOf(question: Question, row: SweepRow): PointReport {
   }
 }
 
-const ownReportOf = (question: Question, { own = { tallies: [] }, ownPosition }: VariantSweep): PointReport =>
+const ownReportOf = (question: SweepQuestion, { own = { tallies: [] }, ownPosition }: VariantSweep): PointReport =>
   pointReportOf(question, { ...own, positions: [ownPosition] })
 
 function rangesOf({ list }: SweepAxis, spans: readonly Span[]): SafeRange[] {

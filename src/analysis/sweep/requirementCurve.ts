@@ -6,7 +6,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { statusOfTally } from '../trials/tally.ts'
 import type { Curve, CurvePoint, CurveResult } from './curve.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { describeReading, scenarioOfRun } from './runs.ts'
 import { type Sweep, safeRangesOf, type TestedValue } from './sweep.ts'
 
@@ -41,7 +41,7 @@ export function curveOfRequirement(sweep: Sweep, index: number, scenario: Scenar
   }
 }
 
-function resultOf(question: Question, index: number, { at, rejection, tallies }: TestedValue): CurveResult {
+function resultOf(question: SweepQuestion, index: number, { at, rejection, tallies }: TestedValue): CurveResult {
   if (rejection !== undefined) return withoutValue('rejected', `the value is rejected. ${rejection}`)
   const { id, measure } = question.requirements[index]
   const { worst, least, most, runs } = tallies[index]

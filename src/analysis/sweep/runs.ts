@@ -14,7 +14,7 @@ import { formatRequirement, requirableMeasuresOf } from '../trials/requirement.t
 import { statusOfTally, type Tally, type TestedRun } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
 import type { PointFinding } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 
 type RunLink = { readonly label: string; readonly scenario: Scenario }
 
@@ -23,7 +23,7 @@ export type Remark = { readonly text: string; readonly links?: readonly RunLink[
 
 /** `the quorum has no leader for 3208 ms`. */
 export function describeReading(
-  { scenario }: Pick<Question, 'scenario'>,
+  { scenario }: Pick<SweepQuestion, 'scenario'>,
   id: string,
   reading: Reading,
   formatTime: (ms: number) => string = formatMillis,
@@ -38,7 +38,7 @@ export const describeUnrequired = (scenario: Scenario, id: string, reading: Read
   `Your requirements do not check the measure “${id}”, but ${describeReading({ scenario }, id, reading)}.`
 
 /** `elections = 0 fails for 2 of 580 start times of the faults. In the worst run, the quorum holds 1 election.` */
-export function describeFailure(question: Question, requirement: number, tally: Tally): string {
+export function describeFailure(question: SweepQuestion, requirement: number, tally: Tally): string {
   const { runs, starts, failedStarts, worst } = tally
   const failed = tally.failed - tally.untested
   const { id } = question.requirements[requirement]
@@ -56,7 +56,7 @@ export function describeFailure(question: Question, requirement: number, tally: 
 
 /** Why a requirement was not tested at a point, and what to change. Empty if it was. */
 export function reasonsUntested(
-  question: Question,
+  question: SweepQuestion,
   { tallies, idleFaults = [] }: PointFinding,
   requirement: number,
 ): readonly string[] {
@@ -73,7 +73,7 @@ export function reasonsUntested(
 }
 
 /** The reasons of all requirements. */
-export const allReasonsUntested = (question: Question, finding: PointFinding): string[] => [
+export const allReasonsUntested = (question: SweepQuestion, finding: PointFinding): string[] => [
   ...new Set(finding.tallies.flatMap((_, n) => reasonsUntested(question, finding, n))),
 ]
 
@@ -84,7 +84,7 @@ export function worstRequirementOf({ tallies }: PointFinding): number {
 }
 
 /** `fetch timeout 1380 ms`: the values of the axes that have a position. */
-export const describePositions = ({ axes }: Question, positions: readonly (number | undefined)[]): string =>
+export const describePositions = ({ axes }: SweepQuestion, positions: readonly (number | undefined)[]): string =>
   axes
     .flatMap((axis, n) =>
       positions[n] === undefined ? [] : `${axis.input.label} ${formatPosition(axis, positions[n])}`,
@@ -93,7 +93,7 @@ export const describePositions = ({ axes }: Question, positions: readonly (numbe
 
 /** The run as a scenario of its own. Running it gives the same readings. */
 export function scenarioOfRun(
-  question: Question,
+  question: SweepQuestion,
   requirement: number,
   run: TestedRun,
   positions: readonly (number | undefined)[],
@@ -112,7 +112,7 @@ export function scenarioOfRun(
 
 /** A failing run next to the same run with another value. Undefined if variants cannot differ in the input. */
 export function comparisonOf(
-  { axes: [axis] }: Question,
+  { axes: [axis] }: SweepQuestion,
   failing: Scenario,
   bad: number,
   good: number,

@@ -23,7 +23,7 @@ import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { differencesOf, type InputDifference, MISSING } from '../export/differences.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
 import type { CaseCheck } from '../trials/check.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 
 /** Returns sentences about the cluster, the faults by number, and each variant's release and changed values. */
@@ -41,7 +41,7 @@ export function assumptionsOf(sweep: Sweep): string[] {
 }
 
 /** Returns whether an input is an axis of the sweep, so that it has no single value. */
-function isVaried({ axes }: Question, inputId: string): boolean {
+function isVaried({ axes }: SweepQuestion, inputId: string): boolean {
   return axes.some(({ input }) => settingIdOf(input.id) === settingIdOf(inputId))
 }
 
@@ -61,7 +61,11 @@ function describeFaults({ question: { scenario, requirements }, variants }: Swee
 }
 
 /** Returns a variant's name, release, clients, changed values and switches. It ends with `otherwise defaults`. */
-function describeVariant(question: Question, swept: VariantSweep, differences: readonly InputDifference[]): string {
+function describeVariant(
+  question: SweepQuestion,
+  swept: VariantSweep,
+  differences: readonly InputDifference[],
+): string {
   const [variant] = swept.scenario.variants
   const items: string[] = []
   const release = releaseName(variant.kafka)
@@ -83,7 +87,7 @@ function describeVariant(question: Question, swept: VariantSweep, differences: r
 }
 
 /** Returns `key=value` for each value that a variant changes, unless it varies or the lab has already described it. */
-function listChangedValues(question: Question, swept: VariantSweep): string[] {
+function listChangedValues(question: SweepQuestion, swept: VariantSweep): string[] {
   const variantsOwnWorld = question.scenario.variants[swept.index].world ?? {}
   // The lab describes the world that all variants share, but not each optional value, such as the latency of a link.
   function needsMention({ id, whenEmpty }: Input): boolean {

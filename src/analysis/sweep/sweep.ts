@@ -12,7 +12,7 @@ import { type Span, SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import { checksOf, type PointFinding, Points, pointVerdictOf } from './points.ts'
-import { type Question, type SweptVariant, sweptVariantsOf } from './question.ts'
+import { type SweepQuestion, type SweptVariant, sweptVariantsOf } from './question.ts'
 import { findSides, type SidesFindings } from './sides/findings.ts'
 import { raiseEarlierLimit } from './sides/raiseEarlierLimit.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
@@ -54,7 +54,7 @@ export type VariantSweep = SweptVariant & {
 }
 
 export type Sweep = {
-  readonly question: Question
+  readonly question: SweepQuestion
   readonly variants: readonly VariantSweep[]
   /** A round value that has a margin in all variants, and has passed the full test. */
   readonly suggested: number | undefined
@@ -65,7 +65,7 @@ export type Sweep = {
 }
 
 /** `onProgress` gets the result so far, a few times in all. */
-export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
+export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
   const { scenario, axes, requirements } = question
   const points = new Points(question)
   const variants: SweptVariant[] = []

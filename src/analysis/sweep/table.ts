@@ -6,7 +6,7 @@ import { formatAmount } from '../trials/requirement.ts'
 import { statusOfTally, type Tally } from '../trials/tally.ts'
 import { ownPositionOf } from './axis.ts'
 import type { PointFinding, PointVerdict } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import type { VariantSweep } from './sweep.ts'
 
 export type SweepRow = PointFinding & {
@@ -15,7 +15,7 @@ export type SweepRow = PointFinding & {
 }
 
 /** The values along the first axis. */
-export function lineRowsOf({ axes }: Question, { values, scenario }: VariantSweep): SweepRow[] {
+export function lineRowsOf({ axes }: SweepQuestion, { values, scenario }: VariantSweep): SweepRow[] {
   const others = axes.slice(1).map((axis) => ownPositionOf(axis, scenario))
   return values.map((value) => ({ ...value, positions: [value.at, ...others] }))
 }

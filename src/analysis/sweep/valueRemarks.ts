@@ -10,7 +10,7 @@ import { statusOfTally } from '../trials/tally.ts'
 import { formatPosition, nameOfAxis, type SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { type PointFinding, pointVerdictOf } from './points.ts'
-import type { Question } from './question.ts'
+import type { SweepQuestion } from './question.ts'
 import { formatSpans } from './rangeWords.ts'
 import {
   allReasonsUntested,
@@ -26,7 +26,11 @@ import { rareFailuresOf, type TestedValue, type VariantSweep } from './sweep.ts'
 type Neighbor = { readonly value: TestedValue; readonly safeAt: number }
 
 /** Returns the remarks about the values around `safeRanges`, about the own value, and about values without a result. */
-export function describeTestedValues(question: Question, variant: VariantSweep, safeRanges: readonly Span[]): Remark[] {
+export function describeTestedValues(
+  question: SweepQuestion,
+  variant: VariantSweep,
+  safeRanges: readonly Span[],
+): Remark[] {
   const [axis] = question.axes
   const neighbors = findNeighbors(axis, variant.values, safeRanges)
   const remarks = neighbors.flatMap((neighbor) => describeNeighbor(question, neighbor))
@@ -63,7 +67,7 @@ function findNeighbors(axis: SweepAxis, values: readonly TestedValue[], safeRang
 }
 
 /** Returns what fails at a neighbor. Each remark also links to its worst run beside the same run with the safe value. */
-function describeNeighbor(question: Question, { value, safeAt }: Neighbor): Remark[] {
+function describeNeighbor(question: SweepQuestion, { value, safeAt }: Neighbor): Remark[] {
   return describeFailures(question, value, value.at).map(({ text, links = [] }) => {
     const worstRun = links.at(0)?.scenario
     const comparison = worstRun && comparisonOf(question, worstRun, value.at, safeAt)
@@ -74,7 +78,7 @@ function describeNeighbor(question: Question, { value, safeAt }: Neighbor): Rema
 }
 
 /** Returns what fails at a value, with a link to each worst run. `at` is undefined for an own value without a position. */
-function describeFailures(question: Question, finding: PointFinding, at: number | undefined): Remark[] {
+function describeFailures(question: SweepQuestion, finding: PointFinding, at: number | undefined): Remark[] {
   const start = at === undefined ? 'With your settings, ' : startSentenceAt(question.axes[0], at)
   if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
   if (pointVerdictOf(finding) === 'not tested')
@@ -111,7 +115,7 @@ function describeRareFailures(axis: SweepAxis, variant: VariantSweep): Remark[] 
 }
 
 /** Returns one remark for all values that were not tested, with the reason of the first. */
-function describeUntestedValues(question: Question, { values }: VariantSweep): Remark[] {
+function describeUntestedValues(question: SweepQuestion, { values }: VariantSweep): Remark[] {
   const untested = values.filter((value) => pointVerdictOf(value) === 'not tested')
   if (untested.length === 0) return []
   const [axis] = question.axes
@@ -129,7 +133,7 @@ function describeUntestedValues(question: Question, { values }: VariantSweep): R
  * A run can meet a limit on its time by failing early, so this says what still fails at a safe value. That value is the
  * user's own if it holds, and else the middle one of those that hold.
  */
-function describeRemainingFailure(question: Question, variant: VariantSweep): Remark[] {
+function describeRemainingFailure(question: SweepQuestion, variant: VariantSweep): Remark[] {
   if (!variant.hasInput) return []
   const holding = variant.values.filter((value) => pointVerdictOf(value) === 'holds')
   if (holding.length === 0) return []

@@ -1,5 +1,5 @@
 import { describeOwnValue, describeRange, remarksOf } from '../../analysis/sweep/answer.ts'
-import type { Question } from '../../analysis/sweep/question.ts'
+import type { SweepQuestion } from '../../analysis/sweep/question.ts'
 import { type Remark, scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import { describeTests } from '../../analysis/sweep/scope.ts'
 import type { VariantSweep } from '../../analysis/sweep/sweep.ts'
@@ -50,7 +50,7 @@ export function SweepResult() {
   )
 }
 
-type Props = { readonly question: Question; readonly variant: VariantSweep; readonly isNamed: boolean }
+type Props = { readonly question: SweepQuestion; readonly variant: VariantSweep; readonly isNamed: boolean }
 
 function VariantResult({ question, variant, isNamed }: Props) {
   const { name, own, ownPosition, hasInput } = variant

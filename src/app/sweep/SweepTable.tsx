@@ -1,7 +1,7 @@
 import { formatPosition } from '../../analysis/sweep/axis.ts'
 import { type Curve, cellsOf, curveTitleOf, formatCurveValue, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
 import { pointVerdictOf } from '../../analysis/sweep/points.ts'
-import type { Question } from '../../analysis/sweep/question.ts'
+import type { SweepQuestion } from '../../analysis/sweep/question.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { formatCell, lineRowsOf, mapRowsOf, type SweepRow, verdictTexts } from '../../analysis/sweep/table.ts'
@@ -80,7 +80,7 @@ export function SweepTable({ sweep: { question, variants }, onOpen }: Opener & {
   ))
 }
 
-function TableRow({ question, row, onOpen }: Opener & { readonly question: Question; readonly row: SweepRow }) {
+function TableRow({ question, row, onOpen }: Opener & { readonly question: SweepQuestion; readonly row: SweepRow }) {
   const { axes, requirements } = question
   const { positions, tallies, rejection } = row
   return (

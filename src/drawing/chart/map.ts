@@ -2,7 +2,7 @@
 
 import { ownPositionOf } from '../../analysis/sweep/axis.ts'
 import { type PointFinding, type PointVerdict, pointVerdictOf } from '../../analysis/sweep/points.ts'
-import type { Question } from '../../analysis/sweep/question.ts'
+import type { SweepQuestion } from '../../analysis/sweep/question.ts'
 import { describePositions, scenarioOfRun, worstRequirementOf } from '../../analysis/sweep/runs.ts'
 import type { SweptMap, VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { formatCell, verdictTexts } from '../../analysis/sweep/table.ts'
@@ -61,7 +61,13 @@ function drawCells(verdict: PointVerdict, boxes: readonly Rect[], palette: Palet
 }
 
 /** `name` is that of the variant, or empty if there is no other. */
-export function drawMap(question: Question, variant: VariantSweep, map: SweptMap, name: string, look: Look): Chart {
+export function drawMap(
+  question: SweepQuestion,
+  variant: VariantSweep,
+  map: SweptMap,
+  name: string,
+  look: Look,
+): Chart {
   const { palette } = look
   const [across, up] = question.axes
   const title = `${up.input.label}${name && `, ${name}`}`
@@ -143,7 +149,7 @@ export function drawMap(question: Question, variant: VariantSweep, map: SweptMap
   }
 }
 
-function pointOf(question: Question, finding: PointFinding, positions: readonly number[], box: Rect): ChartPoint {
+function pointOf(question: SweepQuestion, finding: PointFinding, positions: readonly number[], box: Rect): ChartPoint {
   const { requirements } = question
   const { tallies, rejection } = finding
   const worst = worstRequirementOf(finding)

@@ -5,7 +5,7 @@
 // reported where the user has made it: under `--require` if that option was given, and else under its path in the file.
 
 import type { CardOptions } from '../../analysis/sweep/card.ts'
-import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
+import { readQuestion, type SweepQuestion } from '../../analysis/sweep/question.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { partOf } from '../../base/scenario/labs.ts'
@@ -37,7 +37,7 @@ export function applyQuestionOptions(scenario: Scenario, { vary, require }: Ques
 }
 
 /** Returns the question of a scenario that already has the options. Throws an InputError if it is not valid. */
-export function questionOf(scenario: Scenario, options: QuestionOptions): Question {
+export function questionOf(scenario: Scenario, options: QuestionOptions): SweepQuestion {
   const model = partOf(scenario.lab, 'model')
   return throwIfProblems(readQuestion(model, scenario), options)
 }

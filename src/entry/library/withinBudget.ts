@@ -1,7 +1,12 @@
 // The library's `sweep`, `verify` and `review`, with the budget of cases as an argument. The package does not export these.
 
 import { perform, runScenario } from '../../analysis/results/runScenario.ts'
-import { type Question, readQuestion, readSweepQuestion, readVerifyQuestion } from '../../analysis/sweep/question.ts'
+import {
+  readQuestion,
+  readSweepQuestion,
+  readVerifyQuestion,
+  type SweepQuestion,
+} from '../../analysis/sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
@@ -26,7 +31,7 @@ export function sweepWithin(
 ): SweepReport {
   const { scenario } = questionOf(input, given)
   const complete = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
-  const question = accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete))
+  const question = accepted<SweepQuestion>(readSweepQuestion(partOf(complete.lab, 'model'), complete))
   return sweepReportOf(perform(sweepOf({ ...question, budget })))
 }
 
@@ -36,7 +41,7 @@ export function verifyWithin(
   { requirements }: Pick<Scenario, 'requirements'> = {},
 ): VerifyReport {
   const { scenario } = questionOf(input, { vary: [], ...(requirements && { requirements }) })
-  const question = accepted<Question>(readVerifyQuestion(partOf(scenario.lab, 'model'), scenario))
+  const question = accepted<SweepQuestion>(readVerifyQuestion(partOf(scenario.lab, 'model'), scenario))
   if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least one.')
   return verifyReportOf(perform(sweepOf({ ...question, budget })))
 }
@@ -64,12 +69,12 @@ function accepted<Read extends object>(read: Read | { readonly problems: readonl
   return read
 }
 
-function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): Question {
+function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): SweepQuestion {
   const { vary, requirements, ...scenario } = scenarioOfInput(input)
   const complete = scenarioOfInput({
     ...scenario,
     vary: given.vary ?? vary ?? [],
     requirements: given.requirements ?? requirements ?? [],
   })
-  return accepted<Question>(readQuestion(partOf(complete.lab, 'model'), complete))
+  return accepted<SweepQuestion>(readQuestion(partOf(complete.lab, 'model'), complete))
 }

@@ -8,7 +8,7 @@ import { CaseCheck, runJobs } from '../../trials/check.ts'
 import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
-import type { Question } from '../question.ts'
+import type { SweepQuestion } from '../question.ts'
 import { findEarlierLimit } from './earlierLimit.ts'
 import { type DelayBound, findDelayBound } from './longestDelay.ts'
 import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
@@ -46,7 +46,7 @@ const RELATED_SAMPLE = [20, 60_000] as const
 
 /** `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. */
 export function* findSides(
-  question: Question,
+  question: SweepQuestion,
   sides: Sides,
   line: SweepLine,
   suggestedMs: number | undefined,
@@ -99,7 +99,7 @@ function rareRaceOf(line: SweepLine): SidesFindings['rareRace'] {
 
 /** Undefined if the lab declares no related failure, if that meets the limit in `system`, or if its wait has no end. */
 function* findRelatedFailure(
-  { model, requirements }: Question,
+  { model, requirements }: SweepQuestion,
   sides: Sides,
   system: Scenario,
 ): Experiment<SidesFindings['relatedFailure']> {

@@ -2,12 +2,15 @@
 // The answer then names both settings. `verify` does not do this, because it tests the user's values as they are.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
-import type { Question, SweptVariant } from '../question.ts'
+import type { SweepQuestion, SweptVariant } from '../question.ts'
 import { findEarlierLimit, findTooShortTimeout } from './earlierLimit.ts'
 import { findHarmfulRun } from './longestDelay.ts'
 
 /** Returns the variant with the other timeout raised, or as it is if the runs show no need. */
-export function* raiseEarlierLimit({ model, sides, axes }: Question, variant: SweptVariant): Experiment<SweptVariant> {
+export function* raiseEarlierLimit(
+  { model, sides, axes }: SweepQuestion,
+  variant: SweptVariant,
+): Experiment<SweptVariant> {
   if (!sides?.length || !findTooShortTimeout(model, variant.scenario, sides, sides.length)) return variant
   const [{ input, to: longestMs }] = axes
   const patient = input.set(variant.scenario, [0], longestMs)

@@ -9,7 +9,7 @@ import type { Experiment } from '../../../base/runs/trial.ts'
 import { MARGIN, ROUND_TIMES } from '../../results/remedy.ts'
 import { ceilToStep, roundValueBetween } from '../../trials/round.ts'
 import type { Span, SweepLine } from '../findRanges.ts'
-import type { Question } from '../question.ts'
+import type { SweepQuestion } from '../question.ts'
 
 /** The safe ranges of a variant, and the value that the user has set. All are in ms. */
 type SafeRanges = { readonly safe: readonly Span[]; readonly ownPosition: number | undefined }
@@ -24,7 +24,7 @@ const MAX_MARGIN = 1.7
  * corrects the ranges, so `getSafeRanges` is called for each attempt. `onStep` is called while they are searched again.
  */
 export function* suggestValue(
-  question: Question,
+  question: SweepQuestion,
   lines: readonly SweepLine[],
   getSafeRanges: () => readonly Span[],
   onStep: () => void,
@@ -59,7 +59,7 @@ export function mainRangeOf({ safe, ownPosition: userValueMs }: SafeRanges): Spa
  * Returns the value to test in a range: the user's own if it is good, the middle if the range has a real upper end, and
  * otherwise a value a little above its start.
  */
-function chooseValue(question: Question, lines: readonly SweepLine[], range: Span): number {
+function chooseValue(question: SweepQuestion, lines: readonly SweepLine[], range: Span): number {
   const userValueMs = findUserValueWorthKeeping(lines, range)
   if (userValueMs !== undefined) return userValueMs
 

@@ -1,7 +1,7 @@
 // What the chart of a timeout shows, as plain data. It is taken from the answer, and sidesChart.ts draws it. Times are in ms.
 
 import type { Span } from '../../../analysis/sweep/findRanges.ts'
-import type { Question } from '../../../analysis/sweep/question.ts'
+import type { SweepQuestion } from '../../../analysis/sweep/question.ts'
 import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import { describeFailure, describeReading, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import type { SidesAnswer } from '../../../analysis/sweep/sides/answer/answer.ts'
@@ -95,7 +95,7 @@ function waitOf({ tallies }: TestedValue): TestedWait | undefined {
 }
 
 function targetOf(
-  question: Question,
+  question: SweepQuestion,
   sides: Sides,
   zones: readonly Zone[],
   value: TestedValue,
@@ -123,13 +123,18 @@ export function zoneOfAcceptedValue(zones: readonly Zone[], at: number): Zone | 
 }
 
 /** Returns the index of the requirement that rules a value out. The delay comes first, as it does in the zones. */
-function failingRequirementOf({ requirements }: Question, { tallies }: TestedValue): number | undefined {
+function failingRequirementOf({ requirements }: SweepQuestion, { tallies }: TestedValue): number | undefined {
   const fails = (index: number): boolean =>
     index < tallies.length && !requirements[index].isOnlyShown && statusOfTally(tallies[index]) === 'fails'
   return [DELAY, ...requirements.keys()].find(fails)
 }
 
-function describeDecidingRun(question: Question, sides: Sides, { tallies }: TestedValue, requirement: number): string {
+function describeDecidingRun(
+  question: SweepQuestion,
+  sides: Sides,
+  { tallies }: TestedValue,
+  requirement: number,
+): string {
   if (requirement === DELAY) return `${capitalize(describeHarm(sides))}.`
   if (requirement !== FAILURE) return describeFailure(question, requirement, tallies[requirement])
 

@@ -1,7 +1,7 @@
 import { runScenario } from '../../../analysis/results/runScenario.ts'
 import { sweepToText } from '../../../analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../analysis/sweep/markdown.ts'
-import { describeSkippedSides, type Question, readSweepQuestion } from '../../../analysis/sweep/question.ts'
+import { describeSkippedSides, readSweepQuestion, type SweepQuestion } from '../../../analysis/sweep/question.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../../analysis/sweep/suggest.ts'
 import { isNothingTested, type Sweep, sweepOf } from '../../../analysis/sweep/sweep.ts'
@@ -85,7 +85,7 @@ Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usag
     const skipped = describeSkippedSides(given)
     if (skipped) terminal.warn(skipped)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
-    const question = throwIfProblems<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)
+    const question = throwIfProblems<SweepQuestion>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)
     const swept = await performWithProgress(sweepOf({ ...question, budget }), 'Sweep', terminal)
     terminal.write(await format.write(swept, settings))
     return isNothingTested(swept) ? EXIT_BY_STATUS['not tested'] : EXIT.fine

@@ -1,5 +1,5 @@
 import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
-import { type Question, readVerifyQuestion } from '../../../analysis/sweep/question.ts'
+import { readVerifyQuestion, type SweepQuestion } from '../../../analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
 import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'
@@ -50,7 +50,7 @@ Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong
     const { values, positionals } = parseArguments(args, options)
     const write = choiceOf('--format', values.format ?? 'text', formats)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const question = throwIfProblems<Question>(
+    const question = throwIfProblems<SweepQuestion>(
       readVerifyQuestion(partOf(scenario.lab, 'model'), applyQuestionOptions(scenario, values)),
       values,
     )

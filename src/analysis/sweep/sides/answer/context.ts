@@ -11,7 +11,7 @@ import { realKeyOf } from '../../../results/applied.ts'
 import { ceilToStep } from '../../../trials/round.ts'
 import type { SweepAxis } from '../../axis.ts'
 import type { Span } from '../../findRanges.ts'
-import type { Question } from '../../question.ts'
+import type { SweepQuestion } from '../../question.ts'
 import { formatTestedTime } from '../../rangeWords.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'
 import type { Sides } from '../tradeOff.ts'
@@ -21,7 +21,7 @@ export type AnswerContext = {
   /** The sweep with only this variant. */
   readonly sweep: Sweep
   /** What was asked: the setting to vary, and the requirements that a safe value meets. */
-  readonly question: Question
+  readonly question: SweepQuestion
   /** The timeout, and the range of its values that was tested. */
   readonly axis: SweepAxis
   /** The delay, the failure and the user's limit. */
