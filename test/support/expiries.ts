@@ -7,7 +7,7 @@ import {
   type Trace,
   wordAt,
 } from '../../src/base/core/trace/trace.ts'
-import { findExpiredStateTimer } from '../../src/labs/quorum/trace/rows.ts'
+import { findExpiredStateTimer } from '../../src/labs/quorum/trace/queries.ts'
 import { CLOSE, POLL } from '../../src/simulation/client/trace/events.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/simulation/cluster/trace/consumerEvents.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/simulation/cluster/trace/consumerRules.ts'

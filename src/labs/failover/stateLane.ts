@@ -13,7 +13,7 @@ import type { FailoverRun } from './results/failoverRun.ts'
 import { isrStatesOf } from './results/isrStates.ts'
 import { joinPeriods, type Period } from './results/periods.ts'
 import { zoneOf } from './scenario/zones.ts'
-import { brokerName } from './trace/rows.ts'
+import { brokerName } from './trace/queries.ts'
 
 const MAX_ROWS = 5
 

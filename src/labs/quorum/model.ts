@@ -42,7 +42,7 @@ import { quorumFaultRemarks } from './scenario/faultRemarks.ts'
 import { verification } from './scenario/verification.ts'
 import { sequenceOf } from './sequence/sequence.ts'
 import { timersOf } from './timers.ts'
-import { isSent } from './trace/rows.ts'
+import { isSent } from './trace/queries.ts'
 import { textOf } from './trace/ruleTexts.ts'
 
 const events: LabEvents = {

@@ -15,7 +15,7 @@ import {
 } from '../../../src/base/core/trace/trace.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
-import { isSent } from '../../../src/labs/quorum/trace/rows.ts'
+import { isSent } from '../../../src/labs/quorum/trace/queries.ts'
 import { ROLE, SENT, TICK } from '../../../src/simulation/quorum/trace/events.ts'
 import { flawsOfLanes } from '../../support/pictureFlaws.ts'
 import { pictureIn, textsOfPicture } from '../../support/pictureLaws.ts'

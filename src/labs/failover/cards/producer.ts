@@ -11,7 +11,7 @@ import type { Card, RunningTimer, Words } from '../../../drawing/cluster/card.ts
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../../drawing/cluster/faults.ts'
 import { type ConnectionSnapshot, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
-import { roundedCount } from '../trace/rows.ts'
+import { roundedCount } from '../trace/queries.ts'
 import { because, clientCause, clusterCause, clusterTimers } from './causes.ts'
 import { type Contact, contactReader, NO_RESPONSE, sectionOf, timerRowOf, troubleOf } from './clients.ts'
 import { SentRecords } from './sentRecords.ts'

@@ -31,7 +31,7 @@ import {
 } from '../../../simulation/cluster/trace/events.ts'
 import type { FailoverRun } from '../results/failoverRun.ts'
 import type { Period } from '../results/periods.ts'
-import { brokerName, lacksMajority } from '../trace/rows.ts'
+import { brokerName, lacksMajority } from '../trace/queries.ts'
 import { type BrokerGroup, brokerGroupsOf } from './brokerGroups.ts'
 
 /** `leads` has the partitions that the broker itself takes to be its own. */

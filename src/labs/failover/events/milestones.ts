@@ -22,7 +22,7 @@ import * as rule from '../../../simulation/cluster/trace/rules.ts'
 import { clientMilestoneOf } from '../../shared/client/events/milestones.ts'
 import { groupMilestoneOf } from '../../shared/group/events/milestones.ts'
 import { eventBehindWrites } from '../results/periods.ts'
-import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
+import { brokerName, isElection, lacksMajority } from '../trace/queries.ts'
 import { partitionAt } from './sentences.ts'
 
 const REJECTION_STARTS: LabMilestone = {

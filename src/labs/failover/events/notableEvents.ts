@@ -5,7 +5,7 @@ import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { type EventIndex, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
-import { isElection } from '../trace/rows.ts'
+import { isElection } from '../trace/queries.ts'
 
 /** Each name in the singular and in the plural. */
 export const NOTABLE_NAMES = [

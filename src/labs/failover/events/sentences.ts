@@ -19,7 +19,7 @@ import * as kind from '../../../simulation/cluster/trace/events.ts'
 import * as rule from '../../../simulation/cluster/trace/rules.ts'
 import { requestSentence } from '../../shared/client/events/requests/sentences.ts'
 import { isControllerFault } from '../scenario/zones.ts'
-import { brokerName, isElection, isFencedWhileHealthy, lacksMajority } from '../trace/rows.ts'
+import { brokerName, isElection, isFencedWhileHealthy, lacksMajority } from '../trace/queries.ts'
 
 /** An event with its readers. `who` is its subject, capitalized. */
 type Event = {

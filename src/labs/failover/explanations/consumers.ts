@@ -20,7 +20,7 @@ import { consumerName, isOldMemberPart } from '../consumers/results/parts.ts'
 import type { ConsumerPart, ReadPart } from '../consumers/results/readPeriods.ts'
 import { formatLength, longestOf } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
-import { brokerName, isLockedIn } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/queries.ts'
 import type { GroupFacts, Reason } from './facts.ts'
 
 /** Returns undefined if the consumer is ready, or waits for a broker without a timeout of its own. */

@@ -9,7 +9,7 @@ import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { RENEWED_SESSION } from '../../../simulation/cluster/trace/rules.ts'
 import { lacksMajorityIn } from '../results/outages.ts'
-import { brokerName, isFencedWhileHealthy, isSessionExpiry } from '../trace/rows.ts'
+import { brokerName, isFencedWhileHealthy, isSessionExpiry } from '../trace/queries.ts'
 import type { Facts, PartFacts, Reason } from './facts.ts'
 
 export function controllersLackMajority({ trace, input, part, nameOf }: PartFacts): WrittenExplanation | undefined {

@@ -16,7 +16,7 @@ import {
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, QUORUM, SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
-import { brokerName, isLockedIn, isSessionExpiry } from '../trace/rows.ts'
+import { brokerName, isLockedIn, isSessionExpiry } from '../trace/queries.ts'
 import type { PartFacts } from './facts.ts'
 
 /** The entries for a part of the kind `leader failed`. */

@@ -18,7 +18,7 @@ import type { FailoverRun } from '../results/failoverRun.ts'
 import type { OutagePart } from '../results/outages.ts'
 import { runOf } from '../results/variantRun.ts'
 import { failoverTimers } from '../timers.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName } from '../trace/queries.ts'
 
 export type Facts = FailoverRun & {
   /** It has one variant. */

@@ -9,7 +9,7 @@ import { isConsumerFault } from '../consumerFaults.ts'
 import { isConnectionFault } from '../faults.ts'
 import { handoversOf } from '../results/failoverRun.ts'
 import { isControllerFault } from '../scenario/zones.ts'
-import { brokerName, isElection } from '../trace/rows.ts'
+import { brokerName, isElection } from '../trace/queries.ts'
 import type { Facts } from './facts.ts'
 
 export const harmlessEntries: readonly ExplanationEntry<Facts>[] = [

@@ -12,7 +12,7 @@ import { isConnectionFault } from '../faults.ts'
 import { formatLength } from '../results/periods.ts'
 import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
 import { backoffAfterMetadata, keepsReconnecting } from '../results/reconnectRace.ts'
-import { brokerName, isLockedIn } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/queries.ts'
 import type { PartFacts, Reason } from './facts.ts'
 
 const RECONNECT_KEY = 'reconnect.backoff.ms'

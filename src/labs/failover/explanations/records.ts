@@ -9,7 +9,7 @@ import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { expiredRequestsOf } from '../results/failoverRun.ts'
 import { findGapReporter } from '../results/renumbering.ts'
-import { brokerName, isLockedIn } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/queries.ts'
 import type { Facts, Reason } from './facts.ts'
 
 const REQUEST_KEY = 'request.timeout.ms'

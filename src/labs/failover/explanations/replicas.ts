@@ -9,7 +9,7 @@ import { isrStatesOf } from '../results/isrStates.ts'
 import { formatLength } from '../results/periods.ts'
 import { failingZoneWithoutRacks, sharesFailingZone } from '../scenario/sharedZone.ts'
 import { hasRollingRestart } from '../stateLane.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName } from '../trace/queries.ts'
 import type { Facts, PartFacts } from './facts.ts'
 
 export const HASTY_RESTART =

@@ -11,7 +11,7 @@ import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { QUORUM } from '../../../simulation/cluster/trace/events.ts'
 import { COMMIT_FAILED } from '../../../simulation/group/trace/events.ts'
-import { lacksMajority } from '../trace/rows.ts'
+import { lacksMajority } from '../trace/queries.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { isSaturated } from './readings.ts'
 

@@ -25,7 +25,7 @@ import { type FailoverInput, requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../..
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
-import { isSessionExpiry } from '../trace/rows.ts'
+import { isSessionExpiry } from '../trace/queries.ts'
 import type { FailoverWordingId } from '../wordings.ts'
 import type { FailoverRun } from './failoverRun.ts'
 

@@ -25,7 +25,7 @@ import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { NO_LEADER, PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { CLEAN_ELECTION } from '../../../simulation/cluster/trace/rules.ts'
 import { activeCondition } from '../../../simulation/network/conditions.ts'
-import { finalLogOf, isElection, roundedCount } from '../trace/rows.ts'
+import { finalLogOf, isElection, roundedCount } from '../trace/queries.ts'
 
 export type ProducedRecord = {
   readonly partition: number

@@ -10,7 +10,7 @@ import { causeOf, eventsOfKind, fieldOf, hasRule, subjectAt } from '../../../bas
 import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
 import { BATCH_EXPIRED } from '../../../simulation/client/trace/producerRules.ts'
 import { errorOf } from '../../shared/client/results/batchError.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName } from '../trace/queries.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
 /**

@@ -3,7 +3,7 @@
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { roundedCount } from '../trace/rows.ts'
+import { roundedCount } from '../trace/queries.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { readingsOf } from './readings.ts'
 import { totalCountOf } from './records.ts'

@@ -4,7 +4,7 @@ import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { type EventIndex, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
-import { nameAt } from '../../shared/group/events/rows.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 
 const kindsByTopic = {
   membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.SESSION_LOST, kind.CLOSED, kind.STATE, kind.TARGET],

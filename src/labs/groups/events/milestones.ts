@@ -7,7 +7,7 @@ import { type EventIndex, eventsOfKind, hasKind, hasRule, type Trace } from '../
 import { ADDED, REQUEST, REVOKED, STATE, startsRebalance, TARGET } from '../../../simulation/group/trace/events.ts'
 import { NEW_MEMBER, PROCESSING } from '../../../simulation/group/trace/rules.ts'
 import { groupMilestoneOf } from '../../shared/group/events/milestones.ts'
-import { subjectDoes } from '../../shared/group/events/rows.ts'
+import { subjectDoes } from '../../shared/group/events/queries.ts'
 
 const rebalanceEventsOf = memoize((trace: Trace) =>
   eventsOfKind(trace, STATE, TARGET).filter((event) => startsRebalance(trace, event)),

@@ -15,7 +15,7 @@ import {
 import type { GroupFault, GroupFaultKind, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
-import { nameAt } from '../../shared/group/events/rows.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 
 export type GroupEntry = ExplanationEntry<GroupRun>

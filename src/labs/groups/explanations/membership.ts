@@ -6,7 +6,7 @@ import { eventsOfKind, fieldOf, hasRule, timeOf } from '../../../base/core/trace
 import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { ADDED, ASSIGNED, BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import { LEFT_GROUP, NEW_MEMBER, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
-import { nameAt } from '../../shared/group/events/rows.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 import { findEndOfInitialDelay, type GroupEntry } from './facts.ts'

@@ -9,7 +9,7 @@ import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
 import { BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
-import { nameAt } from '../../shared/group/events/rows.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 import { type EventEntry, type EventFacts, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 

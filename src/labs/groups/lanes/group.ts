@@ -2,7 +2,7 @@
 
 import { builderAtOnce, type LaneBuilder } from '../../../base/core/lanes/laneBuilder.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { rangeOfEvents } from '../../../base/core/trace/rangeOfRows.ts'
+import { rangeOfEvents } from '../../../base/core/trace/rangeOfEvents.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'

@@ -8,7 +8,7 @@ import { eventsOfKind, kindOf, ruleNumberOf, subjectOf, type Trace, timeOf } fro
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, ROLE, TICK } from '../../../simulation/quorum/trace/events.ts'
 import { PeriodPass } from '../lanes/periods.ts'
-import { nodeNames } from '../trace/rows.ts'
+import { nodeNames } from '../trace/queries.ts'
 import { checkedFetchesOf } from './fetches.ts'
 import { describeRepeat } from './story.ts'
 import { dueVotersOf, recipientsOf } from './ticks.ts'

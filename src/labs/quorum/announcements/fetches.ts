@@ -23,7 +23,7 @@ import {
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { PARKED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_WAIT_EXPIRED } from '../../../simulation/quorum/trace/rules.ts'
-import { isSent, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
 import { dueVotersOf } from './ticks.ts'
 
 /** The periods of one leader, in order of time. There is at least one. */

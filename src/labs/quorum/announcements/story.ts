@@ -7,7 +7,7 @@ import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { TICK } from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { healthyTicksOf, isRepeat } from '../results/repeats.ts'
-import { nodeNames } from '../trace/rows.ts'
+import { nodeNames } from '../trace/queries.ts'
 import { dueVotersOf, recipientsOf } from './ticks.ts'
 
 /** Returns the length of the timer in ms. */

@@ -2,7 +2,7 @@
 
 import { fieldOf, hasKind, restFieldsOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { TICK } from '../../../simulation/quorum/trace/events.ts'
-import { isSent } from '../trace/rows.ts'
+import { isSent } from '../trace/queries.ts'
 
 /** Returns the ids of the voters that are due for BeginQuorumEpoch. Before Kafka 4.2, all of them are. */
 export const dueVotersOf = (trace: Trace, tick: number): readonly number[] => restFieldsOf(trace, tick)

@@ -2,7 +2,7 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { indexLastEvents, type LastEvent } from '../../../base/core/trace/lastRows.ts'
+import { indexLastEvents, type LastEvent } from '../../../base/core/trace/lastEvents.ts'
 import { type EventIndex, eventsOfKind, fieldOf, timeOf } from '../../../base/core/trace/trace.ts'
 import type { RunningTimer } from '../../../drawing/cluster/card.ts'
 import type { ClusterSource } from '../../../drawing/cluster/cluster.ts'
@@ -11,7 +11,7 @@ import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { isGranted } from '../events/votes.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { quorumWorldOf } from '../results/variantWorlds.ts'
-import { isSent, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
 
 /** What a node knows. `leader` is NONE if it knows none. */
 export type Belief = Pick<StateInterval, 'node' | 'role' | 'epoch' | 'leader'>

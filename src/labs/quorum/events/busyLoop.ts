@@ -17,7 +17,7 @@ import {
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { nodeOf, startsOutage } from '../trace/rows.ts'
+import { nodeOf, startsOutage } from '../trace/queries.ts'
 
 export type BusyLoop = {
   /**

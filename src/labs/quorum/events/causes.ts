@@ -18,7 +18,7 @@ import {
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
-import { findExpiredStateTimer, findShorteningEndEpoch, isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, isReceivedMessage, nodeOf } from '../trace/queries.ts'
 import { explainCheckQuorumExpiry } from './checkQuorum.ts'
 import { contributingReasons } from './circumstances.ts'
 import { eventLink } from './eventLink.ts'

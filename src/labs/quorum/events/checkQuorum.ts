@@ -19,7 +19,7 @@ import type { Word } from '../../../base/core/trace/words.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
-import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
 import { isLate } from './missingReset.ts'
 
 /** A voter that did not fetch in time. */

@@ -27,7 +27,7 @@ import {
   nodeNames,
   numberedMessage,
   raftNodeName,
-} from '../trace/rows.ts'
+} from '../trace/queries.ts'
 import { busyLoopOf } from './busyLoop.ts'
 import { explainCheckQuorumExpiry, type MissingVoter } from './checkQuorum.ts'
 import { epochOriginOf } from './epochOrigin.ts'

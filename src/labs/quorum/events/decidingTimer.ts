@@ -31,7 +31,7 @@ import {
   nodeOf,
   raftNodeName,
   type StateTimer,
-} from '../trace/rows.ts'
+} from '../trace/queries.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'

@@ -5,7 +5,7 @@ import { causeOf, type EventIndex, fieldOf, kindOf, type Trace, wordAt } from '.
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
-import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
 
 /** The event of the message that raised a node's epoch with a ROLE event, or -1 if no message did. */
 function epochRaisedBy(trace: Trace, event: EventIndex): number {

@@ -21,7 +21,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
-import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'
+import { isLostOnCutLink, nodeOf } from '../trace/queries.ts'
 
 /** Returns the FAULT event that has dropped the message of this event, or `NO_EVENT` if there is none. */
 export function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {

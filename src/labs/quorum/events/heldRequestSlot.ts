@@ -3,7 +3,7 @@
 import { type EventIndex, kindOf, subjectOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumConfig } from '../../../simulation/quorum/input/world.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
-import { isLostOnCutLink, isSent } from '../trace/rows.ts'
+import { isLostOnCutLink, isSent } from '../trace/queries.ts'
 
 /** `event` is the SENT of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
 export type HeldSlot = { readonly event: EventIndex; readonly until: number }

@@ -24,7 +24,7 @@ import { isResponse, isVoteResponse } from '../../../simulation/quorum/input/wor
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../../../simulation/quorum/trace/rules.ts'
 import { dueVotersOf, recipientsOf } from '../announcements/ticks.ts'
-import { nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/rows.ts'
+import { nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/queries.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { isGranted, rejectionReason } from './votes.ts'
 

@@ -25,7 +25,7 @@ import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../../../simulation/quoru
 import { AT_START, BACKOFF_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { nodeOf, raftNodeName } from '../trace/rows.ts'
+import { nodeOf, raftNodeName } from '../trace/queries.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { findResetBlocker } from './missingReset.ts'
 

@@ -19,7 +19,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { nodeOf, startsOutage } from '../trace/rows.ts'
+import { nodeOf, startsOutage } from '../trace/queries.ts'
 import { errorOf, sentEventOf } from './messageSentences.ts'
 
 /** The ids of the node whose fetch timer expired, and of the node that it fetched from. */

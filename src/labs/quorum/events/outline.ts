@@ -43,7 +43,7 @@ import {
   listLeaderlessGaps,
   unavailableLeaders,
 } from '../results/workingLeader.ts'
-import { findExpiredStateTimer, findShorteningEndEpoch, isFetchTimeout, raftNodeName } from '../trace/rows.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, isFetchTimeout, raftNodeName } from '../trace/queries.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { describeSplitVote } from './milestones.ts'
 import { findResetBlocker } from './missingReset.ts'

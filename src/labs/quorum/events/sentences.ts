@@ -34,7 +34,7 @@ import {
   numberedMessage,
   type QuorumEventText,
   raftNodeName,
-} from '../trace/rows.ts'
+} from '../trace/queries.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import * as message from './messageSentences.ts'

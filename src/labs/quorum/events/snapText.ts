@@ -2,7 +2,7 @@
 
 import { type EventIndex, kindOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { messageName } from '../trace/rows.ts'
+import { messageName } from '../trace/queries.ts'
 
 type EventLabeler = (trace: Trace, event: EventIndex) => string
 

@@ -20,7 +20,7 @@ import {
 import { isVoteResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { isSent, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
 
 const NEWER_LOG = 'has a more recent log'
 

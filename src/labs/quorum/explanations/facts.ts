@@ -7,7 +7,7 @@ import { type Election, electionsOf, fetchTimeouts } from '../results/elections.
 import { type QuorumHistory, quorumHistory, type RunInterval, type StateInterval } from '../results/history.ts'
 import { quorumWorldOf } from '../results/variantWorlds.ts'
 import { listLeaderlessGaps } from '../results/workingLeader.ts'
-import { raftNodeName } from '../trace/rows.ts'
+import { raftNodeName } from '../trace/queries.ts'
 import { findLeaderLoss, type LeaderLoss } from './leaderLoss.ts'
 import { findSlowFetch, type SlowFetch } from './slowFetch.ts'
 

@@ -13,7 +13,7 @@ import { findHeldRequestSlot } from '../events/heldRequestSlot.ts'
 import { findResetBlocker } from '../events/missingReset.ts'
 import type { StateInterval } from '../results/history.ts'
 import { areLinked } from '../results/workingLeader.ts'
-import { isLostOnCutLink } from '../trace/rows.ts'
+import { isLostOnCutLink } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import {
   describeIsolatedElections,

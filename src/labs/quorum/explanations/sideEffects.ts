@@ -7,7 +7,7 @@ import { checkIntervalOf } from '../announcements/story.ts'
 import { busyLoopOf } from '../events/busyLoop.ts'
 import { roundTripAt } from '../results/formula.ts'
 import { observerRecovery } from '../results/history.ts'
-import { nodeOf } from '../trace/rows.ts'
+import { nodeOf } from '../trace/queries.ts'
 import type { Entry } from './facts.ts'
 import { OBSERVER_SEARCH, UPDATE_VOTER_LOOP } from './mechanisms.ts'
 

@@ -8,7 +8,7 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { roundTripAt } from '../results/formula.ts'
-import { findExpiredStateTimer } from '../trace/rows.ts'
+import { findExpiredStateTimer } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import {
   describeIdleFetch,

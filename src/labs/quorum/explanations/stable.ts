@@ -5,7 +5,7 @@ import { causeOf, eventsOfKind, fieldOf, timeOf, wordAt } from '../../../base/co
 import { MISSED, REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
-import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 
 const isStable = ({ timeouts, elections, gaps }: Facts): boolean =>

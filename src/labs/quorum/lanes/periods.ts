@@ -21,7 +21,13 @@ import {
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
-import { findExpiredStateTimer, findShorteningEndEpoch, nodeOf, raftNodeName, type StateTimer } from '../trace/rows.ts'
+import {
+  findExpiredStateTimer,
+  findShorteningEndEpoch,
+  nodeOf,
+  raftNodeName,
+  type StateTimer,
+} from '../trace/queries.ts'
 
 const waitsFor = {
   fetch: 'a Fetch response',

@@ -33,7 +33,7 @@ import { FETCH_TIMER, MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
-import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { nodeNames, nodeOf, raftNodeName } from '../trace/queries.ts'
 
 /**
  * Observers are drawn only if there are at most this many nodes in all. With more voters than this, the lane has a

@@ -2,7 +2,7 @@ import { formatMillis } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { describeElectionReason, type Election, electionsOf, type Trigger } from '../results/elections.ts'
-import { raftNodeName } from '../trace/rows.ts'
+import { raftNodeName } from '../trace/queries.ts'
 import { EventLink } from './EventLink.tsx'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }

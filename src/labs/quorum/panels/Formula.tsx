@@ -7,7 +7,7 @@ import { settingPath } from '../../../base/kafka/settings/settings.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { conditionsOf, sumOf, type Term, type TimerCondition } from '../results/formula.ts'
 import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
-import { nodeNames, raftNodeName } from '../trace/rows.ts'
+import { nodeNames, raftNodeName } from '../trace/queries.ts'
 import { EventLink } from './EventLink.tsx'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { raftNodeName } from '../trace/rows.ts'
+import { raftNodeName } from '../trace/queries.ts'
 import { EventLink } from './EventLink.tsx'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'

@@ -1,6 +1,6 @@
 // Conclusions drawn from a run for the timeline: unnecessary elections, unavailable leaders and the initial view.
 
-import { rangeOfEvents } from '../../../base/core/trace/rangeOfRows.ts'
+import { rangeOfEvents } from '../../../base/core/trace/rangeOfEvents.ts'
 import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'

@@ -3,7 +3,7 @@
 import { type EventIndex, fieldOf, kindOf, restFieldsOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { isSent, nodeOf } from '../trace/rows.ts'
+import { isSent, nodeOf } from '../trace/queries.ts'
 
 function firstEvent(trace: Trace, isSuch: (event: EventIndex) => boolean, from = 0): EventIndex {
   for (let event = from; event < trace.eventCount; event++) if (isSuch(event)) return event

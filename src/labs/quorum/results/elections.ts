@@ -22,7 +22,7 @@ import {
   isFetchTimeout,
   raftNodeName,
   type StateTimer,
-} from '../trace/rows.ts'
+} from '../trace/queries.ts'
 import {
   leadershipsOf,
   outageAt,

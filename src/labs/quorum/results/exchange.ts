@@ -19,7 +19,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import { MISSED, SENT, UNPARKED } from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../trace/queries.ts'
 
 /**
  * Returns the times of the last request in a period, and of its response. Returns undefined if there is no request, or if

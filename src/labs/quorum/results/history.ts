@@ -15,7 +15,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, isShortened, nodeOf } from '../trace/queries.ts'
 
 /** The interval [at, to) that a node spent in one state. It began with a ROLE event. */
 export type StateInterval = {

@@ -16,7 +16,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
 import { maxLatency } from './formula.ts'
 import type { StateInterval } from './history.ts'
 

@@ -3,7 +3,7 @@
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { eventsOfKind, firstEventFrom, restFieldsOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { HAPPENED, TICK } from '../../../simulation/quorum/trace/events.ts'
-import { isSent } from '../trace/rows.ts'
+import { isSent } from '../trace/queries.ts'
 import { fetchTimeouts } from './elections.ts'
 
 /** The expiries of the leader's timer. Empty if anything fails, or if the release repeats the request in any case. */

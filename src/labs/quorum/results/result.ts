@@ -6,7 +6,7 @@
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { type EventIndex, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { findLimitEvent } from '../trace/rows.ts'
+import { findLimitEvent } from '../trace/queries.ts'
 import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
 import { quorumMetric } from './metric.ts'
 import { listLeaderlessGaps } from './workingLeader.ts'

@@ -30,7 +30,7 @@ import {
   ONLY_VOTER,
   UPDATE_VOTER_LOOP,
 } from '../explanations/mechanisms.ts'
-import { findLimitEvent, raftNodeName } from '../trace/rows.ts'
+import { findLimitEvent, raftNodeName } from '../trace/queries.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'

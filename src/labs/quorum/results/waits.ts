@@ -37,7 +37,7 @@ import {
   FETCH_TIMED_OUT,
   RESIGNED_TIMED_OUT,
 } from '../../../simulation/quorum/trace/rules.ts'
-import { findShorteningEndEpoch, nodeOf } from '../trace/rows.ts'
+import { findShorteningEndEpoch, nodeOf } from '../trace/queries.ts'
 import { electionsOf } from './elections.ts'
 import { outageAt, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
 import {

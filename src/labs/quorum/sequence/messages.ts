@@ -20,7 +20,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, isVoteResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { nodeOf } from '../trace/rows.ts'
+import { nodeOf } from '../trace/queries.ts'
 
 type Message = SequenceMessage & { detail: string | undefined; isLost: boolean }
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { World } from '../../../../src/base/scenario/scenario.ts'
 import { describeElectionReason, electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
 import { endsWithoutLeader, unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
-import { raftNodeName } from '../../../../src/labs/quorum/trace/rows.ts'
+import { raftNodeName } from '../../../../src/labs/quorum/trace/queries.ts'
 import { causeTexts, roleChangeEvent, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
 const needs = ({ trace, world }: VariantRun): string[] =>

@@ -14,10 +14,10 @@ import {
 import * as own from '../../../../simulation/cluster/trace/consumerEvents.ts'
 import { OLD_MEMBER } from '../../../../simulation/cluster/trace/consumerRules.ts'
 import { commitCallOf } from '../../../shared/group/events/consumerSentences.ts'
-import { type EventDescriber, subjectDoes } from '../../../shared/group/events/rows.ts'
+import { type EventDescriber, subjectDoes } from '../../../shared/group/events/queries.ts'
 import { eventText } from '../../../shared/group/events/sentences.ts'
 import { sentence, writeStateText } from '../../events/sentences.ts'
-import { brokerName } from '../../trace/rows.ts'
+import { brokerName } from '../../trace/queries.ts'
 import { consumerName } from '../results/parts.ts'
 
 const brokerAt = (trace: Trace, event: EventIndex): string => brokerName(trace, fieldOf(trace, event, 'broker'))

@@ -17,7 +17,7 @@ import { settingKeys } from '../../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../../simulation/group/trace/events.ts'
 import type { OutagePart } from '../../results/outages.ts'
 import { labelOutagePart } from '../../results/waits.ts'
-import { brokerName } from '../../trace/rows.ts'
+import { brokerName } from '../../trace/queries.ts'
 import { type ConsumerPart, isConsumerState, listReadPeriods, type ReadPart } from './readPeriods.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 

@@ -10,7 +10,7 @@ import { DELIVERED } from '../../../../simulation/cluster/trace/consumerEvents.t
 import { type FailoverRun, failoverRun } from '../../results/failoverRun.ts'
 import { longestOf } from '../../results/periods.ts'
 import type { ProducedRecord } from '../../results/records.ts'
-import { finalLogOf } from '../../trace/rows.ts'
+import { finalLogOf } from '../../trace/queries.ts'
 
 /** In ms. `event` is the delivery that ends it, or -1 if the run ends first. */
 export type ReadGap = {

@@ -32,7 +32,7 @@ import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/lo
 import { skippedReadingOf } from '../../../shared/group/skippedRecords.ts'
 import type { failoverMeasures } from '../../measures.ts'
 import { describeAffectedPartitions, NOTABLE_MS, progressOf, TAIL_MS } from '../../results/readings.ts'
-import { roundedCount } from '../../trace/rows.ts'
+import { roundedCount } from '../../trace/queries.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
 import { type ReadGap, type ReadRun, usualGapOf } from './readRun.ts'
 

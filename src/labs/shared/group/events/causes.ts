@@ -25,7 +25,7 @@ import {
   SESSION_TIMEOUT,
 } from '../../../../simulation/group/trace/rules.ts'
 import { failedCommitAfter, timeoutBehind } from './membershipEnd.ts'
-import { type EventDescriber, waitBefore } from './rows.ts'
+import { type EventDescriber, waitBefore } from './queries.ts'
 
 /** In endless rebalances, each one causes the next. A longer chain continues with its origin. */
 const MAX_LINKS = 24

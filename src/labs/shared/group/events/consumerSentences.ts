@@ -14,7 +14,7 @@ import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import * as kind from '../../../../simulation/group/trace/events.ts'
 import * as rule from '../../../../simulation/group/trace/rules.ts'
-import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } from './rows.ts'
+import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } from './queries.ts'
 
 /** A longer list of partitions is only counted. */
 const MAX_LISTED = 6

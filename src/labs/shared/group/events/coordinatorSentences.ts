@@ -14,7 +14,7 @@ import {
 import * as kind from '../../../../simulation/group/trace/events.ts'
 import * as rule from '../../../../simulation/group/trace/rules.ts'
 import { followsOwnEnd } from '../trace/oldMembers.ts'
-import { type EventDescriber, type EventText, nameAt, subjectDoes } from './rows.ts'
+import { type EventDescriber, type EventText, nameAt, subjectDoes } from './queries.ts'
 
 const session: EventDescriber = (trace, event) => {
   const timer = `session timer of ${nameAt(trace, event)}`

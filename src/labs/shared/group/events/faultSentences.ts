@@ -5,7 +5,7 @@ import { capitalize } from '../../../../base/core/text/grammar.ts'
 import { fieldOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
 import { endsProcess, type GroupFaultKind } from '../../../../simulation/group/input/world.ts'
 import { groupFaults } from '../faults.ts'
-import { type EventDescriber, type EventText, nameAt } from './rows.ts'
+import { type EventDescriber, type EventText, nameAt } from './queries.ts'
 
 export const describeFault: EventDescriber = (trace, event) => {
   const name = nameAt(trace, event)

@@ -7,7 +7,7 @@ import { type EventIndex, fieldOf, kindOf, type Trace } from '../../../../base/c
 import { consumerDescribers } from './consumerSentences.ts'
 import { coordinatorDescribers } from './coordinatorSentences.ts'
 import { describeFault, describeFaultEnd } from './faultSentences.ts'
-import type { EventDescriber } from './rows.ts'
+import type { EventDescriber } from './queries.ts'
 
 const describeLimit: EventDescriber = (trace, event) =>
   trace.ended === 'steps'
