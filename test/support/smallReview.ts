@@ -1,7 +1,7 @@
 import './labs.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { loadAll } from '../../src/base/scenario/labs.ts'
-import { asReview } from '../../src/tools/review/rows.ts'
+import { asReview } from '../../src/tools/review/failures.ts'
 import { smallSystem } from './smallSystem.ts'
 
 await loadAll('review')

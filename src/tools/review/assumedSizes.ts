@@ -7,7 +7,7 @@ import { formatDecimal } from '../../base/core/text/number.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
+import { labReviewOf } from './failures.ts'
 
 export const RELEASE = 'release'
 

@@ -35,7 +35,7 @@ import { type Experiment, together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { explain, traceFailureCase } from './details.ts'
-import { type FailureTest, failureScenarioOf } from './rowTest.ts'
+import { type FailureTest, failureScenarioOf } from './failureTest.ts'
 import { withShorterOutage } from './shorterOutage.ts'
 
 const idOf = ({ changes }: Candidate): string => changes[0].settings[0].input.id

@@ -28,9 +28,9 @@ import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { labReviewOf } from './failures.ts'
+import type { FailureCause, FailureTest, WorstRun } from './failureTest.ts'
 import { resumable } from './resumable.ts'
-import { labReviewOf } from './rows.ts'
-import type { FailureCause, FailureTest, WorstRun } from './rowTest.ts'
 
 /** The search for the main cause of a failure that misses a requirement may simulate this many events. */
 const CAUSE_EVENTS = 1_000_000

@@ -12,8 +12,8 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { assumedIdsOf, RELEASE, sizeValuesOf, withAssumedSizes } from './assumedSizes.ts'
 import type { ConfigurationFile, ConfiguredSystem, WithConfigurations } from './configured.ts'
+import { labReviewOf } from './failures.ts'
 import { withProposal } from './proposal.ts'
-import { labReviewOf } from './rows.ts'
 import type { LabReview } from './types.ts'
 
 export function exampleOf({ exampleSystem, optionalIdsOfExample, draftOfExample }: LabReview): Scenario {

@@ -7,8 +7,8 @@ import type { LabModel } from '../../analysis/results/labModel.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { ReviewSearch } from './corrections.ts'
-import { labReviewOf } from './rows.ts'
-import type { FailureTest } from './rowTest.ts'
+import { labReviewOf } from './failures.ts'
+import type { FailureTest } from './failureTest.ts'
 
 /** Empty if no first run fails. `system` has 1 variant, and its locks. `tests` are today's. */
 export function* firstDraftOf(

@@ -23,8 +23,8 @@ import { isSameCase } from '../../analysis/trials/compare.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
-import type { FailureTest, WorstRun } from './rowTest.ts'
+import { labReviewOf } from './failures.ts'
+import type { FailureTest, WorstRun } from './failureTest.ts'
 
 type TestsByFailure = readonly (FailureTest | undefined)[]
 

@@ -14,7 +14,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { describeUnsimulated } from '../../base/scenario/openRules.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { ConfiguredSystem } from './configured.ts'
-import type { FailureTest } from './rowTest.ts'
+import type { FailureTest } from './failureTest.ts'
 import type { Today } from './today.ts'
 import type { OpenQuestions } from './types.ts'
 

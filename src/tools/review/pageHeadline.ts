@@ -11,8 +11,8 @@ import { capitalize, formatCount, lowerFirst } from '../../base/core/text/gramma
 import { joinRichText, type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
-import { changedResultsOf, hasArrow } from './shownRows.ts'
+import { labReviewOf } from './failures.ts'
+import { changedResultsOf, hasArrow } from './shownFailures.ts'
 import type { Changes, Failure, FailureResult, Review, VariantReview } from './types.ts'
 import {
   describeLostVerdicts,

@@ -22,7 +22,7 @@ import { inputNamed, variableInputsOf } from '../../base/scenario/inputs/inputs.
 import { excerpt } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
-import { failuresIn, reviewedVariantOf } from './rows.ts'
+import { failuresIn, reviewedVariantOf } from './failures.ts'
 import type { Failure, Proposal, Review } from './types.ts'
 
 export type { Proposal }

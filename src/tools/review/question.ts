@@ -9,7 +9,7 @@ import type { Problem } from '../../base/core/problem.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import { Reader } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { failuresIn } from './rows.ts'
+import { failuresIn } from './failures.ts'
 import type { Failure } from './types.ts'
 
 export type ReviewQuestion = {

@@ -4,9 +4,9 @@ import type { Case } from '../../analysis/trials/cases.ts'
 import type { ReviewDraft } from '../../base/scenario/declared/view.ts'
 import { setView } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { drawnCaseOf, drawnFailuresOf, isCompared } from './failurePicture.ts'
 import { entriesOfProposal } from './proposal.ts'
-import { drawnCaseOf, drawnFailuresOf, isCompared } from './rowPicture.ts'
-import { listedFailuresOf, mainMeasureOf } from './shownRows.ts'
+import { listedFailuresOf, mainMeasureOf } from './shownFailures.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 
 /** The case that a draft has for the failure with this id, if any. The cases of a review have no other arrangements. */

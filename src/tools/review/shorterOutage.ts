@@ -21,7 +21,7 @@ import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
+import { labReviewOf } from './failures.ts'
 
 /** A long garbage collection, in ms. */
 const LONG_PAUSE_MS = 5000

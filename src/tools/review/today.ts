@@ -2,11 +2,11 @@
 
 import { describeRejectedClient, rejectedClientOf } from '../../analysis/results/notes/rejectedClient.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type ComparedFailure, FailureComparison } from './failureComparison.ts'
+import { removedFailuresOf, reviewedVariantOf } from './failures.ts'
+import { type FailureTest, failureTestsOf } from './failureTest.ts'
 import { withoutLocks } from './locks.ts'
 import type { ReviewQuestion } from './question.ts'
-import { type ComparedFailure, FailureComparison } from './rowComparison.ts'
-import { removedFailuresOf, reviewedVariantOf } from './rows.ts'
-import { type FailureTest, failureTestsOf } from './rowTest.ts'
 import type { Failure } from './types.ts'
 
 export class Today {

@@ -23,7 +23,7 @@ import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { traceFailureCase } from './details.ts'
-import { type FailureTest, failureScenarioOf } from './rowTest.ts'
+import { type FailureTest, failureScenarioOf } from './failureTest.ts'
 import type { Failure, Unmet } from './types.ts'
 import { describeAsCondition, describeRequirement } from './words.ts'
 

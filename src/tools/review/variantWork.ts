@@ -1,10 +1,10 @@
 // The work on one variant of a review: today's failures, and either the user's proposal or our search. Each step can be resumed.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
+import type { FailureComparison } from './failureComparison.ts'
+import { isListed } from './failureCosts.ts'
+import type { FailureTest } from './failureTest.ts'
 import type { FoundChanges, ProposalTest } from './proposalTest.ts'
-import type { FailureComparison } from './rowComparison.ts'
-import { isListed } from './rowCosts.ts'
-import type { FailureTest } from './rowTest.ts'
 import { ProposalSearch } from './search.ts'
 import type { Today } from './today.ts'
 

@@ -8,7 +8,7 @@ import type { Input } from '../../base/scenario/inputs/input.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
+import { labReviewOf } from './failures.ts'
 import { describeRequirement } from './words.ts'
 
 /** `lead` is the words before its value in a sentence. */

@@ -9,7 +9,7 @@ import { APPENDED } from '../../../src/simulation/client/trace/producerEvents.ts
 import { COPIED, HEARTBEAT, PARTITION, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
 import { SHRINK_RESUMES } from '../../../src/simulation/cluster/trace/rules.ts'
 import { exampleOf } from '../../../src/tools/review/example.ts'
-import { absentFailuresOf, failuresIn, withFailure } from '../../../src/tools/review/rows.ts'
+import { absentFailuresOf, failuresIn, withFailure } from '../../../src/tools/review/failures.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from './random.ts'
 import { fault, run, runFile } from './run.ts'

@@ -10,9 +10,9 @@ import { fullReport } from '../../../src/tools/doctor/buildReport.ts'
 import { toMarkdown, toText } from '../../../src/tools/doctor/formats/document.ts'
 import { toJson } from '../../../src/tools/doctor/formats/json.ts'
 import { rewrite } from '../../../src/tools/doctor/rewrite/rewrite.ts'
+import { failuresIn, withoutFailure } from '../../../src/tools/review/failures.ts'
+import { failureTestsOf } from '../../../src/tools/review/failureTest.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
-import { failuresIn, withoutFailure } from '../../../src/tools/review/rows.ts'
-import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 import { runDirectly } from '../../support/doctor.ts'
 
 await loadAll('review')

@@ -5,8 +5,13 @@ import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { failoverMeasures } from '../../../src/labs/failover/measures.ts'
+import {
+  bandHeadOf,
+  commonCaveatsOf,
+  describeDrawnCase,
+  failureNotesOf,
+} from '../../../src/tools/review/failureTexts.ts'
 import { shortHeadlineOf, unlimitedStopOf } from '../../../src/tools/review/pageHeadline.ts'
-import { bandHeadOf, commonCaveatsOf, describeDrawnCase, failureNotesOf } from '../../../src/tools/review/rowTexts.ts'
 import { uncountedIn } from '../../../src/tools/review/uncounted.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 

@@ -1,6 +1,6 @@
 // The later runs of a full test can take the lab's shortcut, which has no consumers. A failure's picture always has them.
 
-import { buildFailureResult } from '../../../src/tools/review/rowResult.ts'
+import { buildFailureResult } from '../../../src/tools/review/failureResult.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
@@ -11,10 +11,10 @@ import { runJobs, WHOLE_RUNS } from '../../../src/analysis/trials/check.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
 import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
+import { bandOf } from '../../../src/tools/review/failurePicture.ts'
+import { failuresIn, reviewedVariantOf } from '../../../src/tools/review/failures.ts'
+import { failureTestsOf } from '../../../src/tools/review/failureTest.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
-import { bandOf } from '../../../src/tools/review/rowPicture.ts'
-import { failuresIn, reviewedVariantOf } from '../../../src/tools/review/rows.ts'
-import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 

@@ -9,9 +9,9 @@ import { describe, expect, test } from 'vitest'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { runJobs } from '../../../src/analysis/trials/check.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
+import { reviewedVariantOf } from '../../../src/tools/review/failures.ts'
+import { failureTestsOf } from '../../../src/tools/review/failureTest.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
-import { reviewedVariantOf } from '../../../src/tools/review/rows.ts'
-import { failureTestsOf } from '../../../src/tools/review/rowTest.ts'
 
 function failuresOf(text, required, { kafka = '3.9', latency = 1, review, assume, name = 'pasted', ...workload } = {}) {
   const world = { faults: [], latency, workload: { rate: 1, ...workload } }

@@ -15,10 +15,10 @@ import { code, joinRichText, type RichText, strong, toPlainText } from '../../..
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
+import { labReviewOf } from '../failures.ts'
 import { headlineOf, uncountedNotesOf } from '../headline.ts'
-import { labReviewOf } from '../rows.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
-import { changedResultsOf, listedFailuresOf } from '../shownRows.ts'
+import { changedResultsOf, listedFailuresOf } from '../shownFailures.ts'
 import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
 import {
   describeRequirements,

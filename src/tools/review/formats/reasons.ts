@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { changedResultsOf } from '../shownRows.ts'
+import { changedResultsOf } from '../shownFailures.ts'
 import type { FailureResult, VariantReview } from '../types.ts'
 
 /** The heading that a reason stands under. `fixed` is about a failure of today that the changes remove or alter. */

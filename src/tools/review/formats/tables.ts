@@ -11,7 +11,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { labReviewOf } from '../rows.ts'
+import { labReviewOf } from '../failures.ts'
 import {
   changedResultsOf,
   comparedValuesOf,
@@ -19,7 +19,7 @@ import {
   hasArrow,
   listedFailuresOf,
   waitBarOf,
-} from '../shownRows.ts'
+} from '../shownFailures.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
 import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
 

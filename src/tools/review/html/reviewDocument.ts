@@ -20,13 +20,13 @@ import { encode } from '../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { fontElement } from '../../../drawing/image/font.ts'
 import { type Attributes, element, escapeXml } from '../../../drawing/svg/xml.ts'
+import { type FailureNote, failureNotesOf } from '../failureTexts.ts'
 import type { DocumentOptions, Pictures } from '../formats/blocks.ts'
 import { outlineWithPicturesOf } from '../formats/outline.ts'
-import { type FailureNote, failureNotesOf } from '../rowTexts.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import type { Review } from '../types.ts'
+import type { FailureImage } from './failureImages.ts'
 import { STYLE } from './reviewStyle.ts'
-import type { FailureImage } from './rowImages.ts'
 
 /** The small bar that shows the length of a wait in a table's cell, in pixels. A wait of a few milliseconds is still a line. */
 const BAR = { width: 80, height: 10, minWidth: 2 }

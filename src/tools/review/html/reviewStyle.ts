@@ -2,7 +2,7 @@
 
 import { FONT_FAMILY } from '../../../drawing/image/font.ts'
 import { type Palette, palettes } from '../../../drawing/svg/palette.ts'
-import { FAILURE_IMAGE_WIDTH } from './rowImages.ts'
+import { FAILURE_IMAGE_WIDTH } from './failureImages.ts'
 
 const colorsOf = (palette: Palette): string =>
   Object.entries(palette)

@@ -14,7 +14,7 @@ import { placementOfCopy } from '../../../base/scenario/edit/faultPlacement.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-import { failuresIn, withOwnFailure } from '../rows.ts'
+import { failuresIn, withOwnFailure } from '../failures.ts'
 import { selectFailure } from './list/selection.ts'
 import { useEditedFailure } from './state/editedFailure.ts'
 

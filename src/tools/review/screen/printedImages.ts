@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../../../base/core/errorMessage.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import type { FailureImage } from '../html/rowImages.ts'
+import type { FailureImage } from '../html/failureImages.ts'
 import type { Review } from '../types.ts'
 import { usePrintedPictures } from './state/printedPictures.ts'
 
@@ -16,7 +16,7 @@ export function drawPrintedPictures(review: Review): Promise<FailureImage[]> {
   if (latest?.system === system) return latest.images
   stopPrintedPictures()
   const work = new AbortController()
-  const images = import('./rowImages.ts').then(({ failureImagesInWorker }) =>
+  const images = import('./failureImages.ts').then(({ failureImagesInWorker }) =>
     failureImagesInWorker(review, work.signal),
   )
   images.then(

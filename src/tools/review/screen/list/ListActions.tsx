@@ -3,7 +3,7 @@ import { edit } from '../../../../app/state/edits.ts'
 import { goToElement } from '../../../../app/state/panels.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { absentFailuresOf, removedFailuresOf, withFailure } from '../../rows.ts'
+import { absentFailuresOf, removedFailuresOf, withFailure } from '../../failures.ts'
 import { addOwnFailure } from '../FailureDialog.tsx'
 import { selectFailure } from './selection.ts'
 

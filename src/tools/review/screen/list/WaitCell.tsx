@@ -6,7 +6,7 @@
 import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../../analysis/export/document/blocks.ts'
 import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
-import { differsIn, hasArrow, waitBarOf } from '../../shownRows.ts'
+import { differsIn, hasArrow, waitBarOf } from '../../shownFailures.ts'
 import type { FailureResult, Review } from '../../types.ts'
 import { buildReviewCell } from '../../words.ts'
 

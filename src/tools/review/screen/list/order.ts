@@ -7,7 +7,7 @@
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withProposal } from '../../proposal.ts'
-import { listedFailuresOf } from '../../shownRows.ts'
+import { listedFailuresOf } from '../../shownFailures.ts'
 import type { Review } from '../../types.ts'
 import { verdictOf } from '../../words.ts'
 

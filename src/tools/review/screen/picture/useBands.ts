@@ -8,7 +8,7 @@ import {
   type DrawnFailure,
   drawnCaseOf,
   type PlannedBand,
-} from '../../rowPicture.ts'
+} from '../../failurePicture.ts'
 import { caseOfDraft } from '../../sharedDraft.ts'
 import type { Review } from '../../types.ts'
 import { useStable } from './useStable.ts'

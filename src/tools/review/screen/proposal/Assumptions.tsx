@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import { usePrinting } from '../../../../app/frame/screenSize.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { commonCaveatsOf } from '../../rowTexts.ts'
+import { commonCaveatsOf } from '../../failureTexts.ts'
 import type { Review, VariantReview } from '../../types.ts'
 import { describeTests } from '../../words.ts'
 import { KeyButtons } from '../KeyButton.tsx'

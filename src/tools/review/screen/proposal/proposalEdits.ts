@@ -12,8 +12,8 @@ import { type Input, parseInput } from '../../../../base/scenario/inputs/input.t
 import type { Parsed } from '../../../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { Gesture } from '../../../../drawing/timeline/editGesture.ts'
+import { reviewedVariantOf } from '../../failures.ts'
 import { applied, ownProposalOf, type Proposal, proposedIn, withProposal, withProposedValue } from '../../proposal.ts'
-import { reviewedVariantOf } from '../../rows.ts'
 import { inputIn } from './entries.ts'
 
 /** The index of a variant, and its proposal on screen. The first edit turns that into the user's own. */

@@ -12,7 +12,7 @@ import { allOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { exampleOf } from '../../example.ts'
-import { asReview } from '../../rows.ts'
+import { asReview } from '../../failures.ts'
 
 let lastSystem: Scenario | undefined
 

@@ -1,6 +1,6 @@
 import { useAppState } from '../../../../app/state/state.ts'
 import { Requirements } from '../../../../app/sweep/Requirements.tsx'
-import { labReviewOf } from '../../rows.ts'
+import { labReviewOf } from '../../failures.ts'
 import { useReview } from '../state/review.ts'
 
 /** All requirements of a review. The form starts with the usual ones if the system has none. */

@@ -19,9 +19,9 @@ import { type Experiment, type TrialResult, unless } from '../../base/runs/trial
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import { labReviewOf } from './failures.ts'
 import { isAbout, type ReviewQuestion } from './question.ts'
 import { resumable } from './resumable.ts'
-import { labReviewOf } from './rows.ts'
 import type { Failure, FailureResult } from './types.ts'
 
 /** The last runs of a failure's test depend on each other, so a failure alone would leave the pool idle. */

@@ -7,7 +7,7 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { bandsBlock } from '../../../drawing/image/bands.ts'
 import { sheetOf } from '../../../drawing/image/sheet.ts'
 import { element } from '../../../drawing/svg/xml.ts'
-import { type FailureLanes, failureLanesOf, type KeptLanes } from '../rowLanes.ts'
+import { type FailureLanes, failureLanesOf, type KeptLanes } from '../failureLanes.ts'
 import {
   bandOf,
   type DrawnCase,
@@ -16,9 +16,9 @@ import {
   drawnFailuresOf,
   type PlannedBand,
   type RanBand,
-} from '../rowPicture.ts'
-import { bandHeadOf, describeDrawnCase } from '../rowTexts.ts'
-import { listedFailuresOf, mainMeasureOf } from '../shownRows.ts'
+} from '../failurePicture.ts'
+import { bandHeadOf, describeDrawnCase } from '../failureTexts.ts'
+import { listedFailuresOf, mainMeasureOf } from '../shownFailures.ts'
 import type { Failure, Review } from '../types.ts'
 import { requiredIn } from '../words.ts'
 

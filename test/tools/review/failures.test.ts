@@ -4,8 +4,6 @@ import { idleFaultsOf } from '../../../src/analysis/results/notes/untested.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { fromLink, parse, run, toLink } from '../../../src/entry/library/index.ts'
 import { model } from '../../../src/labs/failover/model.ts'
-import { review } from '../../../src/tools/review/labs/failover/system.ts'
-import { readReview } from '../../../src/tools/review/question.ts'
 import {
   asReview,
   failuresIn,
@@ -14,8 +12,10 @@ import {
   withFailureLength,
   withOwnFailure,
   withoutFailure,
-} from '../../../src/tools/review/rows.ts'
-import { failureScenarioOf } from '../../../src/tools/review/rowTest.ts'
+} from '../../../src/tools/review/failures.ts'
+import { failureScenarioOf } from '../../../src/tools/review/failureTest.ts'
+import { review } from '../../../src/tools/review/labs/failover/system.ts'
+import { readReview } from '../../../src/tools/review/question.ts'
 import { waitLimitsOf } from '../../../src/tools/review/waitLimits.ts'
 
 const systemWith = (...set) => withOptions(review.usualSystem, { set }).scenario

@@ -1,4 +1,4 @@
-// Chooses the runs that the picture of a review's failure shows. rowLanes.ts has what they draw, and rowTexts.ts what they say.
+// Chooses the runs that the picture of a review's failure shows. failureLanes.ts has what they draw, and failureTexts.ts what they say.
 //
 // A failure, such as "A follower stalls", is tested in many cases. The picture shows one case in up to two bands: with
 // today's settings, and with the proposal. So only the changes differ. A case can start its faults later than the failure
@@ -18,8 +18,8 @@ import { memoize } from '../../base/core/memoize.ts'
 import type { Trial } from '../../base/runs/trial.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { labReviewOf } from './rows.ts'
-import { changedResultsOf } from './shownRows.ts'
+import { labReviewOf } from './failures.ts'
+import { changedResultsOf } from './shownFailures.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 import { requiredIn } from './words.ts'
 

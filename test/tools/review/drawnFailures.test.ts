@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { drawnFailuresOf, labScenarioOf } from '../../../src/tools/review/rowPicture.ts'
+import { drawnFailuresOf, labScenarioOf } from '../../../src/tools/review/failurePicture.ts'
 
 const failure = { failure: { id: 'crash' } }
 const changes = { advice: [{}], failures: [{ failure: { id: 'pause' } }, failure] }

@@ -1,5 +1,10 @@
-import { bandOf, drawnCaseOf } from '../../../src/tools/review/rowPicture.ts'
-import { bandHeadOf, commonCaveatsOf, describeDrawnCase, failureNotesOf } from '../../../src/tools/review/rowTexts.ts'
+import { bandOf, drawnCaseOf } from '../../../src/tools/review/failurePicture.ts'
+import {
+  bandHeadOf,
+  commonCaveatsOf,
+  describeDrawnCase,
+  failureNotesOf,
+} from '../../../src/tools/review/failureTexts.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
@@ -11,9 +16,9 @@ import { fromFile } from '../../../src/base/scenario/file.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
+import { failureLanesOf } from '../../../src/tools/review/failureLanes.ts'
 import { withProposal } from '../../../src/tools/review/proposal.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
-import { failureLanesOf } from '../../../src/tools/review/rowLanes.ts'
 import { runBand } from '../../../src/tools/review/runBand.ts'
 import { buildReviewCell } from '../../../src/tools/review/words.ts'
 import { sampledRuns } from '../../support/sample.ts'

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { setView } from '../../src/base/scenario/edit/edit.ts'
-import { withOwnFailure } from '../../src/tools/review/rows.ts'
+import { withOwnFailure } from '../../src/tools/review/failures.ts'
 import { smallReview } from '../support/smallReview.ts'
 import { centerOf, linkedScenario } from './gestures.ts'
 import { expectAccessible, holdTrials, openLab, releaseTrials } from './lab.ts'

@@ -13,7 +13,7 @@ import { NOTICED_MS } from '../../analysis/trials/fix.ts'
 import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { type Timer, timerWithKey } from '../../base/core/timers.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
-import type { RanBand } from './rowPicture.ts'
+import type { RanBand } from './failurePicture.ts'
 import type { Proposal } from './types.ts'
 
 /** A band adds the lanes of this many timers that lead to its result. More would push the other band out of view. */

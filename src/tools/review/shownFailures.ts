@@ -12,7 +12,7 @@ import { NOTICED_MS } from '../../analysis/trials/fix.ts'
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import { labReviewOf } from './rows.ts'
+import { labReviewOf } from './failures.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 import { buildReviewCell, isGrowing, verdictOf } from './words.ts'
 

@@ -13,8 +13,8 @@ import { groupBy } from '../../base/core/groupBy.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { FailureTest } from './failureTest.ts'
 import { resumable } from './resumable.ts'
-import type { FailureTest } from './rowTest.ts'
 
 export type ComparedFailure = {
   readonly before: FailureTest

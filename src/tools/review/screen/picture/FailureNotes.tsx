@@ -1,6 +1,6 @@
 import { RichTextView, withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { FailureNote } from '../../rowTexts.ts'
+import type { FailureNote } from '../../failureTexts.ts'
 import type { FailureResult } from '../../types.ts'
 
 /** More caveats would push the failure's form out of view, so the others are folded. */

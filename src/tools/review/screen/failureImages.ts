@@ -1,8 +1,8 @@
 // The pictures of a review's failures that miss a requirement, for its HTML file and for printing. Their runs have a worker of their own.
 
 import { createWorkerClient, type WorkerClient, type WorkerResponse } from '../../../analysis/workers/client.ts'
-import { type FailureImage, failureImagesOf } from '../html/rowImages.ts'
-import { bandTrialOf, type PlannedBand, type RanBand, withRun } from '../rowPicture.ts'
+import { bandTrialOf, type PlannedBand, type RanBand, withRun } from '../failurePicture.ts'
+import { type FailureImage, failureImagesOf } from '../html/failureImages.ts'
 import type { Review } from '../types.ts'
 
 /** The review must have its verdicts. Rejects if a run fails or is aborted. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findWaitScaleMs, waitBarOf } from '../../../src/tools/review/shownRows.ts'
+import { findWaitScaleMs, waitBarOf } from '../../../src/tools/review/shownFailures.ts'
 import { smallReview } from '../../support/smallReview.ts'
 
 test.each([
