@@ -36,7 +36,7 @@ export type Tone = (typeof tones)[number]
 /** Marks of one kind, as columns of equal length sorted by `from`. */
 export type Track = {
   readonly mark: Mark
-  /** span: the name of its event in a lane of state, such as `n2`. */
+  /** span: the name of its row in a lane of state, such as `n2`. */
   readonly name?: string
   /** The marks link to events that belong to another lane. */
   readonly refers?: true
@@ -142,7 +142,7 @@ export type Lane = {
   readonly bars?: readonly FaultBar[]
 }
 
-/** The bar of a fault, or of equal faults of several hosts. `faults` are indexes in the scenario, and `track` is its event. */
+/** The bar of a fault, or of equal faults of several hosts. `faults` are indexes in the scenario, and `track` is its row. */
 export type FaultBar = {
   readonly faults: readonly number[]
   readonly track: number
