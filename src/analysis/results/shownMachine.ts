@@ -174,7 +174,7 @@ function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep
 
   // Try the expiries first, and then all steps from the last to the first, until one of them changes the state of a
   // machine.
-  for (const { event: event, role } of [...expiries, ...storySteps.toReversed()]) {
+  for (const { event, role } of [...expiries, ...storySteps.toReversed()]) {
     for (const machine of machinesIn(run, variant)) {
       let step = transitionOf(trace, machine, event)
       if (!step && role === 'expiry') step = findFailureAfter(trace, machine, event)

@@ -58,7 +58,7 @@ export function initialEvent(run: Run, [first, second = first]: Compared): Event
   const event = findKeyEvent(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
   // After an edit, a kept question can have no event any more. Another result then says more than the start of the run.
   if (event === START_OF_RUN && run.question) return initialEvent({ ...run, question: undefined }, [first, second])
-  return { variant, event: event }
+  return { variant, event }
 }
 
 const occurs = (reading: Reading | undefined): boolean => reading !== undefined && reading.severity !== 'none'
@@ -84,7 +84,7 @@ export function findKeyEvent(run: Run, variant: number, measureId: string): Even
 /** Returns an event together with its causes, and its variant as `group`. The run must have the event. */
 export function collectCauseEvents(
   { model, scenario, traces }: Run,
-  { variant, event: event }: EventRef,
+  { variant, event }: EventRef,
 ): { readonly group: number; readonly events: ReadonlySet<EventIndex> } {
   const causes = model.events.causes(traces[variant], event, scenario, variant)
   return { group: variant, events: new Set([event, ...causes.map((cause) => cause.event)]) }
@@ -157,7 +157,7 @@ function listQuestionRanges(run: Run, compared: Compared): Range[] {
 
 /** The playhead starts on the initial event. If that is outside the range, this adds its variant's suggestion, or its time. */
 function extendToInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {
-  const { variant, event: event } = initialEvent(run, compared)
+  const { variant, event } = initialEvent(run, compared)
   const trace = run.traces[variant]
   const eventAt = event < trace.eventCount ? timeOf(trace, event) : 0
   const containsEvent = ({ from, to }: Range): boolean => from <= eventAt && eventAt <= to

@@ -7,7 +7,6 @@
 
 import type { Range } from './range.ts'
 import type { Rule } from './trace/rules.ts'
-import type { EventIndex } from './trace/trace.ts'
 
 /** A timer in one variant. All variants of a scenario have the same ids, whatever their releases and their runs. */
 export type Timer = {
@@ -141,9 +140,9 @@ export type TimerPeriod = {
    * shows that it had caught up at its previous fetch. A card has the period until then.
    */
   readonly endDelay?: number | undefined
-  /** The events that arm and end it. -1 if the trace has none. */
-  readonly armedEvent: EventIndex
-  readonly endEvent: EventIndex
+  /** The events that arm and end it, or -1. Each is an `EventIndex`, which this file cannot import without a cycle. */
+  readonly armedEvent: number
+  readonly endEvent: number
   /** The input that decides this period, if that can differ from its timer's, as when a timeout has reached its maximum. */
   readonly input?: string | undefined
   /** Why it is shorter than its timer's setting, if it is: `ends with its record`. */

@@ -114,7 +114,7 @@ function offerToLose(client: Client, message: SequenceMessage): (() => Action) |
   if (!lossType || message.isLost) return undefined
 
   return () => {
-    const { at, from, to, event: event } = message
+    const { at, from, to, event } = message
     // The fault belongs to the broker, which is the sender of a response and the receiver of a request.
     const { host = 0 } = trace.subjects[isReply(message) ? from : to]
     // The fault loses the nth message of its type from this instant on, so count those that leave just before this one.

@@ -72,11 +72,7 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
 }
 
 /** Returns the two tests of each failure. Once its comparison has ended, they include the runs of that comparison. */
-export function pairFailureTests({
-  today,
-  shown: proposalTest,
-  comparisons: comparisons,
-}: VariantWork): FailureSides[] {
+export function pairFailureTests({ today, shown: proposalTest, comparisons }: VariantWork): FailureSides[] {
   return today.tests.map((todayTest, index) => {
     const compared = comparisons.at(index)?.result
     // Each edit of the proposal starts a new comparison. Until it has ended, today's values stay as they were in the last
@@ -95,7 +91,7 @@ export function pairFailureTests({
 /** Returns the results of all failures, today and with the changes, in the order of `sides`. */
 function buildFailures(
   question: ReviewQuestion,
-  { today, comparisons: comparisons }: VariantWork,
+  { today, comparisons }: VariantWork,
   sides: readonly FailureSides[],
   unmet: readonly Unmet[],
 ): { todayResults: FailureResult[]; changedResults: FailureResult[] } {

@@ -81,7 +81,7 @@ function collectResultEvents(run: Run, variant: number, measureId: string, resul
   const tracedEvents = [findKeyEvent(run, variant, measureId), ...tracedMarks.map((mark) => mark.event)]
   for (const event of tracedEvents) {
     if (event < 0) continue
-    for (const cause of collectCauseEvents(run, { variant, event: event }).events) events.add(cause)
+    for (const cause of collectCauseEvents(run, { variant, event }).events) events.add(cause)
   }
   return events
 }

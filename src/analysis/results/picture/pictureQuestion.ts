@@ -166,7 +166,7 @@ function findTimeoutsLeadingTo(run: Run, { periods = [] }: LaneGroup, variant: n
   const timeoutIds = listTimeoutIds(run, variant)
   const expiries = periods.filter((period) => period.end === 'expired' && timeoutIds.includes(period.timer))
   if (expiries.length === 0) return []
-  const causes = [...collectCauseEvents(run, { variant, event: event }).events]
+  const causes = [...collectCauseEvents(run, { variant, event }).events]
   const causingExpiries = causes.flatMap((cause) => expiries.filter((period) => period.endEvent === cause))
   return causingExpiries.map((period) => period.timer)
 }

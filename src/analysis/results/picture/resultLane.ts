@@ -65,14 +65,14 @@ export function resultLaneOf(
 
 function buildMainTrack({ form, marks }: ResultMarks, caption: string, labels: Labels): Track {
   const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, { refers: true })
-  for (const { from, to, tone, event: event } of marks) track.push(from, to, tone, caption, event)
+  for (const { from, to, tone, event } of marks) track.push(from, to, tone, caption, event)
   return track.finish(Infinity)
 }
 
 /** Returns a dot for each event that Kafka keeps from counting, such as a retry that the broker ignores. */
 function buildPreventedTrack({ readings, traces }: Run, variant: number, measureId: string, labels: Labels): Track {
   const track = new TrackColumns('dot', labels, { refers: true })
-  const { events: events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
+  const { events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
   for (const event of events) {
     const at = timeOf(traces[variant], event)
     track.push(at, at, 'healthy', label, event)
@@ -92,7 +92,7 @@ function markShorterWaits(run: Run, variant: number, measureId: string, result: 
 
 function buildShorterTrack(marks: readonly ShorterWaitMark[], labels: Labels): Track {
   const track = new TrackColumns('span', labels, { refers: true })
-  for (const { from, to, tone, captions, event: event } of marks) track.push(from, to, tone, captions[0], event)
+  for (const { from, to, tone, captions, event } of marks) track.push(from, to, tone, captions[0], event)
   return track.finish(Infinity)
 }
 

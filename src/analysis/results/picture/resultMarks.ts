@@ -76,7 +76,7 @@ function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMa
   const marks = countedEvents.map((countedEvent): ResultMark => {
     const event = Math.max(countedEvent, revealingEvent)
     const at = event < 0 ? trace.until : timeOf(trace, event)
-    return { from: at, to: at, event: event, tone }
+    return { from: at, to: at, event, tone }
   })
   return marks.sort((a, b) => a.from - b.from)
 }

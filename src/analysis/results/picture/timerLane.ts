@@ -79,7 +79,7 @@ function buildTrack(
   const track = new TrackColumns('timer', labels)
   let previousEndAt = -Infinity
   for (const [index, period] of periods.entries()) {
-    const { armedAt, endedAt, deadline, endEvent: endEvent, armedEvent: armedEvent } = period
+    const { armedAt, endedAt, deadline, endEvent, armedEvent } = period
     // Periods can overlap, but the lane has one row. So a bar starts only where the previous one ends.
     const from = Math.max(armedAt, previousEndAt)
     // Only the last period shows its time left, which would otherwise lie under the next one.

@@ -48,7 +48,7 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
 
 /** Returns the milestones in the chain of causes of an event, which includes the event itself. */
 export function findCauses(subject: StorySubject, event: EventIndex): Milestone[] {
-  const chain = collectCauseEvents(subject.run, { variant: subject.variant, event: event })
+  const chain = collectCauseEvents(subject.run, { variant: subject.variant, event })
   return toCauseMilestones(subject, chain.events)
 }
 

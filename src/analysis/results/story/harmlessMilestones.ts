@@ -72,7 +72,7 @@ function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Mi
   const nearest = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], question)
   if (!nearest || nearest.period.end === 'running') return undefined
 
-  const { end, armedAt, endedAt, deadline, endEvent: endEvent } = nearest.period
+  const { end, armedAt, endedAt, deadline, endEvent } = nearest.period
   // An early reset is routine, and not worth a step. The exception is a timer that a response resets (`racesWith`), such as
   // the fetch timeout.
   const isRoutineReset = end === 'reset' && endedAt - armedAt < ROUTINE_SHARE * (deadline - armedAt)

@@ -52,7 +52,7 @@ const LAST_SHARE_OF_WAIT = 0.05
 const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/
 
 /** Returns the lines for an event, the oldest first. `measureId` names the result that the event explains, if any. */
-export function mainCausesOf(run: Run, { variant, event: event }: EventRef, measureId?: string): MainCause[] {
+export function mainCausesOf(run: Run, { variant, event }: EventRef, measureId?: string): MainCause[] {
   const result = findResult(run, variant, measureId)
   const selection = { run, variant, trace: run.traces[variant], event, result }
   // `chain[0]` is the event itself. So `causes` includes the event, and anything after it is the consequence.

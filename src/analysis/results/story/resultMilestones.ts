@@ -160,7 +160,7 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
  * Returns the milestone for a step of the lab's outline. That is the event's usual one, unless the lab gives it its own
  * text.
  */
-function toMilestone({ trace, milestones }: StorySubject, { event: event, text }: OutlineStep): Milestone {
+function toMilestone({ trace, milestones }: StorySubject, { event, text }: OutlineStep): Milestone {
   const usualMilestone = milestones.ofEvent(event)
   if (usualMilestone && text === undefined) return usualMilestone
   const role = usualMilestone?.role === 'election' ? 'election' : 'change'

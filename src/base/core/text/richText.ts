@@ -32,7 +32,7 @@ export const linkedNumber = (text: string, event: EventIndex): TextPiece => link
 export const linkedText = (text: string, event: EventIndex): TextPiece => linkToEvent(text, 'words', event)
 
 function linkToEvent(text: string, as: 'number' | 'words', event: EventIndex): TextPiece {
-  return event >= 0 ? { text, as, event: event } : { text, as }
+  return event >= 0 ? { text, as, event } : { text, as }
 }
 
 export const toPlainText = (richText: RichText): string =>

@@ -23,7 +23,7 @@ export type IntervalParts = {
  * Returns undefined for any other step.
  */
 export function findIntervalParts(history: MessageHistory, step: StoryStep): IntervalParts | undefined {
-  const { event: event, at } = step
+  const { event, at } = step
   // `checks` marks a timer at whose expiry a node checks its peers. `isAsked` marks one that the scenario's question is
   // about.
   const timer = history.timers.find(({ isAsked, checks }) => isAsked && checks)

@@ -86,7 +86,7 @@ const isFaultOrExpiry = ({ role }: StoryStep): boolean => role === 'expiry' || r
 /** Returns the messages that lead to a step since the last fault or expiry, each response with its request. */
 function findMessagesLeadingTo(history: MessageHistory, steps: readonly StoryStep[], index: number): ClusterMessage[] {
   const step = steps[index]
-  const { role, event: event, at } = step
+  const { role, event, at } = step
   const earlierSteps = steps.slice(0, index)
   const isRepeatedElection = role === 'election' && earlierSteps.some((earlier) => earlier.role === 'election')
   // No message causes a fault or an expiry. And the votes of one election are enough to show how it works.
@@ -205,7 +205,7 @@ const NOTE_COLORS: { readonly [tone in StoryStep['tone']]: Phrase['color'] } = {
 }
 
 function createNote(history: MessageHistory, step: StoryStep): DiagramNote {
-  const { at, event: event, text, tone } = step
+  const { at, event, text, tone } = step
   const phrases = [{ text, color: NOTE_COLORS[tone], isBold: tone !== 'plain' }, ...describeCounts(step)]
-  return { node: participantAt(history, event), at, event: event, phrases }
+  return { node: participantAt(history, event), at, event, phrases }
 }

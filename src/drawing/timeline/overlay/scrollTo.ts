@@ -47,7 +47,7 @@ export function scrollOffsetFor(
 function findScrollTarget(
   groups: readonly LaneGroup[],
   layout: Layout,
-  { group, event: event }: EventSelection,
+  { group, event }: EventSelection,
 ): ScrollTarget | undefined {
   const groupBox = layout.groups[group]
   if (!groupBox) return undefined

@@ -205,7 +205,7 @@ function listRequestSetbacks(
 
 /** Returns the setback of an open connection that the broker closes or resets, unless it does so because it is idle. */
 function findClosingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
-  const { end, endEvent: endEvent, requestEvent: lastRequestEvent, asking: hasRequestInFlight } = attempt
+  const { end, endEvent, requestEvent: lastRequestEvent, asking: hasRequestInFlight } = attempt
   if (!attempt.tcpUp || endEvent === NO_EVENT) return undefined
   if (hasRule(trace, endEvent, TLS_MISMATCH))
     return { problem: 'tls mismatch', attempt, from: attempt.at, to: pauseEndsAt, end }

@@ -87,7 +87,7 @@ export function listConnectionPhases(trace: Trace, world: ClientWorld, periods: 
       broker: '',
       from: timeOf(trace, event),
       to: trace.until,
-      event: event,
+      event,
       order: event,
     })
   }
@@ -152,7 +152,7 @@ function listAttemptAndReadyPhases(
   const slowAttemptKind = isBootstrapServer ? 'opening' : 'connecting'
 
   const phases: OrderedPhase[] = []
-  for (const [index, { stage, at: from, event: event }] of changes.entries()) {
+  for (const [index, { stage, at: from, event }] of changes.entries()) {
     if (stage === 'closed') continue
     const nextState = changes.at(index + 1)
     const phase: OrderedPhase = {
@@ -160,7 +160,7 @@ function listAttemptAndReadyPhases(
       broker: subject.name,
       from,
       to: nextState?.at ?? trace.until,
-      event: event,
+      event,
       order: event,
     }
     phases.push(phase)
@@ -232,7 +232,7 @@ function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, o
   }
 
   // A step is one event of the connection, with the state and the number of unanswered requests after it.
-  for (const { event: event, state, unanswered } of steps) {
+  for (const { event, state, unanswered } of steps) {
     const eventKind = kindOf(trace, event)
     // RECEIVE is a response. REACHED is a request that arrives at the broker, which only counts if no response is
     // awaited, as with acks=0.

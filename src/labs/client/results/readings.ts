@@ -115,7 +115,7 @@ const SEND_WORDINGS = { continued: 'send succeeds', failed: 'future fails', bloc
 
 function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
   if (!wait.send) return undefined
-  const { state, waited: waitedMs, event: event } = wait.send
+  const { state, waited: waitedMs, event } = wait.send
   const fails = state === 'failed'
   return {
     value: waitedMs,
@@ -123,7 +123,7 @@ function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
     fails,
     // send() itself returns normally, and its future has the error.
     ...(fails && { isInFuture: true }),
-    event: event,
+    event,
     severity: state === 'continued' ? rateSuccess(wait) : 'failure',
     wording: SEND_WORDINGS[state],
     endlessWording: 'call never returns',

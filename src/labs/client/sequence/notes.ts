@@ -41,7 +41,7 @@ export function listNotes(trace: Trace, world: ClientWorld): SequenceNote[] {
   // The caller, the connections and the partitions are parts of the client.
   const client = trace.subjects.findIndex((subject) => subject.kind === 'client')
   return [...events].map((event) => ({
-    event: event,
+    event,
     over: subjectAt(trace, event).kind === 'broker' ? subjectOf(trace, event) : client,
   }))
 }
@@ -92,7 +92,7 @@ function listAwaitedConnections(trace: Trace, world: ClientWorld): EventIndex[] 
   const states = connectionsOf(trace, world).flatMap((connection) => connection?.states ?? [])
   const events: EventIndex[] = []
   let awaitedConnection: number | undefined
-  for (const { name, stage, event: event } of states.sort((a, b) => a.event - b.event)) {
+  for (const { name, stage, event } of states.sort((a, b) => a.event - b.event)) {
     if (!hasKind(trace, event, kind.STATE)) continue
     const isAskedFor = name === 'CONNECTING' && hasRule(trace, event, CONNECT_CALLER)
     if (isAskedFor && event < (firstApiCall ?? Infinity)) awaitedConnection ??= subjectOf(trace, event)

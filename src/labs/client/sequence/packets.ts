@@ -153,7 +153,7 @@ class PacketReader {
     const broker = trace.subjects.findIndex((subject) => subject.kind === 'broker' && subject.host === host)
     const isBack = way === 'back'
     const [from, to] = isBack ? [broker, client] : [client, broker]
-    const packet = { at, endsAt, event: event, from, to, ...messageOf(trace, event, isBack), detail, isLost: false }
+    const packet = { at, endsAt, event, from, to, ...messageOf(trace, event, isBack), detail, isLost: false }
     this.packets.push(packet)
     return packet
   }

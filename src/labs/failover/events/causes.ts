@@ -63,7 +63,7 @@ function explainOutage(trace: Trace, run: FailoverRun, outage: Outage): CauseLin
  * last request, or a backoff within the usual wait for an acknowledgment.
  */
 function explainOutagePart(trace: Trace, part: OutagePart, usualWaitMs: number): CauseLink[] {
-  const { kind, startEvent: startEvent, endEvent: endEvent } = part
+  const { kind, startEvent, endEvent } = part
   if (endEvent === NO_EVENT || kind === 'request') return []
   const isShortBackoff = kind === 'backoff' && lengthOf(part) <= usualWaitMs
   if (isShortBackoff) return []
@@ -79,6 +79,6 @@ function explainOutagePart(trace: Trace, part: OutagePart, usualWaitMs: number):
 }
 
 /** Returns whether a link is a fault, or the poll in which the producer has looked and noticed a timeout. */
-function isPollOrFault(trace: Trace, { link: relation, event: event }: CauseLink): boolean {
+function isPollOrFault(trace: Trace, { link: relation, event }: CauseLink): boolean {
   return relation === 'looked' || hasKind(trace, event, FAULT)
 }

@@ -198,7 +198,7 @@ function findProducerTimer({ trace }: FailoverRun, wait: ProducerWait): WaitTime
 
 /** Returns the timer whose expiry ends a detection: a follower's lag time, or a broker's session. */
 function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: OutagePart): WaitTimer | undefined {
-  const { from, to, endEvent: endEvent } = part
+  const { from, to, endEvent } = part
   // A timeout ends a detection with a change of the partition: a smaller ISR or a new leader.
   if (!hasKind(trace, endEvent, PARTITION)) return undefined
 

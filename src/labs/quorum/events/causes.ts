@@ -43,7 +43,7 @@ export function quorumCauses(trace: Trace, eventIndex: EventIndex, world: Quorum
   const once = chain.filter((reason, i) => chain.findIndex((other) => other.event === reason.event) === i)
   // Sort by descending event, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
   // after the timer was set.
-  const place = ({ event: event }: CauseLink): number => {
+  const place = ({ event }: CauseLink): number => {
     if (event === bottom) return -2
     return kindOf(trace, event) === FAULT ? -1 : event
   }

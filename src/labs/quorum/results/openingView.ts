@@ -44,7 +44,7 @@ export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & {
   const paddingMs = Math.max(Math.round((to - from) * PADDING_FRACTION), MIN_PADDING_LATENCIES * world.latency)
   return {
     rank,
-    event: event,
+    event,
     at: timeOf(trace, event),
     from: Math.max(from - paddingMs, 0),
     to: Math.min(to + paddingMs, trace.until),

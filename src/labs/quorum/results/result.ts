@@ -19,7 +19,7 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   // If a limit of the simulation has stopped the run before anything happened, there is no value. 0 ms would be
   // misleading.
   const isStoppedEarly = event === NO_EVENT && findLimitEvent(trace) !== NO_EVENT
-  return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, event: event, facts: [] }
+  return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, event, facts: [] }
 }
 
 /**

@@ -248,7 +248,7 @@ function addPart(context: GapContext, to: number, event: EventIndex, awaited: Aw
   const previous = parts.at(-1)
   const continuesPrevious = previous?.to === from && previous.rule === reason.rule && !reason.rule.setting
   if (continuesPrevious) parts[parts.length - 1] = { ...previous, to }
-  else parts.push({ ...reason, from, to, event: event })
+  else parts.push({ ...reason, from, to, event })
 }
 
 /** Returns the instant at which the next part starts. */

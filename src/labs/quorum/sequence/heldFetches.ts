@@ -27,7 +27,7 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
   function start(event: EventIndex, at: number): void {
     const deadline = fieldOf(trace, event, 'until')
     const label = `waits up to ${formatNumber(deadline - at)} ms`
-    const hold = { over: subjectOf(trace, event), from: at, to: Math.min(deadline, trace.until), label, event: event }
+    const hold = { over: subjectOf(trace, event), from: at, to: Math.min(deadline, trace.until), label, event }
     holds.push(hold)
     openHolds.set(keyOf(event), hold)
   }
@@ -38,7 +38,7 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
     openHolds.delete(keyOf(event))
     hold.to = at
     const label = describeEarlyEnd(trace, event)
-    if (label) Object.assign(hold, { label, event: event })
+    if (label) Object.assign(hold, { label, event })
   }
 
   function endWithProcess(event: EventIndex, at: number): void {

@@ -82,7 +82,7 @@ export function listMessages(trace: Trace, world: QuorumWorld): SequenceMessage[
  * same instant, this order decides which ones a crowded diagram or a link of the cluster shows.
  */
 function arrangeInSeries(trace: Trace, messages: readonly Message[]): Message[] {
-  function categorize({ api, event: event }: Message): string {
+  function categorize({ api, event }: Message): string {
     if (!Number.isFinite(fieldOf(trace, event, 'arrivesAt'))) return 'lost on the way'
     return api === 'Fetch' || api === 'UpdateRaftVoter' ? api : 'other'
   }
@@ -106,7 +106,7 @@ function readSentMessage(trace: Trace, world: QuorumWorld, event: EventIndex): M
   return {
     at,
     endsAt: isLost ? at + findLatencyMs(world, nodeOf(trace, event), receiver, at) : arrivesAt,
-    event: event,
+    event,
     from: subjectOf(trace, event),
     to,
     api,

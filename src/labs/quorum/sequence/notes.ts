@@ -43,7 +43,7 @@ export function listNotes(trace: Trace, world: QuorumWorld): SequenceNote[] {
     ...eventsOfNodes.sort((a, b) => subjectOf(trace, a) - subjectOf(trace, b)),
     ...healthyTicksOf(trace).filter((tick) => isRepeat(trace, tick)),
   ])
-  return [...events].map((event) => ({ event: event, over: subjectOf(trace, event) }))
+  return [...events].map((event) => ({ event, over: subjectOf(trace, event) }))
 }
 
 /** Returns the events at which a node becomes the leader, unless it is unavailable for all of its time. */

@@ -92,7 +92,7 @@ function describeCause(trace: Trace, event: EventIndex): CauseLink {
   const rule = effectiveRule(trace, event)
   const [description, details] = describeEvent(trace, event)
   return {
-    event: event,
+    event,
     at: timeOf(trace, event),
     description: [description],
     ...(details && { details: [details] }),

@@ -41,7 +41,7 @@ export function writeStep(
   const cause = isLate ? Math.max(task.event, self.host.healedEvent) : task.event
   const waitedForBatch = isLate && self.batchEndsAt > task.at
   const event = write(self, kind, waitedForBatch ? PROCESSING : rule, cause, fields)
-  return { event: event, at: now }
+  return { event, at: now }
 }
 
 /** Records that the consumer handles a response. Returns the task for what follows from it. */
@@ -57,7 +57,7 @@ export function writeResponse(self: Process, response: GroupResponse, rule: numb
   const event = write(self, RESPONSE, waitedForBatch ? PROCESSING : rule, cause, [word(request.api), word(error)])
   // The timeline merges routine heartbeat intervals, but keeps the one that has brought this news.
   if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(event)
-  return { event: event, at: self.context.now }
+  return { event, at: self.context.now }
 }
 
 /** Records what the consumer does, and which partitions it reads, if either has changed. */
@@ -107,7 +107,7 @@ export function requestOf(
   const { host, member, generation } = self
   const owned = api === 'ConsumerGroupHeartbeat' ? listHeldPartitions(self) : self.owned
   // `incarnation` changes with each restart or lost membership, so that responses to older requests can be ignored.
-  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, event: event, offsets }
+  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, event, offsets }
 }
 
 /**

@@ -53,7 +53,7 @@ export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | u
 
 /** Explains a record that is delivered after its broker has come back with another IP address. */
 export function producerFindsNewAddress(facts: RecordFacts): WrittenExplanation | undefined {
-  const { trace, status, setback, sendEvents: sendEvents, wait } = facts
+  const { trace, status, setback, sendEvents, wait } = facts
   if (status !== 'ok' || !setback) return undefined
   const fault = faultBehind(trace, setback, 'new address')
   if (!fault || fault.to > wait.to) return undefined
@@ -125,7 +125,7 @@ function isRecognizedAsDuplicate({ trace, record }: RecordFacts): boolean {
 
 /** Returns one sentence about what holds the record up for most of its wait, or undefined if nothing does. */
 function describeObstacle(facts: RecordFacts): string | undefined {
-  const { trace, mainInterval, errors, sendEvents: sendEvents, setback, wait } = facts
+  const { trace, mainInterval, errors, sendEvents, setback, wait } = facts
   // The sentence about the ending already says that the buffer is full.
   if (mainInterval?.what === 'memory') return undefined
   if (lacksTopic(trace, wait)) return MISSING_TOPIC
@@ -159,7 +159,7 @@ function lacksTopic(trace: Trace, wait: Range): boolean {
 }
 
 /** Returns whether a fault strikes while the producer still opens its first connection to the leader. */
-function failsBeforeConnection({ trace, setback, sendEvents: sendEvents, mainInterval, wait }: RecordFacts): boolean {
+function failsBeforeConnection({ trace, setback, sendEvents, mainInterval, wait }: RecordFacts): boolean {
   if (!setback || sendEvents.length > 0 || mainInterval?.what !== 'connection') return false
   const fault = faultBehind(trace, setback, 'black hole', 'cut link')
   if (!fault || fault.from <= wait.from) return false

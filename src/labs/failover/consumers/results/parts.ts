@@ -110,7 +110,7 @@ function toWait(run: ReadRun, measure: string, gap: ReadGap): Wait {
 }
 
 function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): WaitPart {
-  const { kind, from, to, timer, startEvent: startEvent, endEvent: endEvent } = part
+  const { kind, from, to, timer, startEvent, endEvent } = part
   // The timer has expired (`timer.to` is when it stops running), or it would end a part that lasts to the end of the
   // run.
   const endsByTimer = timer !== undefined && (timer.to >= timer.deadline || endEvent === NO_EVENT)

@@ -108,7 +108,7 @@ function readPeriod(run: ReadRun, startEvent: EventIndex, nextEvent: EventIndex)
     broker: fieldOf(trace, startEvent, 'broker'),
     from: timeOf(trace, startEvent),
     to: isLast ? trace.until : timeOf(trace, nextEvent),
-    startEvent: startEvent,
+    startEvent,
     endEvent: isLast ? NO_EVENT : findEndEvent(trace, kind, startEvent, nextEvent),
   }
   if (!isConsumerState(kind)) return { kind, ...extent }
@@ -221,5 +221,5 @@ function findEndOfBatch(
   const failure = periods.find(({ kind, startEvent }) => kind === 'no consumer' && startEvent > pollTimeoutEvent)
   const endEvent = Math.min(doneEvent ?? Infinity, failure?.startEvent ?? Infinity)
   if (endEvent === Infinity) return { to: trace.until, endEvent: NO_EVENT }
-  return { to: timeOf(trace, endEvent), endEvent: endEvent }
+  return { to: timeOf(trace, endEvent), endEvent }
 }

@@ -81,7 +81,7 @@ function createLink(
   citedRule: Rule,
 ): CauseLink {
   return {
-    event: event,
+    event,
     at: timeOf(trace, event),
     ...text,
     source: ruleTextIn(trace, citedRule).source || 'the scenario',

@@ -53,7 +53,7 @@ export function apiCallsIn(trace: Trace): ApiCallEvents[] {
     if (eventKind !== kind.BLOCKED && eventKind !== kind.UNBLOCKED) continue
     if (wordAt(trace, event, 'what') === 'send()') continue
     // One thread makes the calls, so an UNBLOCKED event always ends the latest one.
-    if (eventKind === kind.BLOCKED) calls.push({ event: event, end: NO_EVENT })
+    if (eventKind === kind.BLOCKED) calls.push({ event, end: NO_EVENT })
     else calls[calls.length - 1].end = event
   }
   return calls
