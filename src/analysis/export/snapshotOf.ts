@@ -81,13 +81,13 @@ function findEventAtPlayhead(run: ShownRun, compared: Compared): EventRef | unde
   if (playheadAt === undefined) return undefined
   const variants = compared.filter((variant) => variant !== undefined)
   const comparedTraces = variants.map((variant) => run.traces[variant])
-  const event = run.model.events.eventAt?.(comparedTraces, playheadAt)
-  if (!event) return undefined
+  const found = run.model.events.eventAt?.(comparedTraces, playheadAt)
+  if (!found) return undefined
   // The lab knows only the compared traces, so its `variant` is a position among those.
-  return { variant: variants[event.variant], event: event.event }
+  return { variant: variants[found.variant], event: found.event }
 }
 
-const hasEvent = ({ traces }: ShownRun, event: EventRef): boolean => event.event < traces[event.variant].eventCount
+const hasEvent = ({ traces }: ShownRun, { variant, event }: EventRef): boolean => event < traces[variant].eventCount
 
 /** Returns what the lab has built, the visible lanes, the lane of the faults, and the variants that are drawn. */
 function chooseLanes(
@@ -147,6 +147,6 @@ function chooseCursorTime(
   // In a lab that counts steps instead of time, the cursor stays at the selected event.
   const followsStory = !isUsersEvent && !isStepBased(run.scenario)
   const storyEvent = followsStory ? storyMomentOf(run, compared, selectedEvent.variant)?.event : undefined
-  const event = storyEvent ?? selectedEvent
-  return timeOf(run.traces[event.variant], event.event)
+  const { variant, event } = storyEvent ?? selectedEvent
+  return timeOf(run.traces[variant], event)
 }

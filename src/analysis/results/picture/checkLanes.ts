@@ -66,7 +66,7 @@ export function checkedLanesOf(timer: Timer, { run, variant, at }: CaptionContex
   if (!checked || !timer.checks) return []
   const labels = new Labels()
   const dots = new TrackColumns('dot', labels)
-  for (const event of checked.events) if (event.at <= at) dots.push(event.at, event.at, 'healthy', '', event.event)
+  for (const check of checked.events) if (check.at <= at) dots.push(check.at, check.at, 'healthy', '', check.event)
   const gaps = checked.gaps.filter(({ to }) => to <= at)
   const spokenGaps = gaps.slice(0, MAX_SPOKEN_GAPS).map(({ texts }) => texts[0])
   const lane: Lane = {

@@ -1,7 +1,7 @@
 // Collects the sentences with which a review's document explains the failures that miss a requirement or were not tested. Many failures have
 // the same reason, so each sentence stands once, with the titles of its failures:
 //
-//   { topic: 'fails', failures: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
+//   { topic: 'fails', titles: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
