@@ -231,7 +231,7 @@ export function formatPosition({ input, list }: SweepAxis, position: number): st
   return input.bounds?.unit === 'ms' ? `${formatDecimal(position)} ms` : formatInputValue(input, position)
 }
 
-/** Returns the values for a user to edit, in a form that `parseAxis` reads back: `600 ms to 3 s`, `1, all`. */
+/** Returns the values with their units, in a form that `parseAxis` reads back: `600 ms to 3 s`, `1, all`. */
 export function formatValues({ input, list, from, to }: SweepAxis): string {
   if (list) return list.join(', ')
   return `${formatInputValue(input, from)} to ${formatInputValue(input, to)}`

@@ -5,11 +5,11 @@ import { boundsHint } from '../../base/scenario/parse/bounds.ts'
 import { type Gesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
+import { formatInField, unitOfInput } from './fieldUnits.ts'
 import { focusField } from './focus.ts'
 import { InputField } from './InputField.tsx'
 import { Row } from './Row.tsx'
-import { Slider } from './Slider.tsx'
-import { formatFieldValue } from './values.ts'
+import { ValueSlider } from './ValueSlider.tsx'
 
 const ActivePath = createContext<readonly [path: string | undefined, activate: (path: string) => void]>([
   undefined,
@@ -45,7 +45,8 @@ export function InputControl({ input, name, suffix = '', usual, children }: Prop
   const choices = input.choices?.(scenario, 0) ?? []
   const isChanged = usual !== undefined && usual.value !== value
   const remark = input.isCheckbox ? help : choices.find(([each]) => each === value)?.[2]
-  const usualText = usual && `${formatFieldValue(usual.value)} ${bounds?.unit}`.trim()
+  const unit = unitOfInput(input)
+  const usualText = usual && `${formatInField(usual.value, unit)} ${unit}`.trim()
   const reset = (to: Value): void => {
     focusField(path)
     set(to, typingIn(path))
@@ -68,21 +69,14 @@ export function InputControl({ input, name, suffix = '', usual, children }: Prop
         </label>
       ) : (
         <Row name={name ?? title}>
-          <InputField {...{ input, label, isChanged }} onFocus={() => activate(path)} isPlain />
+          <InputField {...{ input, label, isChanged }} onFocus={() => activate(path)} />
           {children}
         </Row>
       )}
       {remark && <p className="quiet kind-help">{remark}</p>}
       {activePath === path && bounds && (
         <div className="setting-about">
-          {range && (
-            <Slider
-              {...{ label, range }}
-              unit={bounds.unit}
-              value={Number(value ?? range[0])}
-              onValue={(next) => set(next, typingIn(path))}
-            />
-          )}
+          {range && <ValueSlider {...{ input, label, range }} variants={[0]} />}
           <p>{help}</p>
           <p className="quiet">
             {usual && `${usual.whose}: ${usualText}. `}

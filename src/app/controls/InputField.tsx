@@ -1,11 +1,11 @@
 import { withoutReplacedSettings } from '../../base/scenario/edit/replacedSettings.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
-import { readableValue, timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
+import { shownKeysOf } from '../scenario/inputs/shownKeys.ts'
 import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { applyNamedInput } from '../state/typing.ts'
 import { Field } from './Field.tsx'
-import { formatFieldValue } from './values.ts'
+import { unitOfInput } from './fieldUnits.ts'
 
 type Props = {
   readonly input: Input
@@ -14,8 +14,6 @@ type Props = {
   /** The accessible name. */
   readonly label?: string
   readonly placeholder?: string
-  /** Shows a duration as a number of ms, with the unit beside it. */
-  readonly isPlain?: boolean
   readonly isChanged?: boolean
   /** The id of the element that shows its error, if the caller shows it. */
   readonly errorId?: string
@@ -30,7 +28,6 @@ export function InputField({
   variants = [0],
   label = input.label,
   placeholder = input.whenEmpty,
-  isPlain,
   isChanged = false,
   errorId,
   onFocus,
@@ -68,19 +65,17 @@ export function InputField({
       </select>
     )
   }
-  let valueText = ''
-  if (value !== undefined) valueText = isPlain ? formatFieldValue(value) : readableValue(input, value)
   return (
     <Field
       label={label}
       path={path}
-      shown={valueText}
+      value={value}
+      unit={unitOfInput(input)}
+      suffix={input.total === undefined ? undefined : `of ${input.total}`}
+      keys={shownKeysOf(input, scenario, variants)}
       changed={isChanged}
-      plain={String(value ?? '')}
-      timeUnit={bounds.unit === 'ms' && !isPlain ? timeUnitOf(Number(value ?? 0)) : undefined}
-      {...(isPlain && bounds.unit && { unit: bounds.unit })}
-      {...(placeholder && { placeholder })}
-      {...(onFocus && { onFocus })}
+      placeholder={placeholder}
+      onFocus={onFocus}
       showsProblem={errorId === undefined}
       errorId={errorId}
       onText={(text) => editWith(() => applyNamedInput(input, variants, text))}

@@ -15,6 +15,8 @@ type Props = {
   readonly unit: string
   readonly value: number
   readonly range: readonly [from: number, to: number]
+  /** A higher value has no further effect, so the track is dashed from there on. */
+  readonly cappedAt?: number | undefined
   /** Called at each step of a drag, and for each key. The caller names the gesture for undo. */
   readonly onValue: (value: number, isDragged: boolean) => void
   /** Ends the gesture. By default, that of the lab's edits. */
@@ -22,7 +24,7 @@ type Props = {
 }
 
 /** A logarithmic slider. The arrow keys step through round values. */
-export function Slider({ label, unit, value, range, onValue, onEnd = endGesture }: Props) {
+export function Slider({ label, unit, value, range, cappedAt, onValue, onEnd = endGesture }: Props) {
   const [from, to] = range
   const travel = sliderPosition(value, from, to)
   // The browser's own key steps are equal in position and can be too small to reach the next value.
@@ -45,7 +47,7 @@ export function Slider({ label, unit, value, range, onValue, onEnd = endGesture 
       min={0}
       max={SLIDER_STEPS}
       value={travel}
-      style={trackFillStyle(travel / SLIDER_STEPS)}
+      style={trackFillStyle(travel / SLIDER_STEPS, sliderPosition(cappedAt ?? to, from, to) / SLIDER_STEPS)}
       onChange={(event) => onValue(valueAtPosition(Number(event.target.value), from, to), isPressed.current)}
       onKeyDown={keyed}
       onPointerDown={() => {

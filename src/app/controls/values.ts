@@ -3,9 +3,9 @@
 import type { CSSProperties } from 'react'
 import { formatDecimal, formatNumber } from '../../base/core/text/number.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
-import { readableDuration, type TimeUnit } from '../../base/scenario/inputs/readableValue.ts'
+import { readableDuration } from '../../base/scenario/inputs/readableValue.ts'
 
-/** Formats a value for a field that is not being edited, with thousands separators. */
+/** Formats a value with thousands separators. */
 export const formatFieldValue = (value: Value): string =>
   typeof value === 'number' ? formatDecimal(value) : String(value)
 
@@ -81,8 +81,11 @@ export function sliderPosition(value: number, from: number, to: number): number 
   return Math.round(((logScale(inside, from) - low) / (logScale(to, from) - low)) * SLIDER_STEPS)
 }
 
-/** The style that fills a slider's track. `share` is from 0 to 1. */
-export const trackFillStyle = (share: number): CSSProperties => ({ ['--fill' as string]: `${share * 100}%` })
+/** The style that fills a slider's track up to `share`, and dashes it after `solidShare`. Both are from 0 to 1. */
+export const trackFillStyle = (share: number, solidShare = 1): CSSProperties => ({
+  ['--fill' as string]: `${share * 100}%`,
+  ['--dashed' as string]: `${(1 - solidShare) * 100}%`,
+})
 
 /** The value after Up or Down in a number field. The step is a tenth of the value's power of ten, and at least 1. */
 export function steppedValue(value: number, direction: 1 | -1): number {
@@ -94,17 +97,3 @@ export function steppedValue(value: number, direction: 1 | -1): number {
 /** Formats a duration in ms with its unit. It never rounds, because the text must parse to the same value. */
 export const formatFieldDuration = (ms: number): string =>
   ms >= 5000 ? readableDuration(ms) : `${formatNumber(ms)} ms`
-
-/** Few edits make a duration this many times as long. It is more likely that the user has typed ms. */
-const UNLIKELY_FACTOR = 100
-
-/**
- * The unit of a number that is typed over a duration of `replacedMs`. It is that of the field, but values from a
- * properties file are in ms: any number from 1000 on, and `500` in place of `2 s`. Undefined if the text is more than
- * a number.
- */
-export function unitOfTyped(text: string, ofField: TimeUnit, replacedMs = Infinity): TimeUnit | undefined {
-  if (!/^[\d\s.,]*$/.test(text)) return undefined
-  if (/^\d+$/.test(text.trim()) && 1000 * Number(text) >= UNLIKELY_FACTOR * replacedMs) return 'ms'
-  return /^(\d{0,3}([.,]\d{0,2})?|0[.,]\d+)$/.test(text.trim()) ? ofField : 'ms'
-}

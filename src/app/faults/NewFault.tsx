@@ -6,6 +6,7 @@ import type { FaultSubject } from '../../base/scenario/faultKind.ts'
 import { type FaultSite, faultsInForce, listFaultSubjects } from '../../base/scenario/faultSubjects.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Parsed, parseField } from '../../base/scenario/parse/bounds.ts'
+import { formatInField, readFieldText } from '../controls/fieldUnits.ts'
 import { type FaultMenuRequest, instantAfterShown } from '../state/faultMenu.ts'
 import { useAppState } from '../state/state.ts'
 import { type FinishMenu, KindChoice, Repair, SubjectChoice, showEditAt } from './MenuParts.tsx'
@@ -17,7 +18,7 @@ export function NewFault({ request, site, finish }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
   const subjects = listFaultSubjects(scenario).filter(({ id }) => site.subjects.includes(id))
   const [chosen, setChosen] = useState(request.subject)
-  const [texts, setTexts] = useState({ at: `${request.at / 1000} s`, length: '' })
+  const [texts, setTexts] = useState({ at: formatInField(request.at, 's'), length: '' })
   const { at, until, problem } = timesOf(texts, request.at)
   const faultsOf = ({ id }: FaultSubject): number[] => faultsInForce(scenario, { ...site, subjects: [id] }, at)
   // A click in Cluster has named the node and the moment.
@@ -37,14 +38,19 @@ export function NewFault({ request, site, finish }: Props) {
   const fieldOf = (name: keyof typeof texts, label: string, placeholder?: string): ReactNode => (
     <label>
       {label}
-      <input
-        type="text"
-        className="number"
-        autoComplete="off"
-        placeholder={placeholder}
-        value={texts[name]}
-        onChange={({ target }) => setTexts({ ...texts, [name]: target.value })}
-      />
+      <span className="field">
+        <input
+          type="text"
+          className="number"
+          inputMode="decimal"
+          aria-label={label}
+          autoComplete="off"
+          placeholder={placeholder}
+          value={texts[name]}
+          onChange={({ target }) => setTexts({ ...texts, [name]: target.value })}
+        />
+        <span className="unit">s</span>
+      </span>
     </label>
   )
   return (
@@ -81,7 +87,7 @@ function timesOf(
   asked: number,
 ): { at: number; until?: number; problem?: Problem } {
   const read = (name: string, text: string, min: number): Parsed<number> =>
-    parseField({ name, unit: 'ms', min, max: limits.untilMs }, text, '')
+    parseField({ name, unit: 'ms', min, max: limits.untilMs }, readFieldText(text, 's'), '')
   const start = read('The start', texts.at, 0)
   if ('problem' in start) return { at: asked, ...start }
   if (texts.length.trim() === '') return { at: start.value }

@@ -3,12 +3,15 @@
 // drop-down list. The parent keeps the learner's text. A task's scenario has one variant, whose index is 0.
 
 import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
-import { readableValue, timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
+import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { acceptedValue } from '../controls/acceptedValue.ts'
 import { Field } from '../controls/Field.tsx'
+import { unitOfInput } from '../controls/fieldUnits.ts'
 import { Slider } from '../controls/Slider.tsx'
-import { capOf } from '../scenario/inputs/cap.ts'
 import { sliderRangeOf, subtitleOf } from '../scenario/inputs/InputSlider.tsx'
+import { shownKeysOf } from '../scenario/inputs/shownKeys.ts'
+import { noteAdjustedValue } from '../scenario/inputs/valueNotes.ts'
 
 type Props = {
   readonly input: Input
@@ -33,10 +36,7 @@ export function TaskField({ input, scenario, text, onText }: Props) {
 
   const sliderRange = sliderRangeOf(input)
   const editedScenario = input.set(scenario, [0], value)
-  // A cap is another setting that keeps the timer shorter than this value. Without one, the note is Kafka's name for
-  // the input.
-  const cap = capOf(editedScenario, [0], id)
-  const note = cap ? `Another setting caps it at ${cap.value}` : subtitleOf(input, scenario, [0])
+  const note = noteAdjustedValue(input, editedScenario, 0, [0])
 
   return (
     <div className={isNumber ? 'input' : 'input choice'}>
@@ -47,10 +47,10 @@ export function TaskField({ input, scenario, text, onText }: Props) {
           <Field
             label={label}
             path={`task.${id}`}
-            shown={'problem' in parsed ? (text ?? '') : readableValue(input, value)}
-            plain={String(value)}
+            value={'problem' in parsed ? text : value}
+            unit={unitOfInput(input)}
+            keys={shownKeysOf(input, scenario, [0])}
             changed={isChanged}
-            timeUnit={bounds.unit === 'ms' ? timeUnitOf(Number(value)) : undefined}
             onText={onText}
           />
         ) : (
@@ -63,14 +63,13 @@ export function TaskField({ input, scenario, text, onText }: Props) {
           range={sliderRange}
           unit={bounds?.unit ?? ''}
           value={Number(value)}
-          onValue={(newValue) => onText(String(newValue))}
+          onValue={(newValue) => onText(String(acceptedValue(scenario, [0], input, newValue).value))}
         />
       )}
       <small className="input-note">
-        <span className="input-key" title={cap?.key}>
-          {note}
-        </span>
+        <span className="input-key">{subtitleOf(input, scenario, [0])}</span>
       </small>
+      {note && <p className="field-note">{note.text}</p>}
     </div>
   )
 }

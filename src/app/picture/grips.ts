@@ -15,15 +15,15 @@ import { documentedKeyOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
-import { raisedValueOf } from '../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../base/scenario/inputs/settings.ts'
+import { raisedValueOf } from '../../base/scenario/inputs/valueInUse.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Gesture } from '../../drawing/timeline/editGesture.ts'
 import type { GripActions, TimerSetting } from '../../drawing/timeline/grips/actions.ts'
-import { formatFieldDuration, valueAfterKey } from '../controls/values.ts'
+import { acceptedValue } from '../controls/acceptedValue.ts'
+import { formatFieldDuration, roundedValue, valueAfterKey } from '../controls/values.ts'
 import { kernelLengthsOf } from './kernelTimers.ts'
-import { acceptedValue } from './timerValues.ts'
 
 /** A new value for an input in some variants. The value is round, and Kafka accepts it. */
 type GripChange = { readonly input: Input; readonly variants: readonly number[]; readonly value: number }
@@ -77,7 +77,7 @@ export function createGripActions(readPicture: () => PictureState): GripActions 
       const variants = grips.variantsOf?.(input, variant, gesture) ?? [variant]
       // If Kafka would reject the wanted value, the grip stops at the nearest one that it accepts, and `refusal` says
       // why.
-      const { value, refusal } = acceptedValue(scenario, variants, input, wantedValue)
+      const { value, refusal } = acceptedValue(scenario, variants, input, Math.max(wantedValue, 1), roundedValue)
       // Kafka can have raised `setting.value`. The value to go back to is the one that the scenario states.
       changeThatReverts ??= { input, variants, value: Number(input.get(scenario, variant)) }
       if (value !== setting.value) grips.set({ input, variants, value }, gesture)

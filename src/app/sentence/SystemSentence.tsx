@@ -1,13 +1,12 @@
 import { Fragment, type ReactNode } from 'react'
 import { formatDecimal } from '../../base/core/text/number.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
-import type { Input } from '../../base/scenario/inputs/input.ts'
-import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { inputOf, setInput } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { SentencePart, SystemSize } from '../../base/scenario/sentence.ts'
 import { Field } from '../controls/Field.tsx'
 import { ReleasePicker } from '../scenario/VariantFields.tsx'
-import { applyNamedInput } from '../state/typing.ts'
+import { applyInput, parseInVariants } from '../state/typing.ts'
 import { errorIdOf, InlineValue } from './InlineValue.tsx'
 import { OwnSettings } from './OwnSettings.tsx'
 
@@ -75,20 +74,23 @@ function SizeField({ system, size, isAssumed, stateSize }: SizeProps) {
   const variants = [...values.keys()].filter((variant) => values[variant] === value)
   const others = [...new Set(values)].slice(1).map((each) => `or ${formatDecimal(each)} `)
   const path = input.path(system, 0)
-  const stating: Input = {
-    ...input,
-    set: (before, ...change) => stateSize(before, size.id, (each) => input.set(each, ...change)),
-  }
+  // The user who types an assumed value again has stated it, so this is an edit even if the number stays.
+  const enterSize = (text: string): void =>
+    applyInput(
+      path,
+      text,
+      (scenario) => parseInVariants(input, scenario, variants, text),
+      (typed) => (before) => stateSize(before, size.id, (stated) => setInput(stated, input, variants, typed)),
+    )
   return (
     <InlineValue noun={`${others.join('')}${size.nounFor(Math.max(...values))}`} isAssumed={isAssumed}>
       <Field
         label={`Number of ${size.nounFor(2)}${isAssumed ? ', assumed' : ''}`}
         path={path}
-        shown={formatDecimal(value)}
-        plain={String(value)}
+        value={value}
         showsProblem={false}
         errorId={errorIdOf(path)}
-        onText={(text) => applyNamedInput(stating, variants, text)}
+        onText={enterSize}
       />
     </InlineValue>
   )

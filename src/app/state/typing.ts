@@ -8,7 +8,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { applyChange, type ScenarioEdit, withValidInputs } from './edits.ts'
 import { withoutInvalidInput } from './staleInputs.ts'
-import { appState, type Draft, isDrag } from './state.ts'
+import { appState, type Draft } from './state.ts'
 import { commitDraft } from './undo.ts'
 
 /**
@@ -41,12 +41,8 @@ export function applyInput<T>(
     const again = typeof read === 'function' ? read(scenario) : parsed
     return 'value' in again ? change(again.value) : undefined
   }
-  // A slider that is dragged too far stays at its last valid value.
-  const kept = isDrag(gesture) ? draft : before
-  commitDraft(
-    { ...kept, invalidInputs: { ...kept.invalidInputs, [path]: { text, problem: parsed.problem, retry } } },
-    gesture,
-  )
+  const invalidInputs = { ...before.invalidInputs, [path]: { text, problem: parsed.problem, retry } }
+  commitDraft({ ...before, invalidInputs }, gesture)
 }
 
 /** The draft before typing in this field began. Each text applies to it, so a value that was typed over leaves no trace. */
@@ -55,14 +51,29 @@ function beforeTyping(own: Gesture): Draft {
   return (isSameGesture(gesture, own) ? past.at(-1)?.draft : undefined) ?? draft
 }
 
-/** Handles text typed into a named input. Each variant's release has its own bounds. */
+/** Handles text typed into a named input. The value that the input has already changes nothing. */
 export function applyNamedInput(input: Input, variants: readonly number[], text: string, gesture?: Gesture): void {
   const path = input.path(appState().draft.scenario, variants[0])
-  const read = (scenario: Scenario): Parsed<Value | undefined> => {
-    const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))
-    return results.find((result) => 'problem' in result) ?? results[0]
-  }
-  applyInput(path, text, read, (value) => (scenario) => setInput(scenario, input, variants, value), gesture)
+  const setValue =
+    (value: Value | undefined): ScenarioEdit =>
+    (scenario) => {
+      // Kafka treats some settings differently if they are set, even to their default.
+      const isUnchanged = variants.every((variant) => input.get(scenario, variant) === value)
+      return isUnchanged ? scenario : setInput(scenario, input, variants, value)
+    }
+  applyInput(path, text, (scenario) => parseInVariants(input, scenario, variants, text), setValue, gesture)
+}
+
+/** Reads a text as the value of an input in all these variants. Each variant's release has its own bounds. */
+export function parseInVariants(
+  input: Input,
+  scenario: Scenario,
+  variants: readonly number[],
+  text: string,
+): Parsed<Value | undefined> {
+  const path = input.path(scenario, variants[0])
+  const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))
+  return results.find((result) => 'problem' in result) ?? results[0]
 }
 
 /** The index of the first list item with invalid text, so that the list can open it. `paths` captures the index. */

@@ -9,7 +9,7 @@ import type { Problem } from '../../base/core/problem.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { unitOfTyped } from '../controls/values.ts'
+import { readFieldText, unitOfLimit } from '../controls/fieldUnits.ts'
 import { focusOnMount } from '../share/focusOnMount.ts'
 import { edit } from '../state/edits.ts'
 
@@ -31,18 +31,13 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
   const problemId = useId()
   const measure = labOf(scenario).measures[measureId]
   const isMoreBetter = measure.better === 'more'
-  const isDuration = measure.unit === 'ms'
-  // `isExact` marks a measure in which single milliseconds matter.
-  const defaultTimeUnit = measure.isExact ? 'ms' : 's'
+  const unit = unitOfLimit(measure)
 
   /** Returns the typed text as a whole requirement, with the operator and the unit that the user has left out. */
   const completeRequirement = (): string => {
     const defaultOperator = isMoreBetter ? '>=' : '<='
     const addedOperator = STARTS_WITH_OPERATOR.test(text) ? '' : defaultOperator
-    const mayLackUnit = isDuration && text.trim() !== ''
-    // A bare number gets the default unit, but one from 1000 on is taken as ms. A text with its own unit gets none.
-    const addedUnit = mayLackUnit ? unitOfTyped(text, defaultTimeUnit) : undefined
-    return `${measureId} ${addedOperator} ${text} ${addedUnit ?? ''}`
+    return `${measureId} ${addedOperator} ${readFieldText(text, unit)}`
   }
 
   const onSubmit = (event: FormEvent): void => {
@@ -63,13 +58,14 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
           type="text"
           autoComplete="off"
           ref={focusOnMount}
-          placeholder={isDuration ? `time in ${defaultTimeUnit}` : 'number'}
+          placeholder="number"
           aria-invalid={problem !== undefined}
           aria-describedby={problem && problemId}
           value={text}
           onChange={({ target }) => setText(target.value)}
           onKeyDown={({ key }) => key === 'Escape' && onClose()}
-        />
+        />{' '}
+        {unit}
       </label>
       <button type="submit">Find the safe range</button>
       {problem && (

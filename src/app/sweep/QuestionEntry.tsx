@@ -1,16 +1,15 @@
 // An entry of the lists that say what varies and what must hold.
 
-import { type ReactNode, useId, useRef, useState } from 'react'
-import type { SweepAxis } from '../../analysis/sweep/axis.ts'
+import { type ReactNode, useId, useState } from 'react'
 import type { Problem } from '../../base/core/problem.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { sanitizeText } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type FieldUnit } from '../controls/fieldUnits.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { useTypedText } from '../controls/useTypedText.ts'
 import { edit } from '../state/edits.ts'
-import { withAssumedUnits } from './curveAxis.ts'
 import './questionEntry.css'
 
 type List = 'vary' | 'requirements'
@@ -59,8 +58,8 @@ type Props = Omit<ListProps, 'scenario'> & {
   readonly beforeText?: ReactNode
   readonly children?: ReactNode
   readonly isRemovable: boolean
-  /** The range that the field shows. It decides the unit of numbers that are typed without one. */
-  readonly axis?: SweepAxis | undefined
+  /** It stands beside the text field. */
+  readonly unit: FieldUnit
   onText(text: string): void
 }
 
@@ -70,8 +69,6 @@ export function QuestionEntry(props: Props) {
   const problem = problems.find(({ path }) => path === `${list}.${index}`)
   const [typing, setTyping] = useState<string>()
   const typed = useTypedText(onText)
-  // The text is applied in pauses, so the range can change while it is typed over.
-  const replaced = useRef(props.axis)
   const id = useId()
   const apply = (): void => {
     typed.flush()
@@ -104,13 +101,13 @@ export function QuestionEntry(props: Props) {
           aria-describedby={problem && id}
           value={typing ?? shown}
           onChange={({ target }) => {
-            if (typing === undefined && props.axis) replaced.current = props.axis
             setTyping(target.value)
-            typed.type(replaced.current ? withAssumedUnits(target.value, replaced.current) : target.value)
+            typed.type(target.value)
           }}
           onBlur={apply}
           onKeyDown={({ key }) => key === 'Enter' && apply()}
         />
+        {props.unit && <span className="unit">{props.unit}</span>}
         {children}
       </div>
       {problem && (

@@ -5,6 +5,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
+import { formatInField, readFieldText, unitOfLimit } from '../controls/fieldUnits.ts'
 import { type ListProps, type Option, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
 
 /** `mayBeEmpty`: the last requirement can be removed too. */
@@ -63,6 +64,9 @@ function RequirementFields({
   const { measures } = labOf(scenario)
   const parsed = parseRequirement(text, scenario, '')
   const id = 'value' in parsed ? parsed.value.id : parts.name
+  const unit = Object.hasOwn(measures, id) ? unitOfLimit(measures[id]) : ''
+  const shown =
+    'value' in parsed ? `${parsed.value.operator} ${formatInField(parsed.value.limit, unit)}` : parts.condition
   const scope = parseScope(parts.scope, scenario, '')
   const change = (changed: Partial<RequirementParts>): void =>
     setEntry('requirements', texts, index, joinRequirement({ ...parts, ...changed }))
@@ -72,7 +76,7 @@ function RequirementFields({
     const defaultOperator = measures[id]?.better === 'more' ? '>= ' : '<= '
     const operator = startsWithDigit ? defaultOperator : ''
     const { condition, scope } = splitRequirement(`${id} ${operator}${typed}`)
-    change({ condition, ...(scope && { scope }) })
+    change({ condition: readFieldText(condition, unit), ...(scope && { scope }) })
   }
   return (
     <QuestionEntry
@@ -80,7 +84,8 @@ function RequirementFields({
       {...{ texts, problems, index }}
       name={`requirement ${index + 1}`}
       label={`Limit of requirement ${index + 1}`}
-      shown={parts.condition}
+      shown={shown}
+      unit={unit}
       isRemovable={mayBeEmpty || texts.length > 1}
       onText={type}
       choice={

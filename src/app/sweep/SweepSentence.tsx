@@ -1,6 +1,6 @@
 // The form above the charts of the Sweep tab. It shows the question as a sentence whose parts can be changed:
 //
-//   [Writes stop] for each [Request timeout] from [2 s to 32 s]     Set a limit   Add a second input
+//   [Writes stop] for each [Request timeout] from [2000 to 32000] ms     Set a limit   Add a second input
 //
 // The first choice is the measure. Each further pair is an axis, which is an input with the values to try. A scenario stores
 // its axes as texts in `vary`, such as `linger.ms=0..100`. In place of a measure, the user can choose "Safe range" for a
@@ -8,20 +8,22 @@
 
 import { useMemo, useState } from 'react'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
-import { formatAxis, formatValues, parseAxis, splitAxis, usualAxisOf } from '../../analysis/sweep/axis.ts'
+import { formatAxis, parseAxis, splitAxis, usualAxisOf } from '../../analysis/sweep/axis.ts'
 import { headlineMeasureOf } from '../../analysis/sweep/curve.ts'
 import { hasTwoSides } from '../../analysis/sweep/sides/sides.ts'
 import { documentedKeyOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
+import { inputNamed } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { unitOfInput } from '../controls/fieldUnits.ts'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { useSweep } from '../state/sweep.ts'
 import { withShownCurve } from '../state/sweepTab.ts'
-import { listSweptInputs } from './curveAxis.ts'
+import { formatAxisInField, listSweptInputs, readTypedRange } from './curveAxis.ts'
 import { LimitForm } from './LimitForm.tsx'
 import { type ListProps, type Option, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
 import { startingKeyOf } from './sides/shownKey.ts'
@@ -130,7 +132,7 @@ const formatUsualAxis = (input: Input, scenario: Scenario): string => formatAxis
 /** `texts` has all axes, and `index` says which of them to show. `inputs` are those that the user can choose from. */
 type AxisProps = ListProps & { readonly index: number; readonly inputs: readonly Input[] }
 
-/** One axis in the sentence: "for each [Request timeout] from [2 s to 32 s]". */
+/** One axis in the sentence: "for each [Request timeout] from [2000 to 32000] ms". */
 function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   const { id, values: typedValues } = splitAxis(texts[index])
   const parsed = parseAxis(texts[index], scenario, '')
@@ -141,6 +143,9 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
     typedValues === '' && sweep?.question.sides ? sweep.question.axes[index] : undefined,
   )
   const axis = axisChosenBySweep?.input.id === id ? axisChosenBySweep : parsedAxis
+  // The unit stays while the typed range is invalid.
+  const namedInput = inputNamed(scenario, id)
+  const unit = namedInput ? unitOfInput(namedInput) : ''
 
   const chooseInput = (chosenId: string): void => {
     const input = inputs.find((candidate) => candidate.id === chosenId)
@@ -156,12 +161,12 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
       texts={texts}
       problems={problems}
       index={index}
-      axis={axis}
+      unit={unit}
       name={`input ${index + 1}`}
       label={`Values of input ${index + 1}`}
-      shown={axis ? formatValues(axis) : typedValues}
+      shown={axis ? formatAxisInField(axis) : typedValues}
       isRemovable={index > 0}
-      onText={(typed) => setEntry('vary', texts, index, `${id}=${typed}`)}
+      onText={(typed) => setEntry('vary', texts, index, `${id}=${readTypedRange(typed, unit)}`)}
       choice={
         <>
           <span>{index === 0 ? 'for each' : 'and each'}</span>

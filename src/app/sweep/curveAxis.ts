@@ -17,10 +17,9 @@ import { isEqual } from '../../base/core/isEqual.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { mainInputsOf } from '../../base/scenario/inputs/mainInputs.ts'
-import { timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { unitOfTyped } from '../controls/values.ts'
+import { type FieldUnit, formatInField, readFieldText, unitOfInput } from '../controls/fieldUnits.ts'
 import { chooseBarFields } from '../scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../scenario/inputs/layout.ts'
 import type { ShownInput } from '../scenario/inputs/shownInputs.ts'
@@ -142,32 +141,18 @@ export function withRange(text: string, scenario: Scenario): string {
   return hasValueOutside ? withRange(axis.input.id, scenario) : text
 }
 
-/** Matches the number and the unit of `1 min`. */
-const NUMBER_WITH_UNIT = /^([\d.]+)\s*[a-z]+$/i
-
-/**
- * Completes a range that is typed over another. A number without a unit is read as in any field of a duration, so over
- * `5 s to 60 s`, `10 to 40` becomes `10 s to 40 s`. Any other text is returned as it is.
- */
-export function withAssumedUnits(typed: string, replaced: SweepAxis): string {
-  const ends = splitRange(typed.trim()).map((end) => end.trim())
-  const isDuration = replaced.input.bounds?.unit === 'ms'
-  const hasBothEnds = ends.length === 2 && !ends.includes('')
-  if (!isDuration || !hasBothEnds) return typed
-
-  const [first, last] = ends
-  const completedLast = withAssumedUnit(last, replaced.to)
-  // In `1 to 2 min`, the unit belongs to both numbers. `Number` gives NaN for a text with a unit, so the comparisons are false.
-  const lastWithoutUnit = NUMBER_WITH_UNIT.exec(completedLast)?.[1]
-  const sharesUnit = Number(first) <= Number(lastWithoutUnit)
-  // In `100 to 3000`, a first value in seconds would come after the last.
-  const staysInMs = 1000 * Number(first) >= Number(completedLast)
-  const completedFirst = sharesUnit || staysInMs ? first : withAssumedUnit(first, replaced.from)
-  return `${completedFirst} to ${completedLast}`
+/** Returns the values of an axis for its field, in the unit that stands beside it: `600 to 3000`, `1, all`. */
+export function formatAxisInField({ input, list, from, to }: SweepAxis): string {
+  if (list) return list.join(', ')
+  return [from, to].map((end) => formatInField(end, unitOfInput(input))).join(' to ')
 }
 
-/** Adds `s` to a number that means seconds when it is typed over `replacedMs`. */
-function withAssumedUnit(text: string, replacedMs: number): string {
-  const unit = unitOfTyped(text, timeUnitOf(replacedMs), replacedMs)
-  return unit === 's' ? `${text} s` : text
+/** Returns a typed range as `parseAxis` reads it. In a field of seconds, `10 to 40` becomes `10 s to 40 s`. */
+export function readTypedRange(typed: string, unit: FieldUnit): string {
+  const ends = splitRange(typed.trim())
+  if (unit !== 's' || ends.length !== 2) return typed
+  const [first, last] = ends
+  // In `1 to 2 min`, the typed unit belongs to both numbers. `parseAxis` knows that.
+  const sharesUnit = Number(first) <= Number.parseFloat(last)
+  return `${sharesUnit ? first : readFieldText(first, unit)} to ${readFieldText(last, unit)}`
 }

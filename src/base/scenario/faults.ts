@@ -64,12 +64,14 @@ export const lostMessageField = (types: readonly string[], usual: string): Field
 export const faultTimes = {
   at: duration({
     name: 'The start of a fault',
+    isInSeconds: true,
     label: 'Start',
     help: 'When the fault starts. If you move the start in the page, the fault keeps its length.',
     default: 0,
   }),
   until: duration({
     name: 'The end of a fault',
+    isInSeconds: true,
     label: 'End',
     help: 'When the fault ends.',
     min: 1,
@@ -85,6 +87,7 @@ export const faultTimes = {
 /** People can give it in place of the end. A scenario stores only the end. */
 export const faultLengthField = duration({
   name: 'The length of a fault',
+  isInSeconds: true,
   label: 'Length',
   help: 'How long the fault lasts.',
   min: 1,

@@ -2,6 +2,7 @@
 
 import { isEqual } from '../core/isEqual.ts'
 import { memoize } from '../core/memoize.ts'
+import { setNodeCount } from './edit/edit.ts'
 import type { Fault } from './faults.ts'
 import type { Lab } from './lab.ts'
 import { allOf, labOf, labSummaries, loadedLabs, partOf, relatedLabNames } from './labs.ts'
@@ -126,14 +127,16 @@ export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean
 }
 
 /**
- * The preset's scenario in the size of an edited one. A preset can have a slider that stands for several nodes and
- * faults, such as the number of offline servers. It is then about any value of that slider.
+ * The preset's scenario in the size of an edited one. A preset can have a slider that stands for the faults of several
+ * nodes, such as the number of offline servers. It is then about any value of that slider, in a cluster of any size.
  */
-export const resizedPreset = ({ scenario: original, inputs }: Preset, scenario: Scenario): Scenario =>
-  labOf(scenario)
+export function resizedPreset({ scenario: original, inputs }: Preset, scenario: Scenario): Scenario {
+  const slider = labOf(scenario)
     .inputs(scenario)
-    .filter(({ id, isSize }) => isSize && inputs.includes(id))
-    .reduce((resized, input) => input.set(resized, [0], input.get(scenario, 0)), original)
+    .find(({ id, isSize }) => isSize && inputs.includes(id))
+  if (!slider) return original
+  return slider.set(setNodeCount(original, scenario.world.nodes.length), [0], slider.get(scenario, 0))
+}
 
 /**
  * Whether a scenario still is the situation that a preset describes: the same nodes, kind of workload and faults, at any

@@ -1,13 +1,16 @@
 // Prepares the runs of the `replication` lab and puts them into words.
 
-import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
+import { REPLICAS } from '../../simulation/replication/brokerSet.ts'
+import type { LabEvents, LabModel, SettingMark } from '../../analysis/results/labModel.ts'
 import { withSetting } from '../../analysis/results/result.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
 import { RUN } from '../../base/core/trace/eventKinds.ts'
 import { kindOf, subjectAt, timeOf } from '../../base/core/trace/trace.ts'
+import { type Scenario } from '../../base/scenario/scenario.ts'
 import { stepOfInstant } from '../../simulation/replication/input/world.ts'
 import { ELECTED, STAYS_OUT } from '../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../simulation/replication/trace/rules.ts'
+import { markCappedMinIsr } from '../shared/cappedMinIsr.ts'
 import { answers } from './answers.ts'
 import { explain } from './explanations/table.ts'
 import { statements } from './headline/statements.ts'
@@ -52,8 +55,15 @@ const events: LabEvents = {
   },
 }
 
+function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
+  const { knobs, config } = partitionInputOf(scenario, variant).partition.question
+  const isCapped = knobs.watermarkNeedsMinIsr && config['min.insync.replicas'] > REPLICAS
+  return isCapped ? [markCappedMinIsr(REPLICAS)] : []
+}
+
 export const model: LabModel = {
   compile: partitionInputOf,
+  settingMarks,
   describe(scenario) {
     const { order = 'ABC', schedule = '' } = replicationOf(scenario) ?? {}
     return [

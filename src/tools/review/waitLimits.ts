@@ -51,6 +51,7 @@ export function waitLimitsOf(system: Scenario): WaitLimit[] {
       isShared: true,
       whenEmpty: 'any time',
       bounds: { name: `The limit for “${measure.column}”`, unit: 'ms', min: 1, max: limits.untilMs },
+      isInSeconds: true,
       range: [1000, 120_000],
       path: () => `limit.${id}`,
       get: (scenario) =>

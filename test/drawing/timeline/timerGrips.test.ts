@@ -5,7 +5,7 @@ import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineL
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
 import { createGripActions } from '../../../src/app/picture/grips.ts'
-import { acceptedValue } from '../../../src/app/picture/timerValues.ts'
+import { acceptedValue } from '../../../src/app/controls/acceptedValue.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../../src/base/scenario/inputs/settings.ts'

@@ -7,8 +7,8 @@ import { settingKeysIn } from '../../../base/kafka/settings/form.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
-import { raisedValueOf } from '../../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
+import { raisedValueOf } from '../../../base/scenario/inputs/valueInUse.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 type TimerSetting = {

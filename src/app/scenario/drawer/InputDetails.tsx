@@ -21,10 +21,9 @@ import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { typingIn } from '../../../drawing/timeline/editGesture.ts'
 import { focusField, showField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
-import { Slider } from '../../controls/Slider.tsx'
+import { ValueSlider } from '../../controls/ValueSlider.tsx'
 import { edit, endGesture, type ScenarioEdit } from '../../state/edits.ts'
 import { openModeledDialog } from '../../state/modeledDialog.ts'
-import { applyNamedInput } from '../../state/typing.ts'
 import type { Groups } from '../inputs/layout.ts'
 import { canSplit, joinInput, splitInput } from '../inputs/shownInputs.ts'
 import { shownKeyIn } from '../inputs/shownKeys.ts'
@@ -58,18 +57,7 @@ export function InputDetails({ input, scenario, groups, labelOf, onEdited, onJoi
     <div className="setting-about">
       {range &&
         groups.map((variants) => (
-          <Slider
-            key={variants[0]}
-            label={labelOf(variants)}
-            unit={bounds?.unit ?? ''}
-            range={range}
-            value={Number(input.get(scenario, variants[0]) ?? range[0])}
-            onValue={(next, isDragged) => {
-              const id = input.path(scenario, variants[0])
-              applyNamedInput(input, variants, String(next), { kind: isDragged ? 'drag' : 'typing', id })
-              onEdited()
-            }}
-          />
+          <ValueSlider key={variants[0]} {...{ input, variants, range, onEdited }} label={labelOf(variants)} />
         ))}
       {isSetting ? (
         <SettingFacts {...{ input, scenario }} variants={groups.flat()} />

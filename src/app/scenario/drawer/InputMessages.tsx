@@ -1,15 +1,10 @@
-import { formatVariants } from '../../../analysis/results/headline/variantNames.ts'
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
-import type { Value } from '../../../base/kafka/settings/types.ts'
-import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
-import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
-import { componentOf } from '../../../base/scenario/labs.ts'
+import { type Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { focusField } from '../../controls/focus.ts'
 import { appState, useDraftProblems } from '../../state/state.ts'
-import { capOf } from '../inputs/cap.ts'
-import { groupVariants } from '../inputs/layout.ts'
+import { FieldNotes } from '../inputs/FieldNotes.tsx'
 import { isSettingInput } from './groups.ts'
 
 type Props = { readonly input: Input; readonly variants: readonly number[]; readonly scenario: Scenario }
@@ -21,7 +16,8 @@ export function InputMessages(props: Props) {
     <>
       <FieldError path={input.path(scenario, variants[0])} />
       <Rejection {...props} />
-      {isSettingInput(input) && <ValuesInForce {...props} />}
+      <FieldNotes input={input} variants={variants} />
+      {isSettingInput(input) && <Marks {...props} />}
     </>
   )
 }
@@ -57,35 +53,12 @@ export function marksOf(input: Input, variants: readonly number[], scenario: Sce
   return [...new Map(marks.filter(({ key }) => key === input.id).map((mark) => [mark.text, mark])).values()]
 }
 
-function ValuesInForce({ input, variants, scenario }: Props) {
-  const cap = capOf(scenario, variants, input.id)
-  const effective = (_: Scenario, variant: number): Value | undefined => {
-    const key = variants.includes(variant) ? input.keyIn?.(scenario, variant) : undefined
-    const used = key
-      ? effectiveValueOf(scenario.variants[variant], key, componentOf(scenario.world.workload))
-      : undefined
-    // Kafka reports acks=all as -1.
-    const spellings = [String(used?.value), ...(String(used?.value) === '-1' ? ['all'] : [])]
-    return used?.rule && !spellings.includes(String(input.get(scenario, variant))) ? used.value : undefined
-  }
-  return (
-    <>
-      {groupVariants({ get: effective }, scenario).map((group) => (
-        <p key={group[0]} className="in-force">
-          Effective value{group.length < variants.length && ` in ${formatVariants(scenario, group)}`}:{' '}
-          {formatInputValue(input, effective(scenario, group[0]) ?? '')}
-        </p>
-      ))}
-      {marksOf(input, variants, scenario).map(({ label, text }) => (
-        <p key={text} className="in-force" title={text}>
-          {label}
-        </p>
-      ))}
-      {cap && (
-        <button type="button" className="link" title={`${cap.key} caps it`} onClick={cap.raise}>
-          Raise its cap of {cap.value}
-        </button>
-      )}
-    </>
-  )
+/** A mark of an overruled value is among the notes of the field. */
+function Marks({ input, variants, scenario }: Props) {
+  const marks = marksOf(input, variants, scenario).filter(({ isOverruled }) => !isOverruled)
+  return marks.map(({ label, text }) => (
+    <p key={text} className="in-force" title={text}>
+      {label}
+    </p>
+  ))
 }

@@ -1,9 +1,10 @@
 // One slider of the input bar.
 //
-//   Kafka 4.4                          the variants that it edits, unless it edits all that are drawn
-//   Request timeout     30 s → 10 s    its label, the value before the user's edits, and a field to type in
-//   ------o------------------------    the slider. An input with choices has none, and its field is a list.
-//   request.timeout.ms      [reset]    Kafka's name for it, and a button if it was edited
+//   Kafka 4.4                                the variants that it edits, unless it edits all that are drawn
+//   Request timeout     30 s → [10000] ms    its label, the value before the user's edits, and a field to type in
+//   ------o------------------------------    the slider. An input with choices has none, and its field is a list.
+//   request.timeout.ms            [reset]    Kafka's name for it, and a button if it was edited
+//   The producer raises this to …            a note, if the run uses another value
 //
 // Moving the slider passes the value to `applyNamedInput` in state/typing.ts. That checks it, and edits the scenario with
 // the functions of state/edits.ts. The scenario then runs again, and the picture follows.
@@ -13,14 +14,14 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { changeOf } from '../../../base/scenario/inputs/changedValues.ts'
 import { type Input, labelFor } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { AfterDrag } from '../../controls/AfterDrag.tsx'
 import { ChoiceField } from '../../controls/ChoiceField.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
-import { Slider } from '../../controls/Slider.tsx'
+import { ValueSlider } from '../../controls/ValueSlider.tsx'
 import { useAppState } from '../../state/state.ts'
-import { applyNamedInput } from '../../state/typing.ts'
 import { baselineScenarioIn } from '../../state/view/baseline.ts'
 import { ResetButton } from './Changes.tsx'
-import { capOf } from './cap.ts'
+import { FieldNotes } from './FieldNotes.tsx'
 import { shownKeysOf } from './shownKeys.ts'
 import './inputs.css'
 
@@ -38,8 +39,6 @@ type Props = {
 }
 
 export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId }: Props) {
-  const path = input.path(scenario, variants[0])
-  const invalidText = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const baselineScenario = useAppState(baselineScenarioIn)
   const change = baselineScenario && changeOf(input, scenario, variants, baselineScenario)
   const isNumber = input.bounds !== undefined
@@ -49,15 +48,7 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
   const { allNames, drawnNames } = nameVariants(scenario, variants, drawnVariants)
   const label = labelFor(input, scenario, variants)
   const accessibleLabel = isSplit ? `${label}, ${allNames}` : label
-
-  // The handle stays at a number that was rejected. For an input without a value, it is at the upper end.
   const range = sliderRangeOf(input)
-  const currentValue = Number(input.get(scenario, variants[0]) ?? range?.[1])
-  const handleValue = Number(invalidText) || currentValue
-  const onSliderMove = (value: number, isDragged: boolean): void => {
-    // All edits of one gesture form one step of Undo. Moving the handle with the keys counts as typing.
-    applyNamedInput(input, variants, String(value), { kind: isDragged ? 'drag' : 'typing', id: path })
-  }
 
   return (
     <div className={isNumber ? 'input' : 'input choice'}>
@@ -77,20 +68,17 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
           isChanged={change !== undefined}
         />
       </span>
-      {range && (
-        <Slider
-          label={accessibleLabel}
-          range={range}
-          value={handleValue}
-          unit={input.bounds?.unit ?? ''}
-          onValue={onSliderMove}
-        />
-      )}
+      {range && <ValueSlider input={input} variants={variants} label={accessibleLabel} range={range} />}
       <small className="input-note">
-        <KeyOrCap input={input} variants={variants} scenario={scenario} />
+        <span className="input-key">
+          <DottedName text={subtitleOf(input, scenario, variants)} />
+        </span>
         {change && !isNumber && <span className="earlier">was {change.was}</span>}
         {change && <ResetButton change={change} />}
       </small>
+      <AfterDrag>
+        <FieldNotes input={input} variants={variants} />
+      </AfterDrag>
     </div>
   )
 }
@@ -105,26 +93,6 @@ function nameVariants(
   const drawnNames = variants.filter((variant) => drawnVariants.includes(variant)).map(toName)
   const otherNames = variants.filter((variant) => !drawnVariants.includes(variant)).map(toName)
   return { allNames: formatList([...drawnNames, ...otherNames]), drawnNames: formatList(drawnNames) }
-}
-
-/**
- * Shows Kafka's name for the input. If another setting caps the value, as socket.connection.setup.timeout.max.ms can, it
- * offers to raise that setting instead.
- */
-function KeyOrCap({ input, variants, scenario }: Pick<Props, 'input' | 'variants' | 'scenario'>) {
-  const cap = capOf(scenario, variants, input.id)
-  if (cap) {
-    return (
-      <button type="button" className="link" title={`${cap.key} caps it`} onClick={cap.raise}>
-        Raise its cap of {cap.value}
-      </button>
-    )
-  }
-  return (
-    <span className="input-key">
-      <DottedName text={subtitleOf(input, scenario, variants)} />
-    </span>
-  )
 }
 
 /** Returns the input's name in Kafka, librdkafka or Linux. If it has none besides its label, this returns its note. */

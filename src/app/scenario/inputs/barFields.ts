@@ -32,7 +32,7 @@ const MARGINS = 32
 const MIN_FIELD_WIDTH = 152
 const LABEL_FONT_SIZE = 12
 /** The typed value beside the label. */
-const VALUE_WIDTH = { usual: 76, long: 124 }
+const VALUE_WIDTH = { usual: 88, long: 108 }
 /** One character of the key below the slider. */
 const KEY_CHARACTER_WIDTH = 7.1
 /** The buttons beside the sliders. */
@@ -71,7 +71,7 @@ export function chooseBarFields(
 function rankInput({ input, groups }: ShownInput, scenario: Scenario, requestedIds: readonly string[]): number {
   // These ranks are negative, in the order of the list.
   if (requestedIds.includes(input.id)) return requestedIds.indexOf(input.id) - requestedIds.length
-  // A size is a number of nodes.
+  // A size is a number of faulty nodes.
   if (input.isSize) return RANK.size
   const firstVariant = groups[0][0]
   const isSetting = Boolean(input.keyIn?.(scenario, firstVariant))

@@ -5,7 +5,6 @@ import { promptOf } from '../../../analysis/sweep/sides/answer/prompt.ts'
 import { describeTestedSystem } from '../../../analysis/sweep/sides/system.ts'
 import type { AroundField } from '../../../analysis/sweep/sides/tradeOffWords.ts'
 import { MAX_DELAY_MS } from '../../../base/scenario/declared/optional.ts'
-import { readableDuration, timeUnitOf } from '../../../base/scenario/inputs/readableValue.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { type Parsed, parseField } from '../../../base/scenario/parse/bounds.ts'
 import { ClientChoice } from '../../choose/ClientChoice.tsx'
@@ -86,10 +85,9 @@ function Need({ name, words: [before, after], valueMs, errorId }: NeedProps) {
       <Field
         {...{ label, path, errorId }}
         showsProblem={false}
-        shown={valueMs === undefined ? '' : readableDuration(valueMs)}
-        plain={String(valueMs ?? '')}
+        value={valueMs}
+        unit="s"
         placeholder={name === 'limit' ? 'type a limit' : ''}
-        timeUnit={valueMs === undefined ? 's' : timeUnitOf(valueMs)}
         onText={(text) => applyInput(path, text, read(text), (ms) => changedSides({ [name]: ms }))}
       />
       {after}

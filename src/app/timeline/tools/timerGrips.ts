@@ -4,8 +4,8 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { TimerSetting } from '../../../drawing/timeline/grips/actions.ts'
 import type { Grips } from '../../picture/grips.ts'
-import { capOf } from '../../scenario/inputs/cap.ts'
 import { variantsSharing } from '../../scenario/inputs/shownInputs.ts'
+import { noteAdjustedValue } from '../../scenario/inputs/valueNotes.ts'
 import { cancelGesture, edit, endGesture } from '../../state/edits.ts'
 import { appState } from '../../state/state.ts'
 
@@ -26,8 +26,8 @@ export const labGrips: Grips = {
     const { scenario } = appState().draft
     const [known, id] = [capsIn(scenario), `${variant} ${input.id}`]
     if (!known.has(id)) {
-      const cap = capOf(scenario, variantsSharing(input, variant), input.id)
-      known.set(id, cap && { says: `${cap.key} caps it at ${cap.value}.`, raise: cap.raise })
+      const { text = '', cap } = noteAdjustedValue(input, scenario, variant, variantsSharing(input, variant)) ?? {}
+      known.set(id, cap && { says: text, raise: () => edit(cap.raise) })
     }
     return known.get(id)
   },

@@ -63,6 +63,7 @@ export const sysctlFields = {
   }),
   keepaliveIdle: duration({
     name: sysctlNames.keepaliveIdle,
+    isInSeconds: true,
     label: 'Keepalive time',
     help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. In Linux itself, you set this value in seconds.',
     range: [1000, 7_200_000],
@@ -70,6 +71,7 @@ export const sysctlFields = {
   }),
   keepaliveInterval: duration({
     name: sysctlNames.keepaliveInterval,
+    isInSeconds: true,
     label: 'Keepalive interval',
     help: 'How long the kernel waits for the answer to a keepalive probe before it sends the next probe. In Linux itself, you set this value in seconds.',
     range: [1000, 120_000],
@@ -107,6 +109,7 @@ export const wheelFields = {
 
 export const connectTimeoutField = duration({
   name: 'The connect timeout',
+  isInSeconds: true,
   label: 'Kernel connect timeout',
   help: 'How long the kernel waits for a response to a connection attempt. Use this if you do not know the kernel’s settings (sysctls).',
   min: 1,

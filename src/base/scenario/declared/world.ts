@@ -20,6 +20,7 @@ export const seedField = count({
 
 export const untilField = duration({
   name: 'The end of the run',
+  isInSeconds: true,
   label: 'Run length',
   help: 'The simulation stops at this time. Without a value, it runs until the outcome is known.',
   min: 1,

@@ -34,6 +34,8 @@ export type InputOptions = {
   readonly timeoutOf?: string
   /** The values that a number may have. An input without bounds has choices. */
   readonly bounds?: Bounds
+  /** People think of this duration in seconds, so its field has that unit. Files, links and commands still count ms. */
+  readonly isInSeconds?: true
   /** The typical values of a number, for a slider. */
   readonly range?: readonly [from: number, to: number]
   /** What applies if it has no value, such as `no limit`. Only such an input can be set to undefined. */

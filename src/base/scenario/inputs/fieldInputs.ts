@@ -26,6 +26,7 @@ const optionKeys = [
   'isFactor',
   'timeoutOf',
   'bounds',
+  'isInSeconds',
   'range',
   'whenEmpty',
   'isCheckbox',

@@ -22,8 +22,12 @@ export type Input = InputOptions & {
   readonly labelWithoutOwner?: string | undefined
   /** Variants cannot have values of their own. */
   readonly isShared?: true
-  /** It is a number of nodes. A change adds or removes nodes, together with their faults. */
+  /** It is the number of nodes that have a fault, so a change adds or removes faults. */
   readonly isSize?: true
+  /** The number that its value is a part of. Its field then reads `2 of 3`. */
+  readonly total?: number
+  /** What it means in `--set` and in a sweep, if that differs from its field. Scripts and stored links rely on that. */
+  readonly asVariable?: Input
   /** The id of an input whose value can be derived from this one. An edit in a form leaves that value as it is. */
   readonly keeps?: string
   /**
@@ -46,6 +50,8 @@ export type Input = InputOptions & {
   labelIn?(scenario: Scenario, variants: readonly number[]): string | undefined
   /** A more exact note, if the scenario allows one. */
   noteIn?(scenario: Scenario): string | undefined
+  /** A sentence on what else its edit has changed since the `original` scenario, if anything. */
+  describeSideEffect?(scenario: Scenario, original: Scenario): string | undefined
   /** Replaces the check against `bounds` or `choices`. */
   parse?(scenario: Scenario, variant: number, text: string, path: string): Parsed<Value | undefined>
 }

@@ -78,7 +78,9 @@ export const releaseInput: Input = {
 /** What a command or a sweep can set. A setting is set even to its default, because Kafka checks only the values that are given. */
 export const variableInputsOf = (scenario: Scenario): Input[] => [
   ...inputsOf(scenario).map((input) =>
-    settingKeys.includes(input.id) ? settingInput(scenario, input.id, { isLiteral: true }) : input,
+    settingKeys.includes(input.id)
+      ? settingInput(scenario, input.id, { isLiteral: true })
+      : (input.asVariable ?? input),
   ),
   releaseInput,
   ...clientRolesOf(scenario).map(clientInput),

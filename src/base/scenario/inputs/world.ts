@@ -67,7 +67,7 @@ export const networkInput = (id: 'service' | 'selectOvershootMs'): Input =>
   })
 
 function sysctlInput(sysctl: Sysctl): Input {
-  const { label = '', bounds } = sysctlFields[sysctl]
+  const { label = '', bounds, isInSeconds } = sysctlFields[sysctl]
   const { path, ...access } = overridable(
     'kernel',
     (kernel) => ('release' in kernel && hasSysctl(kernel.release, sysctl) ? sysctlsOf(kernel)[sysctl] : undefined),
@@ -81,6 +81,7 @@ function sysctlInput(sysctl: Sysctl): Input {
       'release' in kernel && variants.every(({ world }) => !world?.kernel) ? kernelName(kernel.release) : undefined,
     isFactor: true,
     bounds,
+    ...(isInSeconds && { isInSeconds }),
     ...access,
     keyIn: () => sysctlNames[sysctl],
     path: (scenario, variant) => `${path(scenario, variant)}.${sysctlPaths[sysctl] ?? sysctl}`,

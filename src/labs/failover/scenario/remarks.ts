@@ -23,6 +23,7 @@ import { withDetail } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { AVAILABILITY_KEY, keys, unusedKeys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { Controllers, FailoverInput } from '../../../simulation/cluster/input/world.ts'
+import { markCappedMinIsr } from '../../shared/cappedMinIsr.ts'
 import { isTrue } from '../../shared/client/scenario/settings.ts'
 import { groupSettingMarks } from '../../shared/group/scenario/marks.ts'
 import { modeOf } from '../behavior/releases.ts'
@@ -180,18 +181,24 @@ function markUnusedSettings({ behavior, workload, election }: FailoverInput): Se
 }
 
 /** Returns the marks of the values that the cluster does not follow. `config` has the values that are in force. */
-function markOverruledValues(scenario: Scenario, variant: number, { behavior, config }: FailoverInput): SettingMark[] {
+function markOverruledValues(
+  scenario: Scenario,
+  variant: number,
+  { behavior, config, assignments }: FailoverInput,
+): SettingMark[] {
   const givenValue = (key: string): string => settingValue(scenario, variant, key)?.value ?? ''
   const marks: SettingMark[] = []
 
   if (isTrue(givenValue(keys.unclean)) && !config.allowsUnclean) {
     const text = `Up to Kafka 3.8, a KRaft controller ignores ${keys.unclean}.`
-    marks.push({ key: keys.unclean, label: 'ignored', text })
+    marks.push({ key: keys.unclean, label: 'ignored', text, isOverruled: true })
   }
   if (behavior.mode === 'ZooKeeper' && Number(givenValue(keys.zookeeperSession)) !== config.sessionTimeout) {
     const text = `ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is ${formatPreciseDuration(config.sessionTimeout)}.`
-    marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text })
+    marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text, isOverruled: true })
   }
+  const replicas = assignments[0].length
+  if (behavior.minIsrHoldsHighWatermark && config.minIsr > replicas) marks.push(markCappedMinIsr(replicas))
   const missingOffsets = describeMissingOffsets(scenario, variant)
   if (missingOffsets) marks.push({ key: keys.offsetsReplicas, label: 'too few brokers', text: missingOffsets })
   return marks

@@ -75,6 +75,7 @@ export const failoverFields = {
   }),
   startupTime: duration({
     name: 'The startup time',
+    isInSeconds: true,
     label: 'Broker startup time',
     help: 'How long a new process takes to load its logs and to contact the controller. With large logs, this takes minutes.',
     range: [1000, 120_000],
@@ -85,6 +86,7 @@ export const failoverFields = {
   }),
   catchUpTime: duration({
     name: 'The catch-up time',
+    isInSeconds: true,
     label: 'Catch-up time',
     help: 'How long a follower outside the ISR takes to fetch the records that it has missed.',
     range: [0, 120_000],
@@ -191,6 +193,7 @@ export const failoverFields = {
   }),
   loadTime: duration({
     name: 'The load time',
+    isInSeconds: true,
     label: 'Group load time',
     help: 'How long a new coordinator takes to read the offsets partition. If that partition is not compacted, this takes minutes.',
     range: [0, 60_000],

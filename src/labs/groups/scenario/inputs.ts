@@ -23,6 +23,7 @@ const timePerBatch: Input = {
   isShared: true,
   isImplied: true,
   bounds,
+  isInSeconds: true,
   range: [0, 1_000_000],
   path: () => 'world.workload.timePerBatch',
   get: (scenario) => toSignificant(groupOf(scenario).timePerRecord * recordsPerBatch(scenario)),

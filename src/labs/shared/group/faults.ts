@@ -14,6 +14,7 @@ export const DEFAULT_GAP = 10_000
 const ownFields = {
   downtime: duration({
     name: 'The downtime of a consumer',
+    isInSeconds: true,
     label: 'Downtime',
     help: 'How long each consumer is down before it starts again.',
     min: 1,
@@ -22,6 +23,7 @@ const ownFields = {
   }),
   gap: duration({
     name: 'The gap between restarts',
+    isInSeconds: true,
     label: 'Gap',
     help: 'How long after one consumer has started again the next consumer closes.',
     usual: DEFAULT_GAP,

@@ -11,22 +11,22 @@ import {
   syntaxNames,
 } from '../../../analysis/configFiles/context.ts'
 import type { ConfigInput } from '../../../analysis/configFiles/types.ts'
+import { type FieldUnit, formatInField, readFieldText } from '../../../app/controls/fieldUnits.ts'
 import { Row } from '../../../app/controls/Row.tsx'
-import { formatFieldDuration } from '../../../app/controls/values.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { parseField } from '../../../base/scenario/parse/bounds.ts'
 import { type Assumptions, defaultAssumptions, MAX_ASSUMED_MS } from '../check.ts'
 import { type OptionProps, OptionSelect, ReleaseSelect, unsetLabel } from './OptionSelect.tsx'
 import { editCheck, useDoctor } from './state.ts'
 
-type AssumptionField = { readonly key: keyof Assumptions; readonly label: string }
+type AssumptionField = { readonly key: keyof Assumptions; readonly label: string; readonly unit: FieldUnit }
 
 const assumptionFields: readonly AssumptionField[] = [
-  { key: 'latency', label: 'Latency, one way' },
-  { key: 'handshake', label: 'TCP, TLS and SASL handshakes' },
-  { key: 'idleLimit', label: 'Idle limit of a load balancer or NAT' },
-  { key: 'timePerRecord', label: 'Processing time per record' },
-  { key: 'resendAfter', label: 'Time until the application resends' },
+  { key: 'latency', label: 'Latency, one way', unit: 'ms' },
+  { key: 'handshake', label: 'TCP, TLS and SASL handshakes', unit: 'ms' },
+  { key: 'idleLimit', label: 'Idle limit of a load balancer or NAT', unit: 's' },
+  { key: 'timePerRecord', label: 'Processing time per record', unit: 'ms' },
+  { key: 'resendAfter', label: 'Time until the application resends', unit: 's' },
 ]
 const bounds = { name: 'The time', unit: 'ms', min: 1, max: MAX_ASSUMED_MS } as const
 
@@ -108,15 +108,15 @@ function Override<Value extends string | number>({ fact, ...props }: OverridePro
 }
 
 /** An empty field means the default. While the text is invalid, the last valid value applies. */
-function Assumption({ field: { key, label } }: { readonly field: AssumptionField }) {
+function Assumption({ field: { key, label, unit } }: { readonly field: AssumptionField }) {
   const { [key]: value, ...others } = useDoctor((state) => state.assumed) ?? {}
-  const [text, setText] = useState(value === undefined ? '' : formatFieldDuration(value))
+  const [text, setText] = useState(formatInField(value, unit))
   const [error, setError] = useState<string>()
   const errorId = useId()
   const usual = defaultAssumptions[key]
   const type = (typed: string): void => {
     setText(typed)
-    const parsed = typed.trim() === '' ? undefined : parseField(bounds, typed)
+    const parsed = typed.trim() === '' ? undefined : parseField(bounds, readFieldText(typed, unit))
     if (parsed && 'problem' in parsed) setError(`${parsed.problem.what} ${parsed.problem.hint}`)
     else {
       setError(undefined)
@@ -132,10 +132,12 @@ function Assumption({ field: { key, label } }: { readonly field: AssumptionField
           aria-label={label}
           aria-invalid={error !== undefined}
           aria-describedby={error && errorId}
-          placeholder={usual === undefined ? 'never' : formatFieldDuration(usual)}
+          placeholder={usual === undefined ? 'never' : formatInField(usual, unit)}
           value={text}
           onChange={({ target }) => type(target.value)}
+          onBlur={() => error === undefined && setText(formatInField(value, unit))}
         />
+        <span className="unit">{unit}</span>
       </span>
       {error && (
         <span className="complaint" id={errorId} role="alert">

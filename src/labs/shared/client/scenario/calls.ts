@@ -19,6 +19,7 @@ import {
 
 const at = duration({
   name: 'The time of a call',
+  isInSeconds: true,
   label: 'Start',
   help: 'When the application makes the call.',
   default: 0,

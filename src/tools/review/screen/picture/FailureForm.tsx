@@ -3,7 +3,6 @@ import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx
 import { edit } from '../../../../app/state/edits.ts'
 import { goToFirst } from '../../../../app/state/panels.ts'
 import { applyInput } from '../../../../app/state/typing.ts'
-import { readableDuration, timeUnitOf } from '../../../../base/scenario/inputs/readableValue.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { type Parsed, parseField } from '../../../../base/scenario/parse/bounds.ts'
 import { NO_END, withFailureLength, withoutFailure } from '../../failures.ts'
@@ -51,10 +50,9 @@ function LengthField({ failure, length }: { readonly failure: Failure; readonly 
       <Field
         label={`Length: ${failure.title}`}
         path={path}
-        shown={hasEnd ? readableDuration(length) : ''}
-        plain={hasEnd ? String(length) : ''}
+        value={hasEnd ? length : undefined}
+        unit="s"
         placeholder={NO_END}
-        timeUnit={hasEnd ? timeUnitOf(length) : 's'}
         onText={(text) =>
           applyInput(path, text, read(text), (ms) => (system) => withFailureLength(system, failure, ms))
         }

@@ -1,17 +1,20 @@
 import { type CSSProperties, type ReactNode, useId } from 'react'
 import { addsRacks, appliedOf, ownerOf } from '../../../../analysis/results/applied.ts'
+import { acceptedValue } from '../../../../app/controls/acceptedValue.ts'
 import { Field } from '../../../../app/controls/Field.tsx'
 import { FieldError } from '../../../../app/controls/FieldError.tsx'
+import { formatInField, unitOfInput } from '../../../../app/controls/fieldUnits.ts'
 import { DottedName, withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
 import { Slider } from '../../../../app/controls/Slider.tsx'
 import { sliderRangeOf } from '../../../../app/scenario/inputs/InputSlider.tsx'
+import { shownKeysOf } from '../../../../app/scenario/inputs/shownKeys.ts'
 import { endGesture } from '../../../../app/state/edits.ts'
 import { useAppState } from '../../../../app/state/state.ts'
 import { BothSidesLink } from '../../../../app/sweep/BothSidesLink.tsx'
 import type { Value } from '../../../../base/kafka/settings/types.ts'
 import { setQuestion } from '../../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
-import { readableValue, timeUnitOf } from '../../../../base/scenario/inputs/readableValue.ts'
+import { readableValue } from '../../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { requirementTextsOf } from '../../question.ts'
 import { openRun } from '../openRun.ts'
@@ -70,8 +73,11 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
     onEdit()
     proposeText(target, input, text, { kind, id: path })
   }
-  const shown = typeof to === 'number' ? readableValue(input, to) : ''
-  const fieldSize = { '--characters': (shown || String(from)).length } as CSSProperties
+  const slideTo = (wanted: number, isDragged: boolean): void =>
+    propose(String(acceptedValue(proposed, [0], input, wanted).value), isDragged ? 'drag' : 'typing')
+  const unit = unitOfInput(input)
+  const value = typeof to === 'number' ? to : undefined
+  const fieldSize = { '--characters': formatInField(value ?? from, unit).length } as CSSProperties
   const choices = listChoices(proposed, input)
   const keepLabel = addsRacks(entry.step) ? 'Don’t add racks' : `Keep ${today}`
   return (
@@ -82,10 +88,9 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
           <span className="earlier">{today} →</span>
           {input.bounds ? (
             <Field
-              {...{ label, path, errorId, shown }}
-              plain={typeof to === 'number' ? String(to) : ''}
+              {...{ label, path, errorId, value, unit }}
+              keys={shownKeysOf(input, proposed, [0])}
               placeholder={String(from)}
-              timeUnit={input.bounds.unit === 'ms' ? timeUnitOf(Number(to)) : undefined}
               showsProblem={false}
               onText={propose}
             />
@@ -96,8 +101,8 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
               aria-invalid={rejected !== undefined}
               aria-describedby={errorId}
               value={rejected ?? String(to)}
-              onChange={({ target: { value } }) => {
-                propose(value)
+              onChange={(event) => {
+                propose(event.target.value)
                 endGesture()
               }}
             >
@@ -111,12 +116,7 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
           )}
         </span>
         {range && (
-          <Slider
-            {...{ label, range }}
-            unit={input.bounds?.unit ?? ''}
-            value={Number(rejected) || (typeof to === 'number' ? to : range[1])}
-            onValue={(value, isDragged) => propose(String(value), isDragged ? 'drag' : 'typing')}
-          />
+          <Slider {...{ label, range }} unit={input.bounds?.unit ?? ''} value={value ?? range[1]} onValue={slideTo} />
         )}
         <Lines {...{ entry, proposed }} />
       </div>

@@ -1,10 +1,10 @@
 import { Fragment } from 'react'
 import { Field } from '../../../../app/controls/Field.tsx'
+import { unitOfInput } from '../../../../app/controls/fieldUnits.ts'
 import { Menu } from '../../../../app/controls/Menu.tsx'
 import { errorIdOf, InlineValue } from '../../../../app/sentence/InlineValue.tsx'
 import { applyNamedInput } from '../../../../app/state/typing.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
-import { readableValue, timeUnitOf } from '../../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { describeOtherRequirements, waitLimitsOf } from '../../waitLimits.ts'
 import RequirementsForm from './RequirementsForm.tsx'
@@ -39,9 +39,8 @@ function LimitField({ system, input }: Props & { readonly input: Input }) {
       <Field
         label={input.label}
         path={path}
-        shown={value === undefined ? '' : readableValue(input, value)}
-        plain={String(value ?? '')}
-        timeUnit={value === undefined ? 's' : timeUnitOf(Number(value))}
+        value={value}
+        unit={unitOfInput(input)}
         placeholder={input.whenEmpty ?? ''}
         showsProblem={false}
         errorId={errorIdOf(path)}
