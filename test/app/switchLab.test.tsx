@@ -102,7 +102,7 @@ test('all presets have a card or are listed under their lab', async () => {
 })
 
 test('choosing a preset opens it and updates the link', async () => {
-  const title = 'The leader is unreachable while metadata is fresh'
+  const title = 'The leader is offline while the client has its metadata'
   await openAllPresets()
   await userEvent.click(screen.getByText(title))
   await waitFor(() => expect(currentScenario().title).toBe(title))

@@ -1,12 +1,12 @@
 // Chooses the words and the instant that open a presentation of a run. The audience should first guess what happens, so
-// the opening shows no result. It has a caption such as `Compare “Kafka 2.6” and “Kafka 2.7”`, a question, and the system
+// the opening shows no result. It has a caption with the title and the variants, a question, and the system
 // just before anything goes wrong.
 //
 // There are two kinds of presets here. An example shows one result with fixed values. A question, such as "My consumer is
 // slow", is about the user's own values. Only a question has a `place`.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import { isUnchangedPreset, keepsPremise, relatedPresets, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { isUnchangedPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -21,21 +21,13 @@ const BEFORE_START = -1
 
 /** Returns the caption of the opening: the subject, and what is compared. Without either, it is the title of the lab. */
 export function writeOpeningCaption({ scenario }: Run, variants: readonly number[]): string {
-  const parts: string[] = []
-  const title = findTitleWithoutAnswer(scenario)
-  if (title) parts.push(title)
+  const title = shownTitle(scenario, { marksEdits: false })
+  const parts = title ? [title] : []
   if (variants.length > 1) {
     const quotedNames = variants.map((variant) => `“${variantName(scenario, variant)}”`)
     parts.push(`Compare ${formatList(quotedNames)}`)
   }
   return parts.length > 0 ? parts.join(' · ') : labOf(scenario).title
-}
-
-/** Returns the user's own title, or that of a question. The title of an example often has its answer: "A retry writes a record twice". */
-function findTitleWithoutAnswer(scenario: Scenario): string | undefined {
-  const presetWithTitle = relatedPresets(scenario).find(({ title }) => title === scenario.title)
-  const isTitleOfExample = presetWithTitle !== undefined && !presetWithTitle.place
-  return isTitleOfExample ? undefined : shownTitle(scenario, { marksEdits: false })
 }
 
 /**

@@ -28,7 +28,9 @@ export function acceptedValue(
   let rejected = round(wanted)
   let refusal = refusalIn(rejected)
   if (refusal === undefined) return { value: rejected }
-  let value = raisedValueOf(scenario, variants[0], input)?.value ?? Number(input.get(scenario, variants[0]) ?? wanted)
+  // An input without a value, such as the end of an endless fault, is as large as it can be.
+  const present = Number(input.get(scenario, variants[0]) ?? input.bounds?.max)
+  let value = raisedValueOf(scenario, variants[0], input)?.value ?? present
   for (;;) {
     const middle = round((value + rejected) / 2)
     const isBetween = (middle - value) * (rejected - middle) > 0

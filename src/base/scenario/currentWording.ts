@@ -7,12 +7,13 @@
 // A preset can have several revisions, which share an id and a `link` name but differ in their scenario.
 
 import { releaseName } from '../kafka/releases.ts'
-import { renameOutdatedVariants } from './edit/variantNames.ts'
+import { nameStaysTrue } from './edit/variantNames.ts'
 import { relatedPresets, sameWorld } from './findPreset.ts'
 import { presetFormerlyTitled, variantFormerlyNamed } from './formerWording.ts'
 import { fieldIn } from './parse/reader.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario, Variant } from './scenario.ts'
+import { automaticNameOf, hasAutomaticName } from './variantClients.ts'
 
 /**
  * This link parameter or file field turns the rewording off. It is written only if reading would otherwise change a
@@ -90,18 +91,16 @@ function findIndexByFormerName(preset: Preset, name: string): number | undefined
 }
 
 /**
- * Returns the name that a preset's variant would get today if the user edited it into `variant`. The current name cannot
- * just be copied, because it can mention a value that the old name did not, and that the user has changed.
+ * Returns today's name of a preset's variant, which the user has edited into `variant`. That name can state a value that the
+ * old one did not, and that the user has changed. The variant then gets its automatic name.
  */
 function deriveName(preset: Preset, indexInPreset: number, scenario: Scenario, variant: Variant): string | undefined {
   const original = preset.scenario.variants[indexInPreset]
   // A name that is only the release, such as `Kafka 3.9`, cannot be outdated.
   if (!original || variant.name === releaseName(variant.kafka)) return undefined
-  // This replays the user's edit on today's preset, so that the code which renames variants after an edit does the
-  // work.
-  const before = { ...preset.scenario, variants: [original] }
-  const after = { ...scenario, variants: [{ ...variant, name: original.name }] }
-  return renameOutdatedVariants(before, after).variants[0].name
+  const isOtherRelease = hasAutomaticName(original) && original.kafka !== variant.kafka
+  const isTrue = nameStaysTrue({ ...preset.scenario, variants: [original] }, { ...scenario, variants: [variant] }, 0)
+  return isTrue && !isOtherRelease ? original.name : automaticNameOf(variant, scenario)
 }
 
 /** Returns the JSON value that a file or a compressed link stores. */

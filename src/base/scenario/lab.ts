@@ -70,10 +70,17 @@ export type Lab = OfferedReleases & {
     untilOf(workload: Workload): number
     /** The workload with the steps of another one. */
     withStepsOf(workload: Workload, other: Workload): Workload
+    /** A title that says what happens in the steps. */
+    titleOf(workload: Workload): string
     /** The number of the step at an instant. The start is 0. */
     numberOf(at: number): number
   }
 }
+
+const NODES_WORDS = { broker: 'brokers', node: 'voters', consumer: 'consumers' } as const
+
+/** Returns what the page calls the number of a lab's nodes. A file can use that word in place of `nodes`. */
+export const nodesWordOf = ({ host }: Pick<Lab, 'host'>): string => NODES_WORDS[host]
 
 export type BehaviorSwitch<Value = string | boolean> = {
   readonly label: string

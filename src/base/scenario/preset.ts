@@ -11,6 +11,7 @@ export type Preset = {
   /** Its name in a link. */
   readonly link: string
   readonly revision: number
+  /** It describes the situation, and never its outcome or a value that a setting can change. A topic can follow in parentheses. */
   readonly title: string
   /** The question that the preset explores, in one sentence. */
   readonly question: string

@@ -2,84 +2,82 @@
 
 import { groupBy } from '../core/groupBy.ts'
 import { isEqual } from '../core/isEqual.ts'
-import { capitalize } from '../core/text/grammar.ts'
+import { capitalize, formatList } from '../core/text/grammar.ts'
 import { faultKindOf, nameFaultSubject } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { equalFaultsKeyOf, isNamedAfterHost, nameEqualFaults, nameFault } from './faultTexts.ts'
-import { differsFromPreset, enabledFaultsOf, relatedPresets, replacesFaults, resizedPreset } from './findPreset.ts'
+import { differsFromPreset, relatedPresets } from './findPreset.ts'
 import { labOf } from './labs.ts'
 import type { Preset } from './preset.ts'
-import type { Scenario, Variant } from './scenario.ts'
-import { isFaultEnabledIn } from './variantWorld.ts'
-
-/**
- * Returns the title to show. The user's own title stays. That of an example gives way to the names of the faults once the
- * user has changed what fails, or for how long. Any other edit only marks it as edited, unless `marksEdits` is false.
- */
-export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
-  const presets = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
-  if (presets.length === 0 || presets.some((preset) => isUnedited(preset, scenario))) return scenario.title
-  if (presets.every((preset) => hasOtherFaults(preset, scenario))) return titleOfFaults(scenario)
-  if (presets.every((preset) => hasOtherSteps(preset, scenario))) return `Your own steps, based on “${scenario.title}”`
-  const title = presets[0].sizedTitle?.replace('#', String(scenario.world.nodes.length)) ?? scenario.title
-  return marksEdits ? `${title} (edited)` : title
-}
-
-/** A question such as "My consumer is slow" is there to be edited, so only a change of its faults counts as an edit. */
-function isUnedited({ scenario: original, place }: Preset, scenario: Scenario): boolean {
-  if (!place)
-    return (
-      !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
-    )
-  const faults = enabledFaultsOf(scenario)
-  if (faults.length === 0) return enabledFaultsOf(original).length === 0
-  const hasKnownKind = ({ kind }: Fault): boolean => original.world.faults.some((fault) => fault.kind === kind)
-  return enabledFaultsOf(original).length > 0 && faults.every(hasKnownKind)
-}
-
-function hasOtherFaults(preset: Preset, scenario: Scenario): boolean {
-  // The title of a question or of a system to break stays true when faults are added.
-  if (preset.place || preset.invitation) return replacesFaults(preset.scenario, scenario)
-  if (enabledFaultsOf(scenario).length === 0) return enabledFaultsOf(preset.scenario).length > 0
-  const kindsAndLengthsIn = (of: Scenario): string[] =>
-    enabledFaultsOf(of)
-      .map(({ kind, at, until = Infinity }) => `${kind} ${until - at}`)
-      .sort()
-  return !isEqual(kindsAndLengthsIn(resizedPreset(preset, scenario)), kindsAndLengthsIn(scenario))
-}
-
-function hasOtherSteps({ scenario: original }: Preset, scenario: Scenario): boolean {
-  const scheduleOf = ({ world: { workload } }: Scenario): unknown => ('schedule' in workload ? workload.schedule : '')
-  return labOf(scenario).steps !== undefined && scheduleOf(original) !== scheduleOf(scenario)
-}
+import type { Scenario } from './scenario.ts'
+import { worldOf } from './variantWorld.ts'
 
 const MAX_NAMED_GROUPS = 3
 
+/**
+ * Returns the title to show. The user's own title stays. That of an example gives way to the names of the faults as soon as
+ * the user has changed any fault or step. Another edit only marks it as edited, unless `marksEdits` is false.
+ */
+export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
+  const presets = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
+  if (presets.length === 0) return scenario.title
+  const fitting = presets.filter((preset) => keepsSituation(preset, scenario))
+  if (fitting.length === 0) return labOf(scenario).steps?.titleOf(scenario.world.workload) ?? titleOfFaults(scenario)
+  if (fitting.some((preset) => isUnedited(preset, scenario))) return scenario.title
+  const title = fitting[0].sizedTitle?.replace('#', String(scenario.world.nodes.length)) ?? scenario.title
+  return marksEdits ? `${title} (edited)` : title
+}
+
+function keepsSituation({ scenario: original, invitation, place }: Preset, scenario: Scenario): boolean {
+  // The title of a system to break names no fault.
+  if (invitation) return true
+  const { steps } = labOf(scenario)
+  const { workload, nodes } = scenario.world
+  if (steps) return isEqual(steps.withStepsOf(workload, original.world.workload), workload)
+  const faults = listFaultSets(scenario)
+  if (!isEqual(faults, listFaultSets(original))) return false
+  // The title of an example can count its faulty nodes: "All three bootstrap servers are offline".
+  const mayCountNodes = !place && faults.flat().length > 0
+  return !mayCountNodes || nodes.length === original.world.nodes.length
+}
+
+/** A question such as "My consumer is slow" is there to be edited, so it gets no mark. */
+function isUnedited({ scenario: original, place }: Preset, scenario: Scenario): boolean {
+  if (place) return true
+  return !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
+}
+
+/** Returns the faults that happen in each variant. Variants with the same faults count once. */
+function listFaultSets(scenario: Scenario): Fault[][] {
+  const sets: Fault[][] = []
+  for (const variant of scenario.variants.keys()) {
+    const { faults, nodes } = worldOf(scenario, variant)
+    // A removed node keeps its faults, which then have no effect.
+    const happening = faults.filter(({ on, node, peer = 0 }) => on && Math.max(node, peer) < nodes.length)
+    if (!sets.some((set) => isEqual(set, happening))) sets.push(happening)
+  }
+  return sets
+}
+
 /** Returns a title such as `Brokers 1 and 2 are killed`, or `Broker 1 either is killed or freezes` if the variants differ. */
 function titleOfFaults(scenario: Scenario): string {
-  const enabled = enabledFaultsOf(scenario)
-  if (enabled.length === 0) return 'The system runs without a fault'
-  const isShared = (fault: Fault): boolean => countVariantsWith(scenario, fault) === scenario.variants.length
-  const sharedNames = nameGroups(scenario, enabled.filter(isShared))
-  const differing = enabled.filter((fault) => !isShared(fault))
-  if (differing.length === 0 && haveOneHost(scenario, enabled))
-    return capitalize(nameOnOneHost(scenario, enabled, 'and'))
+  const { world, lab } = scenario
+  const sets = listFaultSets(scenario)
+  if (sets.flat().length === 0) return 'The system runs without a fault'
+  // Faults that differ only in their times have one name.
+  const nameOf = (fault: Fault): string => nameFault(fault, world.nodes, lab)
+  const isShared = (fault: Fault): boolean => sets.every((set) => set.map(nameOf).includes(nameOf(fault)))
+  const shared = sets[0].filter(isShared)
+  const alternatives = sets.map((set) => set.filter((fault) => !isShared(fault)))
+  const hasAlternatives = alternatives.flat().length > 0
+  if (!hasAlternatives && haveOneHost(scenario, shared)) return capitalize(nameOnOneHost(scenario, shared, 'and'))
 
-  const names = differing.length > 0 ? [nameAlternatives(scenario, differing), ...sharedNames] : sharedNames
+  const names = nameGroups(scenario, shared)
+  if (hasAlternatives) names.unshift(nameAlternatives(scenario, alternatives))
   if (names.length === 1) return capitalize(names[0])
   const last = names.length > MAX_NAMED_GROUPS ? 'more' : names[names.length - 1]
   const others = names.slice(0, Math.min(names.length, MAX_NAMED_GROUPS) - 1)
   return capitalize(`${others.join(', ')}, and ${last}`)
-}
-
-/** Returns how many variants have this fault, or one with the same name. */
-function countVariantsWith({ world, variants, lab }: Scenario, fault: Fault): number {
-  const name = nameFault(fault, world.nodes, lab)
-  const hasFault = (variant: Variant): boolean =>
-    world.faults.some(
-      (each, index) => isFaultEnabledIn(variant, index, each) && nameFault(each, world.nodes, lab) === name,
-    )
-  return variants.filter(hasFault).length
 }
 
 /** Returns a name for each set of faults that differ only in their hosts. */
@@ -89,14 +87,16 @@ function nameGroups({ world, lab }: Scenario, faults: readonly Fault[]): string[
   return [...groups.values()].map((group) => nameEqualFaults(group, world.nodes, lab))
 }
 
-/** Returns the name of the faults that only some variants have. */
-function nameAlternatives(scenario: Scenario, faults: readonly Fault[]): string {
-  const names = nameGroups(scenario, faults)
-  if (names.length > MAX_NAMED_GROUPS) return 'each variant has its own faults'
-  if (names.length > 1)
-    return haveOneHost(scenario, faults) ? nameOnOneHost(scenario, faults, 'or') : names.join(', or ')
-  const isInOneVariant = faults.length === 1 && countVariantsWith(scenario, faults[0]) === 1
-  return isInOneVariant ? `${names[0]} in one variant` : `${names[0]} in some variants`
+/** Returns the name of the faults that only some variants have. Each of the `alternatives` has those of one variant. */
+function nameAlternatives(scenario: Scenario, alternatives: readonly Fault[][]): string {
+  const faulty = alternatives.filter((faults) => faults.length > 0)
+  const groupNames = faulty.map((faults) => nameGroups(scenario, faults))
+  if (new Set(groupNames.flat()).size > MAX_NAMED_GROUPS) return 'each variant has its own faults'
+  const names = [...new Set(groupNames.map((groups) => formatList(groups)))]
+  if (names.length === 1) return `${names[0]} in ${scenario.variants.length === 2 ? 'one variant' : 'some variants'}`
+  const areSingle = faulty.every((faults) => faults.length === 1)
+  const hasOneHost = areSingle && haveOneHost(scenario, faulty.flat())
+  return hasOneHost ? nameOnOneHost(scenario, faulty.flat(), 'or') : names.join(', or ')
 }
 
 /** Whether these are several kinds of fault, and the name of each starts with the same host. */

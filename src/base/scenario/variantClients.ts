@@ -59,7 +59,8 @@ export function withAutomaticNames(scenario: Scenario): Scenario {
 /** Matches the names of `nameByClients`, such as `Java 4.3`, `librdkafka` and `librdkafka consumers, Kafka 3.9`. */
 const NAME_BY_CLIENTS = /^(Java( [\d.]+)?|librdkafka( producer| consumers)?(, Kafka [\d.]+|, KIP-\d+ draft)?)$/
 
-function hasAutomaticName({ name, kafka }: Variant): boolean {
+/** Returns whether a variant's name says only its release or its clients, as `automaticNameOf` writes them. */
+export function hasAutomaticName({ name, kafka }: Variant): boolean {
   return name === releaseName(kafka) || NAME_BY_CLIENTS.test(name)
 }
 

@@ -27,7 +27,7 @@ export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'consumers-frozen-leader',
     link: 'reads',
-    title: 'The producer has moved on, but the consumer waits',
+    title: 'The leader freezes while a consumer reads from it',
     question: 'The leader freezes, and the producer has a short request timeout. When does the consumer read again?',
     picture: { measure: 'readGap', timers: ['broker-session', 'request', 'consumer-request'] },
     sliders: [REQUEST_KEY, REQUEST],
@@ -42,7 +42,7 @@ export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'coordinator-freezes',
     link: 'commits',
-    title: 'The coordinator freezes, and commitSync() blocks',
+    title: 'The coordinator freezes (commitSync() and auto-commit)',
     question: 'The failed broker has no replica of the topic. Why does the consumer stop?',
     inputs: [AUTO_COMMIT, REQUEST_KEY, 'default.api.timeout.ms', 'coordinator'],
     until: 48_000,
@@ -52,7 +52,7 @@ export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'healthy-consumer-removed',
     link: 'removed',
-    title: 'A healthy consumer is removed after its coordinator freezes',
+    title: 'The coordinator of a healthy consumer freezes',
     question:
       'The group’s coordinator freezes. With group.protocol=consumer, what goes wrong if the request timeout is long?',
     measure: 'processedTwice',

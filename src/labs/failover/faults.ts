@@ -121,9 +121,15 @@ declare module '../../base/scenario/faults.ts' {
   interface FaultValues extends ValuesOf<typeof rollingFields & typeof zoneFields & typeof controllerFields> {}
 }
 
-const zoneFault = (does: string, usual: FaultKindRecord['usual'], help: string): FaultKindRecord => ({
+const zoneFault = (
+  does: string,
+  asVariant: string,
+  usual: FaultKindRecord['usual'],
+  help: string,
+): FaultKindRecord => ({
   label: `cluster ${does} a zone`,
   noun: 'zone failure',
+  asVariant,
   help,
   usual,
   fields: zoneFields,
@@ -147,12 +153,14 @@ const zoneFault = (does: string, usual: FaultKindRecord['usual'], help: string):
 const zoneFaults = {
   'stop zone': zoneFault(
     'loses',
+    'a killed zone',
     ['Kill all its nodes', 'Their processes end, and connections are reset'],
     'All brokers, controllers and consumers of the zone are killed, and their hosts reset the connections. The producer is outside the zone.',
   ),
   'cut zone': {
     ...zoneFault(
       'cannot reach',
+      'an offline zone',
       ['Take it offline', 'As after a loss of power or of the network'],
       'All brokers, controllers and consumers of the zone go offline, as after a loss of power or of the network. The producer is outside the zone.',
     ),

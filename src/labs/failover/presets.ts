@@ -81,7 +81,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'java-or-librdkafka',
     link: 'librdkafka',
-    title: 'A frozen leader with Java and with librdkafka',
+    title: 'The leader freezes (Java or librdkafka?)',
     question: 'The leader freezes. How long does each client wait with its defaults?',
     picture: { measure: 'outage', timers: ['broker-session', 'request'] },
     sliders: [REQUEST, keys.session],
@@ -114,7 +114,7 @@ export const failoverPresets: readonly Preset[] = [
     id: 'follower-fails',
     showsFailure: true,
     link: 'follower',
-    title: 'A follower fails, and writes stop too',
+    title: 'A follower is killed, or cannot fetch',
     question: 'The leader works, and two replicas are enough for min.insync.replicas. Why does the producer wait?',
     picture: { measure: 'outage', timers: ['broker-session', 'replica-lag'] },
     sliders: [keys.lagTime, keys.session],
@@ -126,7 +126,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'quick-restart',
     link: 'bounce',
-    title: 'A quick restart does not help',
+    title: 'The leader is killed, and can restart at once',
     question: 'A killed leader is started again at once. Do writes resume sooner?',
     inputs: [keys.session, 'startupTime', REQUEST],
     until: 22_000,
@@ -136,7 +136,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'zookeeper-or-kraft',
     link: 'zookeeper',
-    title: 'A killed leader with ZooKeeper and with KRaft',
+    title: 'The leader is killed (ZooKeeper or KRaft?)',
     question: 'How much sooner does a KRaft controller replace a killed leader?',
     inputs: ['mode', keys.zookeeperSession, keys.session, keys.heartbeat],
     until: 30_000,
@@ -149,7 +149,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'broker-gc-pause',
     link: 'broker-gc',
-    title: 'A GC pause with a shorter broker session timeout',
+    title: 'The leader has a GC pause (broker session timeout)',
     question: 'The leader freezes for 6 s. Does a shorter broker.session.timeout.ms help?',
     inputs: [keys.session, keys.heartbeat, REQUEST, 'acks'],
     seed: 2,
@@ -160,7 +160,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'paused-leader-truncates',
     link: 'truncates',
-    title: 'A frozen leader wakes up, and acknowledged records are lost',
+    title: 'The leader freezes and wakes up again',
     question: 'A frozen leader wakes up after it was replaced. What happens to the records that waited for it?',
     measure: 'lost',
     inputs: ['acks', keys.session, REQUEST, 'metadataDelay'],
@@ -172,7 +172,7 @@ export const failoverPresets: readonly Preset[] = [
     id: 'failover-duplicates',
     link: 'copies',
     revision: 2,
-    title: 'Without idempotence, a killed follower causes duplicates',
+    title: 'A follower is killed (idempotence and duplicates)',
     question: 'Writes time out while the leader waits for a killed follower. Do the retries write the records twice?',
     measure: 'duplicates',
     inputs: ['enable.idempotence', REQUEST, keys.session, 'retries'],
@@ -187,7 +187,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'broker-rolling-restart',
     link: 'two-of-two',
-    title: 'A rolling restart with 2 replicas and min.insync.replicas=2',
+    title: 'The brokers restart one by one (replicas and min.insync.replicas)',
     question: 'Every shutdown is controlled. Why do writes stop?',
     inputs: ['replicas', keys.minIsr, 'startupTime', 'catchUpTime', keys.session],
     until: 55_000,
@@ -197,7 +197,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'sweep-acks-min-isr',
     link: 'sweep-isr',
-    title: 'Settings that keep writes safe while a broker is down',
+    title: 'Which settings keep writes safe while a broker is down?',
     question: 'One of three brokers is down. With which settings do writes continue without lost records?',
     inputs: ['acks', keys.minIsr, 'replicas', keys.session],
     until: 50_000,
@@ -209,7 +209,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'combined-node-killed',
     link: 'combined',
-    title: 'The killed broker is the active controller',
+    title: 'A broker that is also a controller is killed',
     question: 'Each of the three nodes is both a broker and a controller. Does it matter which one fails?',
     inputs: ['combinedNodes', 'electionTime', keys.session],
     seed: 2,
@@ -234,7 +234,7 @@ export const failoverPresets: readonly Preset[] = [
     id: 'isolated-leader',
     showsFailure: true,
     link: 'isolation',
-    title: 'An isolated leader keeps acknowledging',
+    title: 'The leader is isolated from the other brokers',
     question: 'The leader is cut off from the cluster, but the producer still reaches it. What happens to the records?',
     measure: 'lost',
     inputs: ['acks', keys.session, REQUEST],

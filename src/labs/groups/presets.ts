@@ -46,7 +46,7 @@ export const groupPresets: readonly Preset[] = [
     id: 'slow-batch',
     link: 'slow-batch',
     revision: 2,
-    title: 'One batch takes longer than max.poll.interval.ms',
+    title: 'A consumer needs 330 s for one batch',
     question: 'A consumer calls poll() too late. What happens to its partitions and its batch?',
     inputs: ['nodes', 'partitions', 'rate', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
     seed: 14,
@@ -94,7 +94,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'slow-member',
     link: 'slow-member',
-    title: 'One slow consumer stops the whole group',
+    title: 'A consumer joins while another has a slow batch',
     question: 'A consumer joins while another one processes a long batch. Do the others have to wait?',
     measure: 'stopped',
     picture: { measure: 'stopped', timers: ['rebalance'] },
@@ -114,7 +114,7 @@ export const groupPresets: readonly Preset[] = [
     id: 'consumer-rolling-restart',
     link: 'restart',
     revision: 2,
-    title: 'A rolling restart with static members',
+    title: 'The consumers restart one by one (static members)',
     question: 'Each consumer closes and returns. What changes with static members, which have a group.instance.id?',
     measure: 'rebalances',
     picture: { measure: 'rebalances', timers: ['session'] },
@@ -162,7 +162,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'kip-62',
     link: 'kip62',
-    title: 'The same slow batch in Kafka 0.9 and 0.10.1',
+    title: 'A consumer needs 40 s for one batch (KIP-62)',
     question: 'A batch takes longer than the session timeout. What does the heartbeat thread change?',
     measure: 'removals',
     inputs: ['nodes', 'partitions', 'rate', 'timePerRecord', keys.sessionTimeout, keys.maxPollInterval],
@@ -174,7 +174,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'heartbeat-interval',
     link: 'heartbeat',
-    title: 'The heartbeat interval is too close to the session timeout',
+    title: 'A consumer pauses briefly (heartbeat interval)',
     question:
       'A consumer freezes shortly before its heartbeat is due. Can it be removed, although the freeze is much shorter than the session timeout?',
     measure: 'removals',
@@ -191,7 +191,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'endless-rebalances',
     link: 'endless',
-    title: 'Endless rebalances after a backlog',
+    title: 'Two consumers start with a backlog',
     question: 'With a backlog, every batch is full and takes too long to process. Which setting stops the rebalances?',
     measure: 'rebalances',
     picture: { measure: 'rebalances', timers: ['poll'] },
@@ -232,7 +232,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'processed-twice',
     link: 'reread',
-    title: 'Records are processed twice after a crash',
+    title: 'A consumer crashes between two commits',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
     measure: 'duplicates',
     inputs: ['partitions', 'rate', 'timePerRecord', keys.autoCommitInterval],

@@ -13,6 +13,7 @@ import { partitionMeasures } from './measures.ts'
 import { partitionGroups, partitionQuestion } from './menu.ts'
 import { partitionPresets } from './presets.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
+import { titleOfSchedule } from './scenario/scheduleTitle.ts'
 import { type Replication, replicaNodes, replicas, replicationWorkload } from './scenario/types.ts'
 import { partitionWordings } from './wordings.ts'
 
@@ -63,6 +64,7 @@ export const lab: Lab = {
   steps: {
     untilOf: (workload) => endOfSchedule(workload as Replication),
     withStepsOf: (workload, other) => ({ ...workload, schedule: (other as Replication).schedule }),
+    titleOf: (workload) => titleOfSchedule((workload as Replication).schedule),
     numberOf: stepOfInstant,
   },
 }

@@ -1,12 +1,12 @@
 // Prepares the runs of the `replication` lab and puts them into words.
 
-import { REPLICAS } from '../../simulation/replication/brokerSet.ts'
 import type { LabEvents, LabModel, SettingMark } from '../../analysis/results/labModel.ts'
 import { withSetting } from '../../analysis/results/result.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
 import { RUN } from '../../base/core/trace/eventKinds.ts'
 import { kindOf, subjectAt, timeOf } from '../../base/core/trace/trace.ts'
 import { type Scenario } from '../../base/scenario/scenario.ts'
+import { REPLICAS } from '../../simulation/replication/brokerSet.ts'
 import { stepOfInstant } from '../../simulation/replication/input/world.ts'
 import { ELECTED, STAYS_OUT } from '../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../simulation/replication/trace/rules.ts'
@@ -57,7 +57,7 @@ const events: LabEvents = {
 
 function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
   const { knobs, config } = partitionInputOf(scenario, variant).partition.question
-  const isCapped = knobs.watermarkNeedsMinIsr && config['min.insync.replicas'] > REPLICAS
+  const isCapped = knobs?.watermarkNeedsMinIsr && config['min.insync.replicas'] > REPLICAS
   return isCapped ? [markCappedMinIsr(REPLICAS)] : []
 }
 

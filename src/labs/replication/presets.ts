@@ -66,7 +66,7 @@ export const partitionPresets: readonly Preset[] = [
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
-    title: 'KAFKA-1555 case 1: acks=1 loses a record, acks=3 blocks writes',
+    title: 'KAFKA-1555 case 1: the leader crashes right after a write',
     question: 'With which acks value does the partition survive a crash of its leader?',
     link: 'k1555-1',
     revision: 2,
@@ -82,7 +82,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'leader-crash',
-    title: 'acks=1 loses a record when the leader crashes',
+    title: 'The leader crashes before its followers have fetched a record',
     question: 'With which acks value does the partition survive a crash of its leader?',
     link: 'acks1',
     schedule: 'p; c A; d A; p; f C; f C',
@@ -97,7 +97,7 @@ export const partitionPresets: readonly Preset[] = [
   // G4.
   replicationPreset({
     id: 'kafka-1555-case-2',
-    title: 'KAFKA-1555 case 2: acks=2 loses a record that 2 replicas have',
+    title: 'KAFKA-1555 case 2: the leader crashes when one follower has the record',
     question: 'A and C have the record, and A crashes. Which replica becomes the leader?',
     link: 'k1555-2',
     revision: 2,
@@ -112,7 +112,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'follower-without-the-record',
-    title: 'The leader crashes, and a follower without the record leads',
+    title: 'The leader crashes when only one follower has a record',
     link: 'acks2',
     question: 'This is case 2 of KAFKA-1555. Is a record safe once two of the three replicas have it?',
     schedule: 'p; f C; f C; c A; d A; f C',
@@ -138,7 +138,7 @@ export const partitionPresets: readonly Preset[] = [
   // G5, the only case in which Kafka's code contradicts the analysis in KAFKA-1555.
   replicationPreset({
     id: 'kafka-1555-case-3-1',
-    title: 'KAFKA-1555 case 3.1: a lagging follower cannot rejoin the ISR',
+    title: 'KAFKA-1555 case 3.1: a follower restarts, and then the leader crashes',
     question:
       'C restarts and lags by no more than replica.lag.max.messages. Can it join the ISR without the missing records?',
     link: 'k1555-31',
@@ -150,7 +150,7 @@ export const partitionPresets: readonly Preset[] = [
   // G6 with one more record. Without it, 0.8.1.1 does not recheck the waiting record and acknowledges nothing.
   replicationPreset({
     id: 'kafka-1555-case-3-2',
-    title: 'KAFKA-1555 case 3.2: both followers leave the ISR',
+    title: 'KAFKA-1555 case 3.2: both followers lag, and then the leader crashes',
     question:
       'Both followers leave the ISR because they are one record behind. The leader crashes. Are records lost, or are writes blocked?',
     link: 'k1555-32',
@@ -167,7 +167,7 @@ export const partitionPresets: readonly Preset[] = [
   // One schedule for the conclusion of the ticket. acks=0 promises less than acks=1, and case 1 has it.
   replicationPreset({
     id: 'kafka-1555-requirements',
-    title: 'KAFKA-1555: no acks value is safe in Kafka 0.8.1',
+    title: 'KAFKA-1555: which acks value is safe?',
     question:
       'Both followers fall behind, and only the leader crashes. Does any acks value avoid both a loss and blocked writes?',
     link: 'k1555',
@@ -182,7 +182,7 @@ export const partitionPresets: readonly Preset[] = [
   // G8 with one more record.
   replicationPreset({
     id: 'one-message-behind',
-    title: 'A burst of records shrinks the ISR',
+    title: 'The followers lag after a burst of records',
     question:
       'With replica.lag.max.messages=1, a burst of two records removes both followers from the ISR. Does the partition tolerate a leader crash?',
     link: 'lag-one',
@@ -199,7 +199,7 @@ export const partitionPresets: readonly Preset[] = [
   // G9 with a second record.
   replicationPreset({
     id: 'kafka-1555-two-failures',
-    title: 'acks=all loses records when 2 brokers are down',
+    title: 'Two brokers are down during a write, and then the leader crashes',
     question:
       'Both followers are down. One restarts, and then the leader crashes. Are the records that the leader acknowledged safe?',
     link: 'k1555-r2',
@@ -217,7 +217,7 @@ export const partitionPresets: readonly Preset[] = [
   // G10.
   replicationPreset({
     id: 'acks-three-two-crashes',
-    title: 'A record on all 3 replicas is lost',
+    title: 'Two brokers crash after all three have a record',
     question: 'With acks=3 in Kafka 0.8, the producer waits for every replica. Can two crashes still lose the record?',
     link: 'acks3',
     schedule: 'p; f B; f B; f C; fl C; c A[h=0]; c B; d A; d B',
@@ -231,7 +231,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'min-isr-rejects',
-    title: 'min.insync.replicas=2 rejects a write',
+    title: 'Both followers crash before a write',
     question:
       'Only one replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
     link: 'min-isr',
@@ -246,7 +246,7 @@ export const partitionPresets: readonly Preset[] = [
   // W10.
   replicationPreset({
     id: 'min-isr-is-not-enough',
-    title: 'Unclean election loses a record despite min.insync.replicas=2',
+    title: 'Both followers fall behind, and the leader crashes (unclean election)',
     question: 'The record is on two replicas when it is acknowledged. Can a single crash still lose it?',
     link: 'min-only',
     schedule: 'p; f C; p; f C; s B; s C; c A; d A',
@@ -261,7 +261,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'not-enough-after-append',
-    title: 'A write fails, and its retry creates a duplicate',
+    title: 'The followers fall behind during a write',
     question:
       'The ISR shrinks after the leader has appended the record m0. What response does the producer get, and what is in the log after its retry, m1?',
     link: 'appended',
@@ -293,7 +293,7 @@ export const partitionPresets: readonly Preset[] = [
   // W1.
   replicationPreset({
     id: 'kip-101-two-crashes',
-    title: 'Truncation to the high watermark loses a record (KIP-101)',
+    title: 'Two brokers crash in a row (KIP-101)',
     question:
       'All three replicas have an acknowledged record. How can two crashes lose it, although min.insync.replicas=2 and unclean election is off?',
     link: 'kip101',
@@ -310,7 +310,7 @@ export const partitionPresets: readonly Preset[] = [
   // W2.
   replicationPreset({
     id: 'preferred-leader-move',
-    title: 'A crash after preferred leader election loses a record',
+    title: 'A broker crashes after a preferred leader election',
     question: 'Leadership moves to the preferred leader, which then crashes. Why does this single crash lose a record?',
     link: 'prefer',
     order: 'BCA',
@@ -327,7 +327,7 @@ export const partitionPresets: readonly Preset[] = [
   // W3.
   replicationPreset({
     id: 'rejoins-below-commit',
-    title: 'A restarted leader is reelected with an empty log',
+    title: 'The leader restarts, and is then the preferred leader',
     question:
       'A restarts, joins the ISR immediately and becomes the leader again. Does it still have the record that it acknowledged?',
     link: 'rejoin',
@@ -344,7 +344,7 @@ export const partitionPresets: readonly Preset[] = [
   // W4.
   replicationPreset({
     id: 'kip-279-fast-failover',
-    title: 'Fast leader changes truncate an acknowledged record (KIP-279)',
+    title: 'The leader changes several times in a row (KIP-279)',
     question:
       'With KIP-101, a follower asks the new leader where to truncate its log. What happens if the follower has records from a leader’s term (epoch) that the new leader does not know?',
     link: 'kip279',
@@ -361,7 +361,7 @@ export const partitionPresets: readonly Preset[] = [
   // W5.
   replicationPreset({
     id: 'stale-watermark-join',
-    title: 'A follower joins the ISR too early (KAFKA-7128)',
+    title: 'A restarted follower fetches from a new leader (KAFKA-7128)',
     question:
       'The new leader does not yet know which records are committed. Can a follower join the ISR without an acknowledged record?',
     link: 'k7128',
@@ -397,7 +397,7 @@ export const partitionPresets: readonly Preset[] = [
   // W7.
   replicationPreset({
     id: 'eligible-leader-replicas',
-    title: 'Eligible leader replicas keep a partition online (KIP-966)',
+    title: 'The last in-sync replica crashes (eligible leader replicas, KIP-966)',
     question:
       'Both followers are slow and leave the ISR. Then the leader crashes. Can a follower be elected and accept writes?',
     link: 'elr',
@@ -415,7 +415,7 @@ export const partitionPresets: readonly Preset[] = [
   // W8.
   replicationPreset({
     id: 'rolling-crashes',
-    title: 'Rolling crashes leave the partition without a leader',
+    title: 'All three brokers crash, one after another',
     question:
       'Only one broker is down at a time, because each restarts before the next one crashes. Why can the controller not elect a leader?',
     link: 'crashes',
@@ -431,7 +431,7 @@ export const partitionPresets: readonly Preset[] = [
   // W9.
   replicationPreset({
     id: 'elr-tolerance',
-    title: 'Eligible leader replicas are on, and two brokers lose their logs',
+    title: 'Two brokers lose their logs (eligible leader replicas)',
     question: 'A and B crash and lose their logs, one after the other. Which replica is the leader at the end?',
     link: 'elr-max',
     revision: 2,
@@ -447,7 +447,7 @@ export const partitionPresets: readonly Preset[] = [
   // W11.
   replicationPreset({
     id: 'unclean-two-failures',
-    title: 'Unclean election after 2 failures loses a record',
+    title: 'Both followers crash, and then the leader (unclean election)',
     question: 'With min.insync.replicas=2, A and B have the record. What happens when both are down and only C is up?',
     link: 'unclean2',
     schedule: 'p; f B; f B; c B; c C; d C; d B; r C; c A; d A',
@@ -461,7 +461,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'zombie-leader',
-    title: 'An isolated leader accepts a record and loses it',
+    title: 'The leader gets a record just before it is replaced',
     question:
       'The leader A is isolated, but accepts one more record. The simulator treats this as a crash after the write. Is the record safe?',
     link: 'zombie',

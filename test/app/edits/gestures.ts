@@ -1,5 +1,6 @@
 // Lists what a user can do to the page's scenario in one gesture, and does it through the page's own store.
 
+import { acceptedValue } from '../../../src/app/controls/acceptedValue.ts'
 import { chooseBarFields } from '../../../src/app/scenario/inputs/barFields.ts'
 import { sliderRangeOf } from '../../../src/app/scenario/inputs/InputSlider.tsx'
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
@@ -11,13 +12,11 @@ import { appState } from '../../../src/app/state/state.ts'
 import { applyNamedInput } from '../../../src/app/state/typing.ts'
 import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
 import { editSteps } from '../../../src/app/steps/editSteps.ts'
-import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { removeFaults, updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
 import { filterUsualKinds, kindsToAdd, preselectSubject } from '../../../src/base/scenario/faultChoices.ts'
 import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
-import { formatInputValue, parseInput } from '../../../src/base/scenario/inputs/input.ts'
-import { setInput } from '../../../src/base/scenario/inputs/inputs.ts'
+import { formatInputValue } from '../../../src/base/scenario/inputs/input.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 
 export type UserEdit = { readonly name: string; readonly perform: () => void }
@@ -29,11 +28,20 @@ export const listEdits = (): UserEdit[] => [...changedFaults(), ...addedFaults()
 
 const commandOf = (scenario, kind): string => labOf(scenario).faults[kind].usual?.[0] ?? kind
 
+export function drawnVariants(): number[] {
+  const { run, view } = appState()
+  return comparedIn(run, view.chosen.compared).filter((variant) => variant !== undefined)
+}
+
+/** Returns the bars of the faults in the timeline. */
+export function listBars() {
+  const { faults: sharedLane, groups } = visibleLanes(appState())
+  return [sharedLane, ...groups.flatMap(({ lanes }) => lanes)].flatMap((lane) => lane?.bars ?? [])
+}
+
 function changedFaults(): UserEdit[] {
   const { scenario } = appState().draft
-  const { faults: sharedLane, groups } = visibleLanes(appState())
-  const bars = [sharedLane, ...groups.flatMap(({ lanes }) => lanes)].flatMap((lane) => lane?.bars ?? [])
-  return bars.flatMap(({ faults, label }) => {
+  return listBars().flatMap(({ faults, label }) => {
     const current = scenario.world.faults[faults[0]].kind
     const offered = listFaultSubjects(scenario).find(({ kinds }) => kinds.includes(current))?.kinds ?? [current]
     const kinds = filterUsualKinds(labOf(scenario), offered, current).filter((kind) => kind !== current)
@@ -70,44 +78,36 @@ function removedSteps(): UserEdit[] {
   }))
 }
 
-function movedSliders(): UserEdit[] {
-  const { draft, run, view } = appState()
-  const { scenario } = draft
-  const drawn = comparedIn(run, view.chosen.compared).filter((variant) => variant !== undefined)
+/** Returns the fields of the input bar that have a slider. */
+export function listSliders() {
+  const { scenario } = appState().draft
   const shown = shownInputsOf(scenario, layOutInputs(scenario).rows)
-  const sliders = chooseBarFields(shown, scenario, drawn, WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
-  return sliders.flatMap(({ input, variants, isSplit }) => {
-    const [least, most] = sliderRangeOf(input)
-    const now = Number(input.get(scenario, variants[0]) ?? most)
-    const targets = [now / 10, now === 0 ? 1 : now * 10].map((value) =>
-      Math.round(Math.min(Math.max(value, least), most)),
-    )
-    const values = targets.map((target) => furthestAccepted(scenario, input, variants, now, target))
-    const where = isSplit ? ` in variant ${variants.map((variant) => variant + 1).join(' and ')}` : ''
-    return [...new Set(values)]
-      .filter((value) => value !== now)
-      .map((value) => ({
-        name: `Move ${input.label}${where} from ${formatInputValue(input, now)} to ${formatInputValue(input, value)}`,
-        perform: () => {
-          applyNamedInput(input, variants, String(value))
-          endGesture()
-        },
-      }))
-  })
+  return chooseBarFields(shown, scenario, drawnVariants(), WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
 }
 
-/** A slider that is dragged too far stays at the last value that Kafka accepts. Returns that value. */
-function furthestAccepted(scenario, input, variants, from: number, target: number): number {
-  const isAccepted = (value: number): boolean =>
-    variants.every((variant) => 'value' in parseInput(input, scenario, variant, String(value), input.id)) &&
-    configRejectionsOf(setInput(scenario, input, variants, value)).length === 0
-  if (isAccepted(target)) return target
-  let accepted = from
-  let refused = target
-  while (Math.abs(refused - accepted) > 1) {
-    const middle = Math.round((accepted + refused) / 2)
-    if (isAccepted(middle)) accepted = middle
-    else refused = middle
+const valueOf = ({ input, variants }): number =>
+  Number(input.get(appState().draft.scenario, variants[0]) ?? sliderRangeOf(input)[1])
+
+/** Returns the edit that drags a slider toward `target`, or undefined if it cannot move that way. */
+export function moveSlider(slider, target: number): UserEdit | undefined {
+  const { input, variants, isSplit } = slider
+  const [least, most] = sliderRangeOf(input)
+  const now = valueOf(slider)
+  const { value } = acceptedValue(appState().draft.scenario, variants, input, Math.min(Math.max(target, least), most))
+  if (value === now) return undefined
+  const where = isSplit ? ` in variant ${variants.map((variant) => variant + 1).join(' and ')}` : ''
+  return {
+    name: `Move ${input.label}${where} from ${formatInputValue(input, now)} to ${formatInputValue(input, value)}`,
+    perform: () => {
+      applyNamedInput(input, variants, String(value))
+      endGesture()
+    },
   }
-  return accepted
+}
+
+function movedSliders(): UserEdit[] {
+  return listSliders().flatMap((slider) => {
+    const now = valueOf(slider)
+    return [now / 10, now === 0 ? 1 : now * 10].flatMap((target) => moveSlider(slider, target) ?? [])
+  })
 }

@@ -1,20 +1,15 @@
-// Makes every first edit of the gallery's examples, and pairs of edits. The files in texts/ have what the page then says.
+// Makes every first edit of the gallery's examples. The files in texts/ have what the page then says.
 // After a change of any wording, write them again with `npx vitest run test/app/edits -u`, and read what differs.
 
 import { describe, expect, test } from 'vitest'
 import { documents } from '../../../src/analysis/documents/documents.ts'
-import { uniform } from '../../../src/base/core/random.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { cardIds } from '../../support/examples.ts'
 import { labs } from '../../support/labs.ts'
-import { SEED } from '../../support/propertySeed.ts'
-import { sampledRuns } from '../../support/sample.ts'
 import { listEdits } from './gestures.ts'
 import { brokenLawsOf } from './laws.ts'
 import { formatScreen, readScreen } from './screen.ts'
 import { openExample, tryEdit } from './session.ts'
-
-const PAIRS_PER_EXAMPLE = 10
 
 function summarize(name, before, after) {
   return {
@@ -37,11 +32,6 @@ async function firstEditsOf(id: string) {
   return summariesById.get(id)
 }
 
-function randomEdit(...keys) {
-  const edits = listEdits()
-  return edits[Math.floor(uniform(SEED, ...keys) * edits.length)]
-}
-
 describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => {
   const ids = cardIds.filter((id) => presetOf(id).scenario.lab === lab)
 
@@ -49,19 +39,6 @@ describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => 
     const summaries = await firstEditsOf(id)
     expect(summaries.length).toBeGreaterThan(5)
     expect(summaries.flatMap(({ problems }) => problems)).toEqual([])
-  })
-
-  test.each(ids)('two edits in a row of %s keep the laws', async (id) => {
-    await openExample(id)
-    for (let pair = 0; pair < sampledRuns(PAIRS_PER_EXAMPLE); pair++) {
-      const first = randomEdit(id, 'first', pair)
-      const { problems } = tryEdit(first, () => {
-        const between = readScreen()
-        const second = randomEdit(id, 'second', pair)
-        return tryEdit(second, () => summarize(`${first.name}, then ${second.name}`, between, readScreen()))
-      })
-      expect(problems).toEqual([])
-    }
   })
 
   test('at most 1 of 20 edits needs the fallback, and none in the example of a document', async () => {

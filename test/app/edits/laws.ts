@@ -14,6 +14,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
+import { hiddenDifferences, untrueTitle } from './nameLaws.ts'
 import type { Screen } from './screen.ts'
 
 /** `before` is the screen before the edit. */
@@ -24,6 +25,8 @@ export const brokenLawsOf = (before: Screen, after: Screen): string[] => [
   ...settingsWithoutEffect(after),
   ...stepsOutOfOrder(after),
   ...brokenTexts(after),
+  ...untrueTitle(after),
+  ...hiddenDifferences(after),
 ]
 
 const drawnVariantsOf = ({ compared }: Screen): number[] => compared.filter((variant) => variant !== undefined)

@@ -16,7 +16,7 @@ import { showsSafeRange } from '../../../src/app/state/sweepTab.ts'
 import { applyNamedInput } from '../../../src/app/state/typing.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { showPicture } from '../../../src/app/state/view/view.ts'
-import { withAssumedUnits } from '../../../src/app/sweep/curveAxis.ts'
+import { readTypedRange } from '../../../src/app/sweep/curveAxis.ts'
 import { setQuestion } from '../../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -215,20 +215,19 @@ test('the axis has a break only if a wait that does not end is drawn above its s
 
 // biome-ignore format: one line a case.
 test.each([
-  ['5 s to 60 s', '10 to 40', '10 s to 40 s'],
-  ['5 s to 60 s', '10-40', '10 s to 40 s'],
-  ['5 s to 60 s', '10..40', '10 s to 40 s'],
-  ['5 s to 60 s', '10 to 1 min', '10 s to 60 s'],
-  ['5 s to 60 s', '1 to 2 min', '60 s to 120 s'],
-  ['5 s to 60 s', '6000 to 40000', '6 s to 40 s'],
-  ['5 s to 60 s', '10 to 40000', '10 s to 40 s'],
-  ['5 s to 60 s', '100 to 3000', '100 ms to 3 s'],
-  ['5 s to 60 s', '500 to 40', '500 ms to 40 s'],
-  ['5 s to 60 s', '10 ms to 40 ms', '10 ms to 40 ms'],
-  ['600 ms to 3 s', '1 to 5', '1 s to 5 s'],
-  ['600 ms to 3 s', '200 to 800', '200 ms to 800 ms'],
-  ['100 ms to 900 ms', '10 to 40', '10 ms to 40 ms'],
-])('typed over %s, the range %s means %s', (shown, typed, meant) => {
-  const axisOf = (values: string) => parseAxis(`session.timeout.ms=${values}`, fromLink('c1.my-crash.2'), '').value
-  expect(formatValues(axisOf(withAssumedUnits(typed, axisOf(shown))))).toBe(meant)
+  ['s', '10 to 40', '10 s to 40 s'],
+  ['s', '10-40', '10 s to 40 s'],
+  ['s', '10..40', '10 s to 40 s'],
+  ['s', '10 to 1 min', '10 s to 60 s'],
+  ['s', '1 to 2 min', '60 s to 120 s'],
+  ['s', '100 to 3000', '100 s to 3000 s'],
+  ['s', '500 ms to 40', '500 ms to 40 s'],
+  ['s', '10 ms to 40 ms', '10 ms to 40 ms'],
+  ['ms', '10 to 40', '10 ms to 40 ms'],
+  ['ms', '6000 to 40000', '6 s to 40 s'],
+  ['ms', '1 to 5 s', '1 s to 5 s'],
+  ['ms', '500 to 40 s', '500 ms to 40 s'],
+] as const)('beside the unit %s, the range %s means %s', (unit, typed, meant) => {
+  const axis = parseAxis(`session.timeout.ms=${readTypedRange(typed, unit)}`, fromLink('c1.my-crash.2'), '').value
+  expect(formatValues(axis)).toBe(meant)
 })

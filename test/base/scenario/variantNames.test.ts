@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
+import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import {
+  moveFault,
   removeFault,
   setKafkaRelease,
   setSetting,
+  setVariantName,
   setWorld,
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
 import { listNameParts } from '../../../src/base/scenario/edit/nameParts.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
-import { allPresets, presetOfLink } from '../../../src/base/scenario/findPreset.ts'
+import { allPresets, presetOf, withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { sampledInputs } from '../../support/sample.ts'
 
@@ -21,30 +25,35 @@ const release =
   (kafka: string): Edit =>
   (scenario, variant) =>
     setKafkaRelease(scenario, variant, kafka)
+const inAll =
+  (edit: Edit): Edit =>
+  (scenario) =>
+    [...scenario.variants.keys()].reduce(edit, scenario)
 const applied = (scenario: Scenario, variant: number, edit: Edit): Scenario =>
-  renameOutdatedVariants(scenario, edit(scenario, variant))
+  withSourcePreset(scenario, renameOutdatedVariants(scenario, edit(scenario, variant)))
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 // biome-ignore format: a case is one line.
-test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>([
-  ['k1555-1', 0, 'Kafka 0.8.1, acks=all', [setting('request.required.acks', -1)]],
-  ['k1555-1', 0, 'Kafka 4.1, acks=0', [release('4.1')]],
-  ['k1555-1', 0, 'Kafka 4.1, acks=all', [setting('request.required.acks', -1), release('4.1')]],
-  ['elr', 3, 'Kafka 4.1, no ELR', [setting('eligible.leader.replicas.version', '0')]],
-  ['unclean', 0, 'Kafka 2.1, clean election', [release('2.1')]],
-  ['edge', 0, 'Kafka 4.0, 200 ms latency', [(scenario) => setWorld(scenario, { latency: 200 }), release('4.0')]],
-  ['enough', 0, 'Kafka 3.9.1, nothing lost', [setting(FETCH, 900)]],
-  ['kip1236', 3, '2 s timeout and 1 Fetch lost', [setting(FETCH, 900), setting(FETCH, 2000)]],
-  ['pause', 0, 'Kafka 3.9.1, 400 ms pause', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
-  ['tick', 1, 'Kafka 2.7, 700 ms backoff', [setting('reconnect.backoff.ms', 700)]],
-  ['linger', 0, 'Kafka 0.9', [setting('linger.ms', 5)]],
-  ['linger', 0, 'Kafka 4.0', [release('4.0')]],
-  ['delivery', 0, 'Kafka 3.9', [(scenario) => removeFault(scenario, 0)]],
-  ['syn', 0, 'Kafka 2.6', [(scenario) => setWorld(scenario, { kernel: { giveUpAfter: null } })]],
-  ['answer', 1, 'Kafka 3.9.0', [setting('controller.quorum.request.timeout.ms', 1234)]],
-])('%s, variant %i becomes "%s"', (link, variant, name, edits) => {
-  const edited = edits.reduce((scenario, edit) => applied(scenario, variant, edit), presetOfLink(link, 1)!.scenario)
-  expect(edited.variants[variant].name).toBe(name)
+test.each<readonly [id: string, variant: number, names: string, edits: Edit[]]>([
+  ['leader-crash', 0, 'acks=0 / acks=all', [setting('acks', '0')]],
+  ['leader-crash', 0, 'Kafka 4.1, acks=1 / Kafka 4.4, acks=all', [release('4.1')]],
+  ['leader-crash', 0, 'Kafka 4.4, acks=1 / Kafka 4.4, acks=all', [setting('acks', '0'), setting('acks', '1')]],
+  ['leader-cut-off', 1, '2 s fetch timeout / 900 ms fetch timeout', [setting(FETCH, 900)]],
+  ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [setting(FETCH, 900), setting(FETCH, 4000)]],
+  ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [(scenario) => setWorld(scenario, { latency: 200 })]],
+  ['leader-pause', 0, 'a frozen node (n1) for 400 ms / a frozen node (n1) for 1490 ms', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
+  ['follower-fails', 1, 'Kafka 4.4, a killed broker / Kafka 3.8, stalled replication', [release('3.8')]],
+  ['killed-or-frozen', 0, 'a crash / a freeze', [(scenario) => moveFault(scenario, 0, 7000)]],
+  ['killed-or-frozen', 0, 'no fault / a frozen broker', [(scenario) => removeFault(scenario, 0)]],
+  ['idle-connection', 0, '0 ms idle timeout / 180 s idle timeout', [setting('connections.max.idle.ms', 0)]],
+  ['idle-connection', 0, 'the default idle timeout / a short idle timeout', [inAll(setting('request.timeout.ms', 5000))]],
+  ['before-and-after-min-isr', 1, 'Kafka 0.8.1 / Kafka 0.8.2, min ISR 3', [setting('min.insync.replicas', 3)]],
+  ['java-or-librdkafka', 0, 'Java 4.4, request timeout 5 s / librdkafka', [setting('request.timeout.ms', 5000)]],
+  ['leader-crash', 0, 'Prod, acks=1 / acks=all', [(scenario) => setVariantName(scenario, 0, 'Prod, acks=1'), setting('acks', '0')]],
+])('in %s, edits of variant %i give the names "%s"', (id, variant, names, edits) => {
+  const edited = edits.reduce((scenario, edit) => applied(scenario, variant, edit), presetOf(id).scenario)
+  expect(variantNamesOf(edited).join(' / ')).toBe(names)
+  expect(variantNamesOf(decode(encode(edited)).scenario)).toEqual(variantNamesOf(edited))
 })
 
 test.each(sampledInputs(allPresets()))(
@@ -59,7 +68,7 @@ test.each(sampledInputs(allPresets()))(
   },
 )
 
-test('every value in the name of a preset variant is one that can be updated', () => {
+test('every value in the name of a preset variant is one that we can check', () => {
   const unknown = allPresets().flatMap(({ scenario }) =>
     scenario.variants.flatMap(({ name }, variant) => {
       const known = listNameParts(scenario, variant).map(({ text }) => text)

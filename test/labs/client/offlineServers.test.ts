@@ -6,21 +6,23 @@ import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
-import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
+import { inputNamed, inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
 import { editedPreset, eventTexts, latestScenario } from '../../support/run.ts'
 
 const ID = 'claim-127-times-m'
 const slider = inputOf(latestScenario(ID), 'offlineServers')
-const [min, max] = slider.range
+const [min, max] = slider.asVariable.range
 
 const triedIn = (trace): string[] => eventTexts(trace, [CONNECT]).map((text) => text.replace(/^\d+ CONNECT /, ''))
 
 test.each(Array.from({ length: max - min + 1 }, (_, n) => min + n))(
   'each variant tries each of %i offline servers once',
   (count) => {
-    const scenario = editedPreset(ID, { offlineServers: count })
+    const original = latestScenario(ID)
+    const scenario = withSourcePreset(original, inputNamed(original, 'offlineServers').set(original, [0], count))
     expect(decode(encode(scenario))).toEqual({ scenario })
     const run = runScenario(scenario)
     const names = scenario.world.nodes.map(({ name }) => name)
@@ -32,7 +34,7 @@ test.each(Array.from({ length: max - min + 1 }, (_, n) => min + n))(
   },
 )
 
-test.each([min, max])('moving the slider to %i and back restores the preset', (count) =>
+test.each([0, 1, 3])('moving the slider to %i and back restores the preset', (count) =>
   expect(slider.set(slider.set(latestScenario(ID), [0], count), [0], 2)).toEqual(latestScenario(ID)),
 )
 

@@ -134,7 +134,7 @@ function describeContext(names: readonly ShortName[]): string {
   const texts = new Set<string>()
   if (shareUnstatedOldRelease(names)) texts.add(releaseName(kafka))
   for (const part of parts) {
-    if (!distinctParts.includes(part)) texts.add(part.text)
+    if (!distinctParts.includes(part) && !part.isCount) texts.add(part.text)
   }
   return [...texts].join(', ')
 }
@@ -228,7 +228,7 @@ function findPhraseAtStart(scenario: Scenario, variant: number, name: string): N
   )
 }
 
-/** Returns phrases such as `fetch timeout 5 s`, which is how the panel What to set names the variant that it adds. */
+/** Returns phrases such as `fetch timeout 5 s`, which older links have as the name of a variant. */
 function listValuePhrases(scenario: Scenario, variant: number): NamePart[] {
   const phrases: NamePart[] = []
   for (const input of changedInputsOf(scenario)) {

@@ -1,7 +1,7 @@
 // Chooses the names under which variants are shown. The names that a scenario stores do not always tell its variants
 // apart. If a user copies "Kafka 3.9" and sets acks=1 in one copy and acks=all in the other, both still have that name.
 //
-// So a name that somebody has chosen is kept. A default name, which is empty or only that of the release, gets the
+// So a name that somebody has chosen is kept. A default name, which is empty or only that of the release or client, gets the
 // differences from the variant's peers: the two above are shown as `acks=1` and `acks=all`. So does a name that two
 // variants share. Peers are the variants whose names do not tell them apart. Those that differ in nothing get their
 // numbers.
@@ -15,20 +15,25 @@ import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
-import { UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
+import { findExamplePhrase, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
-import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { changedInputsOf, inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
+import { automaticNameOf, hasAutomaticName } from '../../../base/scenario/variantClients.ts'
 import { nameDifferingFaults } from './faultNames.ts'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2
 /** A list of names with more characters is replaced by a count. */
 const MAX_LIST_LENGTH = 40
+
+/** From here on, a number of ms has too many digits to be read at a glance. */
+const LONG_TIME_MS = 10_000
 
 /** Matches the first letter of `Fetch timeout`, but not that of `DNS cache`. */
 const CAPITAL_OF_ORDINARY_WORD = /^[A-Z](?=[a-z]+\b)/
@@ -42,6 +47,8 @@ export type NamePart = {
   readonly afterWith: string | undefined
   /** The setting or value that it states. */
   readonly topic?: string
+  /** It only counts differences that the name leaves out. */
+  readonly isCount?: true
 }
 
 type UnnumberedName = {
@@ -63,7 +70,8 @@ export const variantName = (scenario: Scenario, index: number): string => varian
 
 /** Returns the pieces of each variant's name. */
 export const composedNamesOf = memoize((scenario: Scenario): ComposedName[] => {
-  const names = scenario.variants.map((_, index) => composeName(scenario, index))
+  const differences = scenario.variants.map((_, index) => findDifferencesFromPeers(scenario, index))
+  const names = differences.map((own, index) => composeName(scenario, index, limitDifferences(own, differences.flat())))
   return names.map((name, index) => {
     const isAmbiguous = names.some((other) => other !== name && joinName(other) === joinName(name))
     return { ...name, suffix: isAmbiguous ? ` (${index + 1})` : '' }
@@ -86,7 +94,7 @@ export function formatVariants(scenario: Scenario, variants: readonly number[]):
 /** Returns a name with a capital first letter, unless its case matters. */
 export const asHeading = (name: string): string => (CASE_SENSITIVE_START.test(name) ? name : capitalize(name))
 
-/** Returns a value as a part of a name: `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. All `comparedValues` get the same unit. */
+/** Returns a value as a part of a name: `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. Short `comparedValues` get the same unit. */
 export function describeValue(input: Input, value: Value, comparedValues: readonly Value[]): string {
   const { id, label, bounds } = input
   if (id === 'kernel') return describeKernel(value)
@@ -94,11 +102,16 @@ export function describeValue(input: Input, value: Value, comparedValues: readon
   const isTime = bounds?.unit === 'ms'
   if (settingKeys.includes(id) && !isTime) return `${id}=${value}`
 
-  // If one of the compared times is not a whole number of seconds, or is 0, all are written in ms.
-  const needsMillis = isTime && comparedValues.some((ms) => Number(ms) % 1000 !== 0 || ms === 0)
-  const amount = needsMillis ? formatMillis(Number(value)) : formatInputValue(input, value)
+  const amount = isTime ? describeTime(Number(value), comparedValues.map(Number)) : formatInputValue(input, value)
   const name = label.replace(CAPITAL_OF_ORDINARY_WORD, (letter) => letter.toLowerCase())
   return `${name} ${amount}`
+}
+
+/** `1300 ms` is easier to compare with `4000 ms` than with `4 s`. */
+function describeTime(ms: number, comparedMs: readonly number[]): string {
+  const hasFraction = comparedMs.some((other) => other % 1000 !== 0)
+  const areAllShort = comparedMs.every((other) => other < LONG_TIME_MS)
+  return hasFraction && areAllShort ? formatMillis(ms) : readableDuration(ms)
 }
 
 function describeKernel(value: Value): string {
@@ -114,36 +127,41 @@ function joinName({ stored, added }: UnnumberedName): string {
 }
 
 /** Returns the stored name of a variant, and the differences to add to it. */
-function composeName(scenario: Scenario, index: number): UnnumberedName {
+function composeName(scenario: Scenario, index: number, added: readonly NamePart[]): UnnumberedName {
   const variant = scenario.variants[index]
   const stored = variant.name.trim() ? variant.name : releaseName(variant.kafka)
-  const differences = findDifferencesFromPeers(scenario, index)
-  const added = limitDifferences(differences)
   if (!hasDefaultName(variant)) return { stored, added }
 
-  if (differences.length === 0) {
+  if (added.length === 0) {
     // Next to `retries=0`, a plain "Kafka 3.9" would not say what the comparison is about.
     if (isAloneWithUnlimitedRetries(scenario, index)) return { stored, added: [toPartAfterWith(UNLIMITED_RETRIES)] }
     return { stored, added }
   }
-  // The release says nothing if all variants have it.
-  return { stored: haveOneRelease(scenario) ? undefined : stored, added }
+  // The release or the client says nothing if all variants have it.
+  return { stored: haveOneAutomaticName(scenario) ? undefined : stored, added }
 }
 
-const hasDefaultName = ({ name, kafka }: Variant): boolean => name === releaseName(kafka) || name.trim() === ''
+const hasDefaultName = (variant: Variant): boolean => hasAutomaticName(variant) || variant.name.trim() === ''
 
-const haveOneRelease = ({ variants }: Scenario): boolean => variants.every(({ kafka }) => kafka === variants[0].kafka)
+function haveOneAutomaticName(scenario: Scenario): boolean {
+  return !areDifferent(scenario.variants.map((variant) => automaticNameOf(variant, scenario)))
+}
 
 const toPartAfterWith = (text: string): NamePart => ({ text, afterWith: text })
 
-/** Replaces the differences that do not fit into a name by their count: `acks=1, 2 more differences`. */
-function limitDifferences(differences: readonly NamePart[]): readonly NamePart[] {
+/**
+ * Replaces the differences that do not fit into a name by their count: `acks=1, 2 more differences`. It keeps those that
+ * are rarest among `ofAllVariants`, because they tell the variant from the most others.
+ */
+function limitDifferences(differences: readonly NamePart[], ofAllVariants: readonly NamePart[]): readonly NamePart[] {
   if (differences.length <= MAX_PARTS) return differences
-  const listed = differences.slice(0, MAX_PARTS - 1)
-  return [...listed, toPartAfterWith(formatCount(differences.length - listed.length, 'more difference'))]
+  const countOwners = (part: NamePart): number => ofAllVariants.filter(({ text }) => text === part.text).length
+  const listed = differences.toSorted((a, b) => countOwners(a) - countOwners(b)).slice(0, MAX_PARTS - 1)
+  const count = formatCount(differences.length - listed.length, 'more difference')
+  return [...listed, { ...toPartAfterWith(count), isCount: true }]
 }
 
-/** Returns what sets a variant apart from its peers: its values, its switches and its faults. */
+/** Returns what sets a variant apart from its peers: its faults, its values and its switches. */
 function findDifferencesFromPeers(scenario: Scenario, index: number): NamePart[] {
   const { variants } = scenario
   const variant = variants[index]
@@ -157,26 +175,26 @@ function findDifferencesFromPeers(scenario: Scenario, index: number): NamePart[]
   // A value at its default is normally left out. It is named if the variant's own name cannot tell it from its peers.
   const sharesName = variants.filter(({ name }) => name === variant.name).length > 1
   const includesDefaults = hasLostName || sharesName
-  const valueTexts = describeDifferingValues(scenario, index, peers, includesDefaults)
+  const valueParts = describeDifferingValues(scenario, index, peers, includesDefaults)
   const switchTexts = describeDifferingSwitches(scenario, index, peers, includesDefaults)
   // The cluster mode is both an input and a switch, and must be named only once.
-  const newSwitchTexts = switchTexts.filter((text) => !valueTexts.some((valueText) => valueText.endsWith(` ${text}`)))
+  const newSwitchTexts = switchTexts.filter((text) => !valueParts.some((part) => part.text.endsWith(` ${text}`)))
   return [
-    ...valueTexts.map(toPartAfterWith),
+    ...nameDifferingFaults(scenario, index, peers),
+    ...valueParts,
     ...newSwitchTexts.map((text) => ({ text, afterWith: undefined })),
-    ...nameDifferingFaults(scenario, index, peers).map(toPartAfterWith),
   ]
 }
 
 /**
- * Returns whether a variant had a name of its own in the preset, and now has only the release that all variants have.
- * It does not stand for the defaults, so it is compared with all other variants.
+ * Returns whether a variant has a default name, in an example whose own names an edit has dropped. It then does not stand
+ * for the defaults, so it is compared with all other variants.
  */
 function hasLostPresetName(scenario: Scenario, index: number): boolean {
   const { variants } = scenario
-  if (variants.length <= 1 || !hasDefaultName(variants[index]) || !haveOneRelease(scenario)) return false
   const presetVariants = sourcePresetOf(scenario)?.scenario.variants
-  return presetVariants?.length === variants.length && !hasDefaultName(presetVariants[index])
+  if (presetVariants?.length !== variants.length || !hasDefaultName(variants[index])) return false
+  return variants.some((variant, each) => hasDefaultName(variant) && !hasDefaultName(presetVariants[each]))
 }
 
 /**
@@ -188,23 +206,40 @@ function describeDifferingValues(
   variant: number,
   peers: readonly number[],
   includesDefaults: boolean,
-): string[] {
-  const texts: string[] = []
+): NamePart[] {
+  const isOfExample = hasLostPresetName(scenario, variant)
+  const parts: NamePart[] = []
   for (const input of changedInputsOf(scenario)) {
+    if (followsItsBase(scenario, variant, input)) continue
     const value = getValueInForce(scenario, variant, input)
     const peerValues = peers
       .map((peer) => getValueInForce(scenario, peer, input))
       .filter((peerValue) => peerValue !== undefined)
-    if (value === undefined || !areDifferent(peerValues)) continue
+    if (value === undefined) continue
+    // An example can be about a setting that only one of its releases has, such as min.insync.replicas in Kafka 0.8.2.
+    const isOnlyOwner = peerValues.length === 1 && isOfExample
+    if (!isOnlyOwner && !areDifferent(peerValues)) continue
     if (settingKeys.includes(input.id)) {
       // Defaults that differ between releases are part of the release.
       if (!areDifferent(peers.map((peer) => getExplicitValue(scenario, peer, input)))) continue
       const isDefault = getExplicitValue(scenario, variant, input) === undefined
       if (isDefault && !includesDefaults) continue
     }
-    texts.push(describeValue(input, value, peerValues))
+    const examplePhrase = isOfExample ? findExamplePhrase(scenario, variant, input.id) : undefined
+    const part = examplePhrase ?? toPartAfterWith(describeValue(input, value, peerValues))
+    // One phrase can state two settings, as `consumer protocol` does.
+    if (parts.every(({ text }) => text !== part.text)) parts.push(part)
   }
-  return texts
+  return parts
+}
+
+/** Returns whether the input is a maximum that only follows a timeout in which the variants differ. */
+function followsItsBase(scenario: Scenario, variant: number, input: Input): boolean {
+  const base = inputOf(scenario, input.id.replace(/\.max\.ms$/, '.ms'))
+  if (!base || base.id === input.id) return false
+  const baseValues = scenario.variants.map((_, each) => base.get(scenario, each))
+  const maximum = getExplicitValue(scenario, variant, input) ?? baseValues[variant]
+  return areDifferent(baseValues) && maximum === baseValues[variant]
 }
 
 /** Returns phrases for the switches that a peer changes, and that differ. `includesDefaults` is as for the values. */

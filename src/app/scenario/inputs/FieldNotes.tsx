@@ -1,5 +1,6 @@
 import { basePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { baselineScenarioIn } from '../../state/view/baseline.ts'
@@ -18,7 +19,7 @@ export function FieldNotes({ input, variants }: Props) {
     <>
       {valueNotesOf(input, scenario, existingVariants, page.model).map(({ text, cap }) => (
         <p key={text} className="field-note">
-          {text}{' '}
+          {withNonBreakingSpaces(text)}{' '}
           {cap && (
             <button type="button" className="link" title={`Raise ${cap.key}`} onClick={() => edit(cap.raise)}>
               Raise the cap

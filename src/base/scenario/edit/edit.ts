@@ -190,7 +190,7 @@ export const withNamesOfClients = (before: Scenario, after: Scenario): Scenario 
 export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
   const changed = editVariant(scenario, variant, (whole) => {
     const old = withSwitchesOf(whole, kafka, scenario)
-    // `renameOutdatedVariants` updates longer names.
+    // `renameOutdatedVariants` drops longer names that the new release makes wrong.
     const name = old.name === releaseName(old.kafka) ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
     return withSettingValues(

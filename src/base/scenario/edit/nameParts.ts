@@ -1,12 +1,11 @@
 // Lists the phrases that are true of a variant, and that its name could consist of. For example, the name
 // `acks=1, 250 ms latency` has two of them.
 //
-// A name is stored as plain text, so this list is the only way to know what it says. If the user changes the latency to
-// 400 ms, variantNames.ts finds `250 ms latency` in the list from before the edit, and replaces it by the part with the same
-// topic and form in the new list. Headlines use the list too, to put a name into a sentence.
+// A name is stored as plain text, so this list is the only way to know what it says. Headlines use it to put a name into a
+// sentence, and variantNames.ts to notice that an edit has made a name false.
 //
-// A "part" is one such phrase. Its "topic" is what it is about, and its "form" is the way in which it says that. For example,
-// `250 ms latency` and `latency 250 ms` have the same topic and different forms. `index` is always that of the variant.
+// A "part" is one such phrase, and its "topic" is what it is about. For example, `250 ms latency` and `latency 250 ms` have
+// the same topic. `index` is always that of the variant.
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../core/text/grammar.ts'
@@ -25,15 +24,15 @@ import { componentOf } from '../labs.ts'
 import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { seedOf, worldOf } from '../variantWorld.ts'
 
-/** A phrase that is true of a variant. Two parts state the same fact in the same way if their `topic` and `form` are equal. */
-export type TrueNamePart = {
-  /** What it is about: the key of a setting, or a word such as `latency`. */
+/** A phrase that is true of a variant. */
+type TrueNamePart = {
+  /** What it is about. That is the id of an input, if it states the value of one. */
   readonly topic: string
-  /** Tells apart several ways to state one topic. */
-  readonly form?: string
   readonly text: string
   /** In a sentence, it follows an article: "with a 10 s timeout". */
   readonly needsArticle?: boolean
+  /** It is written as in a file: `linger.ms=5`. */
+  readonly isAssignment?: true
 }
 
 /** Returns the value that a variant uses for a setting, or undefined if its release lacks the setting. */
@@ -54,10 +53,18 @@ type PhraseAfterWith = { readonly text: string; readonly afterWith: string; read
 export function phrasesAfterWith(scenario: Scenario, index: number): PhraseAfterWith[] {
   // An adjective cannot follow "with".
   const parts = listNameParts(scenario, index).filter(({ text }) => text !== NON_BLOCKING)
-  return parts.map(({ text, topic, needsArticle }) => {
-    if (text === CONSUMER_PROTOCOL) return { text, afterWith: `the ${text}` }
-    return { text, topic, afterWith: needsArticle ? withArticle(text) : text }
-  })
+  return parts.map(toPhraseAfterWith)
+}
+
+/** Returns the value of an input in the words of our examples, such as `eager rebalancing`. Undefined if they have none. */
+export function findExamplePhrase(scenario: Scenario, index: number, inputId: string): PhraseAfterWith | undefined {
+  const part = listNameParts(scenario, index).find(({ topic, isAssignment }) => topic === inputId && !isAssignment)
+  return part && toPhraseAfterWith(part)
+}
+
+function toPhraseAfterWith({ text, topic, needsArticle }: TrueNamePart): PhraseAfterWith {
+  if (text === CONSUMER_PROTOCOL) return { text, afterWith: `the ${text}` }
+  return { text, topic, afterWith: needsArticle ? withArticle(text) : text }
 }
 
 /** Makes a part of each text, with its key as the topic. False or undefined means that there is nothing to say. */
@@ -77,6 +84,7 @@ const durationWordings = {
   setupTimeout: (amount: string) => `${amount} setup timeout`,
   sessionTimeout: (amount: string) => `${amount} session timeout`,
   consumerTimeout: (amount: string) => `${amount} consumer timeout`,
+  idleTimeout: (amount: string) => `${amount} idle timeout`,
   backoff: (amount: string) => `${amount} backoff`,
   maxBackoff: (amount: string) => `backoff up to ${amount}`,
   pollInterval: (amount: string) => `${amount} poll interval`,
@@ -91,19 +99,12 @@ type DurationWording = keyof typeof durationWordings
 
 const WORDINGS_WITHOUT_ARTICLE: readonly DurationWording[] = ['maxBackoff', 'heartbeats', 'latency', 'latencyFirst']
 
-/** Returns one phrase about a duration. Its form is the name of the wording, unless the caller gives a more exact one. */
-function durationPart(topic: string, wording: DurationWording, amount: string, form: string = wording): TrueNamePart {
-  const needsArticle = !WORDINGS_WITHOUT_ARTICLE.includes(wording)
-  return { topic, form, text: durationWordings[wording](amount), needsArticle }
-}
-
 /** Returns a duration in both of its spellings: `1 s timeout` and `1000 ms timeout`. */
 function durationParts(topic: string, wording: DurationWording, ms: Value | undefined): TrueNamePart[] {
   if (ms === undefined) return []
-  return [
-    durationPart(topic, wording, formatSecondsOrMillis(Number(ms)), `${wording} in s`),
-    durationPart(topic, wording, formatMillis(Number(ms)), `${wording} in ms`),
-  ]
+  const needsArticle = !WORDINGS_WITHOUT_ARTICLE.includes(wording)
+  const amounts = [formatSecondsOrMillis(Number(ms)), formatMillis(Number(ms))]
+  return amounts.map((amount) => ({ topic, text: durationWordings[wording](amount), needsArticle }))
 }
 
 /** The settings that a name can state as a duration. `DRAFT_KEY` is the setup timeout in the draft of KIP-601. */
@@ -111,11 +112,13 @@ const durationSettings: readonly (readonly [key: string, wording: DurationWordin
   ['controller.quorum.fetch.timeout.ms', 'fetchTimeout'],
   ['controller.quorum.fetch.timeout.ms', 'timeout'],
   ['controller.quorum.request.timeout.ms', 'requestTimeout'],
+  ['socket.connection.setup.timeout.ms', 'setupTimeout'],
   ['socket.connection.setup.timeout.ms', 'timeout'],
   [DRAFT_KEY, 'setupTimeout'],
   ['max.block.ms', 'timeout'],
   ['metadata.fetch.timeout.ms', 'timeout'],
   ['request.timeout.ms', 'requestTimeout'],
+  ['connections.max.idle.ms', 'idleTimeout'],
   ['reconnect.backoff.ms', 'backoff'],
   ['retry.backoff.ms', 'backoff'],
   ['reconnect.backoff.max.ms', 'maxBackoff'],
@@ -165,23 +168,24 @@ function clientParts(variant: Variant, read: ReadSetting): TrueNamePart[] {
   const isLibrdkafka = usesLibrdkafka(variant, 'producer')
   // Kafka 0.8.1 calls the setting request.required.acks.
   const acks = read('acks') ?? read(formerNames.acks)
+  const acksPhrase = acks === '-1' ? 'acks=all' : acks && `acks=${acks}`
   return toParts({
     client: isLibrdkafka ? 'librdkafka' : 'Java',
     javaRelease: !isLibrdkafka && clientNameOf(variant, 'producer'),
-    anyAcks: acks === '-1' ? 'acks=all' : acks && `acks=${acks}`,
+    acks: acksPhrase,
+    [formerNames.acks]: acksPhrase,
   })
 }
 
 /** Returns each setting as in a properties file, such as `linger.ms=5`, under the name that the variant's client has for it. */
 function assignmentParts(variant: Variant, component: Component, read: ReadSetting): TrueNamePart[] {
   const parts: TrueNamePart[] = []
-  // The id of a setting is the same for all clients, while its key can differ. With the id as the topic,
-  // `request.timeout.ms=5000` becomes `socket.timeout.ms=5000` when the user changes to librdkafka.
+  // The id of a setting is the same for all clients, while its key can differ.
   for (const id of settingKeys) {
     const key = settingOf(variant, id, component)?.key
     if (!key) continue
     const value = read(key)
-    if (value) parts.push({ topic: id, text: `${documentedKeyOf(key)}=${value}` })
+    if (value) parts.push({ topic: id, text: `${documentedKeyOf(key)}=${value}`, isAssignment: true })
   }
   return parts
 }
@@ -189,29 +193,29 @@ function assignmentParts(variant: Variant, component: Component, read: ReadSetti
 /** Returns the phrases that say in words what a setting does, such as `no retries`. */
 function behaviorParts(read: ReadSetting): TrueNamePart[] {
   const retries = read('retries')
-  const retriesAssignment = retries && `retries=${retries}`
   const minIsr = read('min.insync.replicas')
   const maxLag = read('replica.lag.max.messages')
   const isIdempotent = read('enable.idempotence') === 'true'
   return toParts({
-    // Each of these two topics falls back to the number. So `no retries` becomes `retries=3`, and is not dropped.
-    noRetries: retries === '0' ? 'no retries' : retriesAssignment,
-    anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : retriesAssignment,
-    minIsr: minIsr && `min ISR ${minIsr}`,
-    maxLag: maxLag ? `max lag ${maxLag}` : 'no max lag',
-    election: read('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
-    elr: read('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
+    noRetries: retries === '0' && 'no retries',
+    retries: Number(retries) === INT_MAX && UNLIMITED_RETRIES,
+    'min.insync.replicas': minIsr && `min ISR ${minIsr}`,
+    'replica.lag.max.messages': maxLag ? `max lag ${maxLag}` : 'no max lag',
+    'unclean.leader.election.enable':
+      read('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
+    'eligible.leader.replicas.version': read('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
     idempotence: isIdempotent && 'idempotence',
-    idempotenceState: isIdempotent ? 'idempotence on' : 'idempotence off',
-    recovery: read('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
+    'enable.idempotence': isIdempotent ? 'idempotence on' : 'idempotence off',
+    'metadata.recovery.strategy':
+      read('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
   })
 }
 
 /** The durations that only the classic protocol of a consumer group uses. */
-const classicDurations: readonly (readonly [key: string, wording: DurationWording, topic: string])[] = [
-  ['session.timeout.ms', 'sessionTimeout', 'groupWait'],
-  ['heartbeat.interval.ms', 'heartbeats', 'heartbeats'],
-  ['group.initial.rebalance.delay.ms', 'initialDelay', 'groupWait'],
+const classicDurations: readonly (readonly [key: string, wording: DurationWording])[] = [
+  ['session.timeout.ms', 'sessionTimeout'],
+  ['heartbeat.interval.ms', 'heartbeats'],
+  ['group.initial.rebalance.delay.ms', 'initialDelay'],
 ]
 
 /** Returns the phrases about a consumer group, such as `eager rebalancing` and `static members`. */
@@ -219,26 +223,24 @@ function groupParts(read: ReadSetting): TrueNamePart[] {
   const isClassic = read('group.protocol') !== 'consumer'
   const style = read('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
   const commitInterval = formatSecondsOrMillis(Number(read('auto.commit.interval.ms')))
+  const rebalancing = isClassic ? `${style} rebalancing` : CONSUMER_PROTOCOL
+  const commits = read('enable.auto.commit') === 'false' ? 'commitSync()' : `auto-commit every ${commitInterval}`
   const parts = toParts({
-    protocol: isClassic ? style : CONSUMER_PROTOCOL,
-    rebalancing: isClassic ? `${style} rebalancing` : CONSUMER_PROTOCOL,
-    members: read('group.instance.id') === 'per-consumer' ? 'static members' : 'dynamic members',
-    commits: read('enable.auto.commit') === 'false' ? 'commitSync()' : `auto-commit every ${commitInterval}`,
+    rebalancingStyle: isClassic && style,
+    'partition.assignment.strategy': rebalancing,
+    'group.protocol': rebalancing,
+    'group.instance.id': read('group.instance.id') === 'per-consumer' ? 'static members' : 'dynamic members',
+    'enable.auto.commit': commits,
+    'auto.commit.interval.ms': commits,
   })
-  for (const [key, wording, topic] of classicDurations) {
-    const ms = read(key)
-    // The consumer protocol ignores these durations. It takes their topic and form, so that a variant named
-    // `45 s session timeout` becomes `consumer protocol` when the user changes the protocol.
-    if (!isClassic) parts.push({ topic, form: wording, text: CONSUMER_PROTOCOL })
-    else if (ms) parts.push(durationPart(topic, wording, formatSecondsOrMillis(Number(ms))))
-  }
+  if (isClassic) parts.push(...classicDurations.flatMap(([key, wording]) => durationParts(key, wording, read(key))))
   return parts
 }
 
 function clusterConsumerParts(read: ReadSetting): TrueNamePart[] {
   return [
-    { topic: 'commits', text: read('enable.auto.commit') === 'false' ? 'commitSync()' : 'auto-commit' },
-    ...durationParts('consumer', 'sessionTimeout', read('session.timeout.ms')),
+    { topic: 'enable.auto.commit', text: read('enable.auto.commit') === 'false' ? 'commitSync()' : 'auto-commit' },
+    ...durationParts('session.timeout.ms', 'sessionTimeout', read('session.timeout.ms')),
   ]
 }
 
@@ -273,7 +275,7 @@ function kernelParts(kernel: LinuxKernel): TrueNamePart[] {
     linuxRange: kernelName(kernel.release),
     linux: `Linux ${kernel.release}`,
     linuxSince: kernel.release === '6.5' ? 'Linux 6.5+' : `Linux ${kernel.release}`,
-    syns: formatCount(kernel.synRetries, 'SYN retry', 'SYN retries'),
+    [sysctlNames.synRetries]: formatCount(kernel.synRetries, 'SYN retry', 'SYN retries'),
     keepalive: kernel.keepalive && 'keepalive',
   })
   return [...assignments, ...descriptions]
@@ -297,7 +299,7 @@ function comparativeParts({ variants, world }: Scenario, index: number): TrueNam
     // The default takes the place of the variant's own value, so one list has all that it is compared with.
     const otherValues = values.with(index, defaultValue)
     const isTrue = otherValues.every((other) => (direction === 'larger' ? value > other : value < other))
-    if (isTrue) parts.push({ topic: key, form: 'comparison', text })
+    if (isTrue) parts.push({ topic: `size of ${key}`, text })
   }
   return parts
 }

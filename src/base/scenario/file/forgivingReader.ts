@@ -13,7 +13,7 @@ import type { Component } from '../../kafka/settings/types.ts'
 import type { Open } from '../edit/openSettings.ts'
 import { messageLabel } from '../faults.ts'
 import { readField } from '../fields/field.ts'
-import type { Lab } from '../lab.ts'
+import { type Lab, nodesWordOf } from '../lab.ts'
 import { labSummaries, loadedLabs } from '../labs.ts'
 import { ignoredSetting } from '../openRules.ts'
 import type { Bounds } from '../parse/bounds.ts'
@@ -48,10 +48,12 @@ const labelsOf = (word: string): string[] => [
   messageLabel(word),
 ]
 
-/** People also write `client` in a variant, and `consumer` in its clients. */
-function pluralOf(key: string, path: string): string {
-  const singular = /^variants\.\d+$/.test(path) ? 'client' : /^variants\.\d+\.clients$/.test(path) && 'consumer'
-  return singular && matchWord(key, [singular]) ? `${singular}s` : key
+/** Returns the field that a written key stands for. People write the page's word for the nodes, and some plurals as singulars. */
+function fieldNameOf(key: string, path: string, lab: Lab): string {
+  if (path === 'world' && matchWord(key, [nodesWordOf(lab)])) return 'nodes'
+  if (/^variants\.\d+$/.test(path) && matchWord(key, ['client'])) return 'clients'
+  if (/^variants\.\d+\.clients$/.test(path) && matchWord(key, ['consumer'])) return 'consumers'
+  return key
 }
 
 /** The allowed value that the input spells, or else the input. */
@@ -123,7 +125,7 @@ export class ForgivingReader extends Reader {
       return undefined
     }
     const isKnobs = path.endsWith('.knobs')
-    const entries = Object.entries(input).map(([key, value]): Entry => [pluralOf(key, path), value])
+    const entries = Object.entries(input).map(([key, value]): Entry => [fieldNameOf(key, path, this.lab), value])
     const given = this.known(entries, path, isKnobs ? Object.keys(this.lab.switches) : keys)
     for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
       this.add(childPath(path, key), 'This release has no such switch.', 'Remove it, or choose a release that has it.')

@@ -88,7 +88,7 @@ function withCurrentNames(baseline: Scenario, scenario: Scenario): Scenario {
   const currentNodes = setNodeCount(scenario, nodeCount).world.nodes
   const nodes = baseline.world.nodes.map((node, index) => ({ ...node, name: currentNodes[index].name }))
   const variants = baseline.variants.map((variant, index) => ({ ...variant, name: scenario.variants[index].name }))
-  // A current name can be false for the baseline. So `400 ms latency` changes back to `250 ms latency`, as after an edit.
+  // A current name can be false for the baseline. It is then dropped, as after an edit.
   return renameOutdatedVariants(scenario, { ...baseline, world: { ...baseline.world, nodes }, variants })
 }
 

@@ -19,7 +19,7 @@ import {
 } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
 import { mainFields } from '../file.ts'
-import type { Lab } from '../lab.ts'
+import { type Lab, nodesWordOf } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { fieldIn } from '../parse/reader.ts'
 import { faultsSchema } from './faults.ts'
@@ -77,7 +77,8 @@ function worldSchema(lab: Lab): Schema {
     default: fieldIn(blank.world, name),
   }))
   const own = mapFields({ nodes, workload, ...(world === 'all' && optionalClientFields) }, schemaOf)
-  return described(WORLD, objectSchema({ ...network, ...own, faults: faultsSchema(lab) }))
+  const alias = { [nodesWordOf(lab)]: { description: 'Another name for "nodes".', type: ['array', 'integer'] } }
+  return described(WORLD, objectSchema({ ...network, ...own, ...alias, faults: faultsSchema(lab) }))
 }
 
 const labSchema = (lab: Lab, texts: AllSwitchTexts): Schema => ({

@@ -25,7 +25,7 @@ export const connectionPresets: readonly Preset[] = [
     id: 'claim-127-times-m',
     link: 'claim',
     revision: 3,
-    title: 'The client tries each offline bootstrap server once',
+    title: 'Two bootstrap servers are offline (the example of KIP-601)',
     question:
       'KIP-601 says that each offline bootstrap server can delay a client by 127 s. Is that true, and does its proposal help?',
     picture: { measure: 'metadata', timers: ['setup', 'syn-retries'] },
@@ -72,7 +72,7 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'dead-leader',
     link: 'leader',
-    title: 'The leader is unreachable while metadata is fresh',
+    title: 'The leader is offline while the client has its metadata',
     question: 'The connection to the leader never opens. When does the producer detect that?',
     picture: { measure: 'leader', timers: ['setup', 'request', 'syn-retries'] },
     sliders: [SETUP],
@@ -93,7 +93,7 @@ export const connectionPresets: readonly Preset[] = [
     id: 'tick',
     link: 'tick',
     revision: 2,
-    title: 'A long reconnect backoff delays the setup timeout',
+    title: 'Two brokers are offline (reconnect backoff and setup timeout)',
     question:
       'While it connects, the client checks its timeouts only every reconnect.backoff.ms. How late does it notice a setup timeout of 10 s?',
     inputs: ['reconnect.backoff.ms', SETUP, 'firstBroker'],

@@ -77,7 +77,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'old-kernel-new-kernel',
     link: 'kernels',
     revision: 2,
-    title: 'The Linux version changes the connect timeout',
+    title: 'A broker is offline (Linux versions)',
     question:
       'Kafka 2.6 runs on four versions of Linux. How long does the client wait for one offline bootstrap server?',
     picture: { measure: 'metadata', timers: ['syn-retries'] },
@@ -104,7 +104,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'syn-retries',
     link: 'syn',
     revision: 2,
-    title: 'With fewer SYN retries, the kernel gives up sooner',
+    title: 'A broker is offline (SYN retries)',
     question:
       'Kafka 2.6 has no setup timeout. How much sooner does it try another broker if the kernel sends fewer SYN packets?',
     inputs: ['tcp_syn_retries', 'max.block.ms', 'firstBroker'],
@@ -125,7 +125,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'client-limit-kernel-limit',
     link: 'limits',
     revision: 3,
-    title: 'The setup timeout and the kernel both limit a connection attempt',
+    title: 'A broker is offline (setup timeout and SYN retries)',
     question:
       'The client has a setup timeout, and the kernel has tcp_syn_retries. Which of the two limits is reached first?',
     picture: { measure: 'metadata', timers: ['setup', 'syn-retries'] },
@@ -183,7 +183,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'stale-connecting-node',
     link: 'stale',
     revision: 2,
-    title: 'A pending connection blocks the metadata request',
+    title: 'A client needs metadata while it connects to an offline broker',
     question:
       'The client is already connecting to an offline bootstrap server. When does it ask a healthy broker for metadata?',
     picture: { measure: 'metadata', timers: ['setup', 'syn-retries'] },
@@ -204,7 +204,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'backoff-growth',
     link: 'backoff',
     revision: 3,
-    title: 'The reconnect backoff grows while the leader is down',
+    title: 'The leader is down for a while, and the client backs off',
     question: 'The leader is down for 11 s. How long does the producer wait between connection attempts?',
     inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'seed'],
     compare: [0, 1],

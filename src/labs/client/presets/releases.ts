@@ -27,7 +27,7 @@ export const releasePresets: readonly Preset[] = [
     id: 'draft-against-shipped',
     link: 'draft',
     revision: 3,
-    title: 'The KIP-601 draft never extends its setup timeout',
+    title: 'A broker has a very slow link (the KIP-601 draft)',
     question: 'A connection needs 12 s to open. Does the client ever wait that long?',
     picture: { measure: 'metadata', timers: ['setup'] },
     inputs: ['fault.1.slower', 'connections.setup.timeout.ms', SETUP],
@@ -41,7 +41,7 @@ export const releasePresets: readonly Preset[] = [
     lab: 'client',
     id: 'setup-or-request-timeout',
     link: 'reuse',
-    title: 'A connection attempt may take as long as a request',
+    title: 'Two brokers are offline (the length of the setup timeout)',
     question:
       'KIP-601 decided against using request.timeout.ms (30 s) to limit a connection attempt. How long would a client wait with that limit?',
     measure: 'metadata',
@@ -60,7 +60,7 @@ export const releasePresets: readonly Preset[] = [
     id: 'starved',
     link: 'starve',
     revision: 2,
-    title: 'An old client retries the same offline broker forever',
+    title: 'One bootstrap server is offline (how a client picks the next)',
     question:
       'One of five bootstrap servers is offline, and the producer tries that one first. Does it ever try a healthy broker?',
     inputs: ['retry.backoff.ms', SETUP, 'seed', 'firstBroker'],
@@ -76,7 +76,7 @@ export const releasePresets: readonly Preset[] = [
     id: 'fan-out',
     link: 'fan-out',
     revision: 2,
-    title: 'Kafka 0.9 connects to several brokers at once',
+    title: 'Four bootstrap servers are offline (parallel connections)',
     question:
       'Four of five bootstrap servers are offline. Can an older client find the healthy one sooner than a newer client?',
     inputs: ['tcp_syn_retries', SETUP, 'seed', 'firstBroker'],

@@ -9,7 +9,7 @@ export const followerPresets: readonly Preset[] = [
   quorumPreset({
     id: 'observer',
     link: 'observer',
-    title: 'An observer searches for the new leader',
+    title: 'The leader is cut off while an observer follows it',
     question:
       'The leader is cut off, and the new leader does not notify observers. How does an observer find the new leader?',
     measure: 'observer',
@@ -25,7 +25,7 @@ export const followerPresets: readonly Preset[] = [
     id: 'update-raft-voter',
     link: 'update',
     revision: 2,
-    title: 'UpdateRaftVoter does not reduce the margin',
+    title: 'A healthy quorum and UpdateRaftVoter',
     question:
       'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
     measure: 'margin',
@@ -40,7 +40,7 @@ export const followerPresets: readonly Preset[] = [
     id: 'spinning-follower',
     link: 'spin',
     revision: 2,
-    title: 'A Kafka 4.1 follower runs a busy loop',
+    title: 'An idle follower and its poll loop (Kafka 4.1)',
     question:
       'The follower must send UpdateRaftVoter, but its Fetch is still unanswered. What does its Raft thread do until the response arrives?',
     measure: 'busyLoop',

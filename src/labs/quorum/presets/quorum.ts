@@ -54,7 +54,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'short-fetch-timeout',
     link: 'short-fetch',
     revision: 2,
-    title: 'A healthy quorum has a short fetch timeout',
+    title: 'A healthy quorum and its fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the 1000 ms minimum of KIP-1236 prevent that?',
     picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
     inputs: [FETCH, 'nodes', 'latency'],
@@ -71,7 +71,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'half-the-fetch-timeout',
     link: 'half-fetch',
     revision: 2,
-    title: 'The leader announces itself again',
+    title: 'A healthy quorum and its BeginQuorumEpoch timer',
     question:
       'The leader announces itself again to a voter that has not fetched for half the fetch timeout. Is a fetch timeout of 1000 ms long enough to avoid that?',
     measure: 'repeats',
@@ -89,7 +89,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'minimum-fetch-timeout',
     link: 'min-fetch',
-    title: 'Distant voters have the minimum fetch timeout of KIP-1236',
+    title: 'Distant voters and the minimum fetch timeout of KIP-1236',
     question:
       'With a fetch timeout of 1000 ms, how high can the latency be before the followers replace a healthy leader?',
     picture: { measure: 'elections', timers: ['fetch'] },
@@ -107,7 +107,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'kip-1236-pre-vote',
     link: 'kip1236p',
-    title: 'Pre-vote keeps the leader in the KIP-1236 example',
+    title: 'The example of KIP-1236 and pre-vote',
     question:
       'In Kafka 4.4, a follower asks the other voters before it starts an election. The example of KIP-1236 can be read in four ways. Does any of them lead to an election?',
     inputs: ['latency', FETCH],
@@ -126,7 +126,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'one-lost-answer',
     link: 'answer',
-    title: 'A shorter request timeout prevents an election',
+    title: 'A Fetch response is lost (request timeout)',
     question: 'One Fetch response is lost without an error. Does that cause an election, and what prevents it?',
     inputs: ['latency', FETCH, REQUEST],
     compare: [1, 2],
@@ -144,7 +144,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'begin-quorum-epoch',
     link: 'beacon',
-    title: 'BeginQuorumEpoch does not reset the fetch timer',
+    title: 'A BeginQuorumEpoch or a Fetch response is lost',
     question:
       'The leader announces itself with BeginQuorumEpoch every second. Does that prevent a fetch timeout, and does a lost announcement matter?',
     expectsIdleFaults: true,
@@ -182,7 +182,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'return-of-a-node',
     link: 'return',
     revision: 2,
-    title: 'A returning voter replaces a healthy leader',
+    title: 'A voter is cut off, and then returns',
     question:
       'A voter is cut off for 8 s and then returns. Why does the leader step down, and what does pre-vote change?',
     picture: { measure: 'elections', timers: ['fetch', 'election', 'request'] },
@@ -213,7 +213,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'bound-249-250',
     link: 'edge',
-    title: '1 ms more latency causes repeated elections',
+    title: 'A healthy quorum and its limit on latency',
     question:
       'The fetch timeout is 1000 ms and nothing fails. What changes when the latency grows from 249 ms to 250 ms?',
     inputs: ['nodes', 'latency', FETCH],
@@ -232,7 +232,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'below-the-bound',
     link: 'below',
-    title: 'The KIP-1236 minimum rejects a stable fetch timeout',
+    title: 'A healthy quorum on either side of the KIP-1236 minimum',
     question:
       'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that minimum separate the stable quorums from the unstable ones?',
     inputs: ['latency', FETCH],
@@ -248,7 +248,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'asymmetric-latency',
     link: 'asym',
-    title: 'A slow return path makes a follower time out',
+    title: 'The path from the leader to a follower is slow',
     question:
       'A Fetch reaches the leader in 50 ms, but the response takes longer. Does one direction matter, or the round trip?',
     inputs: ['latency', FETCH],
@@ -267,7 +267,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'leader-pause',
     link: 'pause',
     revision: 2,
-    title: 'A 1490 ms leader pause causes an election',
+    title: 'The leader pauses for about 1.5 s',
     question:
       'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
     inputs: ['latency', FETCH],
@@ -289,7 +289,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'clean-resign',
     link: 'resign',
-    title: 'The leader resigns and a successor takes over',
+    title: 'The leader resigns',
     question:
       'The leader resigns and names its preferred successors. Which one is elected, and how long is the quorum without a leader?',
     inputs: ['nodes', 'latency'],
@@ -303,7 +303,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'one-way-cuts',
     link: 'oneway',
-    title: 'A link cut in one direction causes elections',
+    title: 'A link is cut in one direction',
     question:
       'The link between the leader n1 and n2 is cut in one direction. Does the leader change, and can there be two leaders?',
     inputs: [FETCH, ELECTION, 'seed'],
@@ -323,7 +323,7 @@ export const quorumPresets: readonly Preset[] = [
     id: 'five-voters',
     link: 'five',
     revision: 3,
-    title: 'A leader of five voters loses its majority and resigns',
+    title: 'Two or three of five voters are cut off',
     question: 'In a quorum of five, either two or three voters are cut off. When does the leader resign?',
     picture: { measure: 'leaderless', timers: ['check-quorum'] },
     inputs: [FETCH],
@@ -340,7 +340,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'churn-with-pre-vote',
     link: 'churn',
-    title: 'The leader keeps changing despite pre-vote',
+    title: 'All voters are far apart (pre-vote)',
     question:
       'Nothing fails, but all followers time out at the same time. Does the leader stay if they must ask each other before an election (pre-vote)?',
     inputs: ['nodes', 'latency', FETCH],
@@ -354,7 +354,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'one-slow-follower',
     link: 'slow',
-    title: 'One distant follower causes repeated elections',
+    title: 'One follower is far from the leader',
     question:
       'One of the three voters has a latency of 100 ms, and the fetch timeout is 700 ms. How does that affect the others?',
     inputs: ['latency', FETCH],

@@ -34,7 +34,7 @@ export const callPresets: readonly Preset[] = [
     id: 'admin-attempts',
     link: 'admin',
     lab: 'requests',
-    title: 'An admin call times out without a retry',
+    title: 'An admin call gets no response',
     question:
       'The broker does not respond. When does listTopics() time out, and how many attempts does the admin client make?',
     inputs: ['default.api.timeout.ms', 'request.timeout.ms', 'metadata.max.age.ms', 'retries'],

@@ -10,7 +10,7 @@ export const idempotencePresets: readonly Preset[] = [
   requestPreset({
     id: 'no-producer-id',
     link: 'no-id',
-    title: 'The delivery timeout does not apply without a producer ID',
+    title: 'A broker does not answer the request for a producer ID',
     question:
       'A broker responds to Metadata, but not to InitProducerId or Produce. When does the first record of a new producer fail?',
     inputs: [IDEMPOTENCE, DELIVERY, REQUEST],
@@ -28,7 +28,7 @@ export const idempotencePresets: readonly Preset[] = [
   requestPreset({
     id: 'one-retry-in-flight',
     link: 'ordered',
-    title: 'An idempotent producer has one retry in flight at a time',
+    title: 'A broker restarts with several batches in flight',
     question: 'A broker restarts while four batches of a partition are in flight. How long do their retries take?',
     inputs: [IDEMPOTENCE, 'max.in.flight.requests.per.connection', 'latency'],
     compare: [0, 1],

@@ -10,7 +10,6 @@ const IDLE = 'connections.max.idle.ms'
 const API = 'default.api.timeout.ms'
 
 const always = (kind: string): Fault[] => [{ at: 0, kind, node: 0, on: true }]
-const defaults = variant('default settings', '4.4')
 const withoutFault = (of: Variant): Variant => ({ ...of, world: { faults: [[0, false]] } })
 const firstSend = produceWorkload([sendAt()], { topicKnown: false })
 
@@ -50,7 +49,7 @@ export const incidentPresets: readonly Preset[] = [
       ),
       always('drop idle'),
     ),
-    variants: [defaults, variant('a short idle timeout', '4.4', { [IDLE]: 180_000 })],
+    variants: [variant('the default idle timeout', '4.4'), variant('a short idle timeout', '4.4', { [IDLE]: 180_000 })],
   }),
   requestPreset({
     id: 'broker-closes-idle',
@@ -105,7 +104,7 @@ export const incidentPresets: readonly Preset[] = [
       produceWorkload([{ at: 0, what: 'send', count: 3 }], { topicKnown: false, oneThread: true }),
       always('no topic'),
     ),
-    variants: [defaults, variant('a short timeout', '4.4', { [MAX_BLOCK]: 5000 })],
+    variants: [variant('the default timeout', '4.4'), variant('a short timeout', '4.4', { [MAX_BLOCK]: 5000 })],
   }),
   requestPreset({
     id: 'tls-mismatch',
@@ -121,7 +120,7 @@ export const incidentPresets: readonly Preset[] = [
     id: 'fast-producer',
     link: 'too-fast',
     revision: 2,
-    title: 'The producer is faster than the broker',
+    title: 'A producer sends records at a high rate',
     question: 'The producer sends 4 large records per second, and the broker needs 1 s per request. Do records expire?',
     inputs: ['call.1.every', 'service', 'batch.size', DELIVERY],
     until: 180_000,
@@ -131,7 +130,7 @@ export const incidentPresets: readonly Preset[] = [
       [],
       { service: 1000 },
     ),
-    variants: [defaults, variant('larger batches', '4.4', { 'batch.size': 65_536 })],
+    variants: [variant('the default batch size', '4.4'), variant('larger batches', '4.4', { 'batch.size': 65_536 })],
   }),
   requestPreset({
     id: 'no-coordinator',
@@ -150,7 +149,7 @@ export const incidentPresets: readonly Preset[] = [
       },
     }),
     variants: [
-      variant('default settings', '3.9'),
+      variant('the default timeout', '3.9'),
       { ...variant('a short timeout', '3.9'), config: { consumer: { [API]: 10_000 } } },
     ],
   }),

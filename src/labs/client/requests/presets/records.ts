@@ -45,7 +45,7 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'until-tcp-gives-up',
     link: 'tcp',
-    title: 'flush() and close() wait until TCP times out',
+    title: 'A broker goes offline before flush() and close()',
     question: 'A broker goes offline. How long do a record, flush() and close() wait for it?',
     measure: 'blocked',
     expectsFailure: true,
@@ -87,7 +87,7 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'unsent-batch',
     link: 'unsent',
-    title: 'The KIP-19 draft never expires an unsent batch',
+    title: 'The leader is offline before a batch is sent (the KIP-19 draft)',
     question: 'The connection to the leader never opens, so a batch is never sent. Does the request timeout apply?',
     inputs: [REQUEST, LINGER],
     until: 150_000,
@@ -100,7 +100,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'exact-boundary',
     link: 'boundary',
     revision: 2,
-    title: 'A request timeout is detected one poll late',
+    title: 'A broker stops responding (the moment of the request timeout)',
     question:
       'The producer’s wait for the network (its poll) ends exactly when request.timeout.ms expires, which is rare on a real system. How late does the producer detect the timeout?',
     inputs: [REQUEST, 'metadata.max.age.ms', 'retries'],
@@ -115,7 +115,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'late-answer',
     link: 'late',
     revision: 2,
-    title: 'One timeout fails all requests on the connection',
+    title: 'A broker freezes with several requests in flight',
     question:
       'Three requests are in flight to a frozen broker. Only the first one times out. What happens to the other two?',
     inputs: [REQUEST, 'retries', 'max.in.flight.requests.per.connection'],
@@ -143,7 +143,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'retries-add-up',
     link: 'retries',
     revision: 3,
-    title: 'Retries multiply the time until a record fails',
+    title: 'A broker never answers a record (retries)',
     question: 'The broker does not respond. When does a record fail?',
     picture: { measure: 'slowest', timers: ['request', 'delivery'] },
     sliders: [DELIVERY, REQUEST, 'retries'],
@@ -157,7 +157,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'delivery-budget',
     link: 'delivery',
     revision: 2,
-    title: 'The delivery timeout limits three kinds of waits',
+    title: 'A record has no response, no leader or no connection',
     question:
       'A record waits for a response, a leader or a connection. Which of these waits does delivery.timeout.ms limit?',
     inputs: [DELIVERY, REQUEST, 'retries'],
@@ -175,7 +175,7 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'batch-expiry',
     link: 'linger',
-    title: 'A batch expires while its partition has no leader',
+    title: 'The partition of a batch has no leader',
     question: 'A partition has no leader. When does an unsent batch expire, and does linger.ms count?',
     inputs: [LINGER, REQUEST, DELIVERY],
     compare: [2, 3],
@@ -191,7 +191,7 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'dead-leader-record',
     link: 'dead',
-    title: 'A record waits for an unreachable leader',
+    title: 'A producer sends a record to an offline leader',
     question: 'The leader is offline, and all settings have their defaults. How long does a record wait?',
     inputs: [DELIVERY, REQUEST, 'until'],
     compare: [0, 3],
@@ -244,7 +244,7 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'close-in-flight',
     link: 'close',
-    title: 'close() waits for a record in flight',
+    title: 'A broker stops responding before close()',
     question:
       'The application closes its producer while a record is in flight. The broker does not respond. When does close() return?',
     measure: 'blocked',
@@ -265,7 +265,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'max-block',
     link: 'block',
     revision: 2,
-    title: 'send() blocks while it waits for metadata',
+    title: 'All brokers are offline when send() needs metadata',
     question: 'All bootstrap servers are offline for the first 40 s. How long does send() block, and does it succeed?',
     measure: 'blocked',
     inputs: [MAX_BLOCK, 'metadata.fetch.timeout.ms', 'socket.connection.setup.timeout.ms', 'firstBroker'],
@@ -287,7 +287,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'network-or-timeout',
     link: 'class',
     revision: 2,
-    title: 'A record fails with NetworkException or TimeoutException',
+    title: 'A broker stops responding or is killed (which exception?)',
     question: 'A request gets no response, and no retry is left. Which exception does the application get?',
     inputs: [REQUEST, 'retries', DELIVERY],
     compare: [1, 2],
@@ -311,7 +311,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'duplicates',
     link: 'twice',
     revision: 3,
-    title: 'A retry writes a record twice',
+    title: 'A broker freezes while a record is in flight',
     question:
       'A broker freezes for longer than request.timeout.ms and then continues. How many times does it write the record?',
     measure: 'duplicated',
@@ -328,7 +328,7 @@ export const requestPresets: readonly Preset[] = [
     id: 'buffer-full',
     link: 'memory',
     revision: 2,
-    title: 'send() blocks because the buffer is full',
+    title: 'A broker freezes while the producer keeps sending (buffer size)',
     question: 'A broker freezes while the application keeps sending. What does send() do when buffer.memory is full?',
     measure: 'blocked',
     inputs: [MAX_BLOCK, 'buffer.memory', 'batch.size', 'block.on.buffer.full'],
