@@ -5,6 +5,7 @@
 
 import type { ComponentType } from 'react'
 import { assert } from '../base/core/assert.ts'
+import type { Pair } from '../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario } from '../base/scenario/scenario.ts'
 
 /** What the search of Examples can offer to open in the check. */
@@ -24,6 +25,8 @@ export type PageTools = {
   loadRequirementsForm(): Promise<{ default: ComponentType }>
   /** Returns the system that "Review a system" opens. `onLab` is told the name of its lab before that is loaded. */
   chooseSystem(onLab?: (lab: string) => void): Promise<Scenario>
+  /** Returns the system that tests the second variant of a pair as a proposal for the first. */
+  systemOfComparison(scenario: Scenario, pair: Pair): Promise<Scenario>
   /** Returns the ids of the inputs that Settings lists first in a review. The review's screen must be loaded. */
   listReviewInputs(system: Scenario): readonly string[] | undefined
 }

@@ -23,6 +23,11 @@ export function provideToolsToPage(): void {
       const { chooseSystem } = await import('./review/screen/state/chooseSystem.ts')
       return chooseSystem(onLab)
     },
+    async systemOfComparison(scenario, pair) {
+      await loadAll('review')
+      const { systemOfComparison } = await import('./review/screen/state/chooseSystem.ts')
+      return systemOfComparison(scenario, pair)
+    },
     listReviewInputs: ({ lab }) => partOf(lab, 'review')?.mainInputs,
   })
 }

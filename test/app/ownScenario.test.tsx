@@ -94,10 +94,16 @@ test.each([
   expect(unitOfTyped(text, 's', replaced)).toBe(unit)
 })
 
-test('a second value is entered at its field, and the names state the difference', async () => {
+test('a setting that is chosen in Compare gets a row, in which its second value is entered', async () => {
   await startIn('Requests')
   await click('Compare')
+  fireEvent.change(await screen.findByRole('textbox', { name: /^What is different/ }), { target: { value: 'deliv' } })
   await click(/^Delivery timeout/)
-  await type('Delivery timeout, Kafka 4.4 (2)', '60 s')
-  expect(variantNamesOf(shown().scenario).join()).toMatch(/delivery timeout 120\ss.*delivery timeout 60\ss/)
+  expect(screen.getByRole('textbox', { name: 'Delivery timeout in Proposal' })).toHaveFocus()
+  await type('Delivery timeout in Proposal', '60 s')
+  expect(variantNamesOf(shown().scenario)).toEqual(['Today', 'Proposal'])
+  expect(shown().scenario.variants.map(({ config }) => config)).toEqual([
+    {},
+    { producer: { 'delivery.timeout.ms': 60_000 } },
+  ])
 })

@@ -46,7 +46,7 @@ test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 1
   await type(page, 'Latency between n2 and n3', '120')
   await click(page, 'Done')
   await click(page, 'Add a fault')
-  await type(page, 'Starts at', '2000')
+  await type(page, 'Starts at', '2')
   await type(page, 'Lasts', '800 ms')
   await page.getByRole('button', { name: /^Freeze it/ }).click()
   await expect(page.locator('.fault-label')).toHaveText(/n1 freezes at 2\ss for 800\sms/)

@@ -142,8 +142,6 @@ test('a run that reaches the event limit stops with a notice', async ({ page }) 
   await openLab(page, 'c1.all-dead.1')
   await openSettings(page)
   await settingSlider(page, 'reconnect.backoff.ms')
-  await page.getByRole('button', { name: 'A value per variant' }).click()
-  await expect(page.getByRole('textbox', { name: /^Reconnect backoff, / }).last()).toBeFocused()
   await setting(page, 'reconnect.backoff.ms').fill('1')
   await page.getByRole('dialog').getByRole('textbox', { name: 'Run length' }).fill('86400000')
   await expect(page.getByText(/Kafka 2\.6.*: the run was stopped at .* limit of 1.000.000 events/)).toBeVisible({

@@ -1,8 +1,10 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react'
 import { Suspense, useEffect } from 'react'
+import { drawerInputsOf } from '../../src/app/scenario/drawer/groups.ts'
 import SettingsForm from '../../src/app/scenario/drawer/SettingsForm.tsx'
+import { splitInput } from '../../src/app/scenario/inputs/shownInputs.ts'
 import { labs } from './labs.ts'
-import { openLab } from './page.ts'
+import { currentScenario, openLab } from './page.ts'
 
 export function openGroups(): void {
   for (const group of document.querySelectorAll<HTMLDetailsElement>('.setting-group')) group.open = true
@@ -53,13 +55,9 @@ export function settingField(id: string, variant?: number): HTMLInputElement {
     [...settingRow(id).querySelectorAll<HTMLElement>('[data-paths]')].find(
       ({ dataset }) => variant === undefined || dataset.paths.includes(`variants.${variant}.`),
     )
-  if (variant !== undefined && find().dataset.paths.includes(' ')) {
-    // The page would move the focus to the last field in the next frame.
-    const { requestAnimationFrame } = globalThis
-    globalThis.requestAnimationFrame = () => 0
-    fireEvent.click(openDetails(id).getByText('A value per variant'))
-    globalThis.requestAnimationFrame = requestAnimationFrame
-  }
+  // A row in Compare does the same.
+  if (variant !== undefined && find().dataset.paths.includes(' '))
+    act(() => splitInput(drawerInputsOf(currentScenario()).find((input) => input.id === id)))
   return find().querySelector('input, select')
 }
 

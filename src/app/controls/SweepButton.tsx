@@ -1,7 +1,7 @@
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { edit } from '../state/edits.ts'
-import { usePanels } from '../state/panels.ts'
+import { NO_DRAWER, usePanels } from '../state/panels.ts'
 import { appState, isReview, useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { Icon } from './Icon.tsx'
@@ -11,12 +11,6 @@ export function SweepButton({ path }: { readonly path: string }) {
   const scenario = useAppState((state) => state.draft.scenario)
   const input = inputsOf(scenario).find((each) => scenario.variants.some((_, n) => each.path(scenario, n) === path))
   if (!input || isReview(appState())) return null
-  const open = (): void => {
-    const own = scenario.vary?.find((text) => text.split('=')[0] === input.id)
-    edit((before) => setQuestion(before, { vary: [own ?? input.id] }))
-    usePanels.setState({ hasSettings: false, dialog: undefined, tab: 'why' })
-    changeView({ tab: 'sweep', playing: false })
-  }
   return (
     <button
       type="button"
@@ -26,9 +20,17 @@ export function SweepButton({ path }: { readonly path: string }) {
       title="Sweep: see the result for each value"
       // The field keeps the focus, or this button would vanish before the click.
       onMouseDown={(event) => event.preventDefault()}
-      onClick={open}
+      onClick={() => openSweepOf(input.id)}
     >
       <Icon name="chart" />
     </button>
   )
+}
+
+/** Shows the result for each value of an input. */
+export function openSweepOf(inputId: string): void {
+  const ownAxis = appState().draft.scenario.vary?.find((text) => text.split('=')[0] === inputId)
+  edit((before) => setQuestion(before, { vary: [ownAxis ?? inputId] }))
+  usePanels.setState({ ...NO_DRAWER, dialog: undefined, tab: 'why' })
+  changeView({ tab: 'sweep', playing: false })
 }

@@ -10,6 +10,7 @@ export function AddFaultButton({ className }: { readonly className?: string }) {
       <button
         type="button"
         className={className}
+        data-adds-fault
         aria-haspopup="dialog"
         onClick={({ nativeEvent }) => askForFault(nativeEvent)}
       >

@@ -36,7 +36,7 @@ export function ChangeFault({ faults, at, finish }: Props) {
   }
   return (
     <>
-      <SubjectChoice {...{ subjects, chosen }} onChoose={choose} />
+      <SubjectChoice {...{ subjects, chosen }} at={fault.at} onChoose={choose} />
       <div className="fault-times">
         {timesOf(scenario, first).map((input, n) => {
           const set: Input['set'] = (before, variants, value) =>

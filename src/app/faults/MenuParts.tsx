@@ -10,6 +10,7 @@ import type { SubjectWithKinds } from '../../base/scenario/faultSubjects.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { ScenarioEdit } from '../state/edits.ts'
 import { instantAfterShown } from '../state/faultMenu.ts'
+import { comparedIn } from '../state/results.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { cursorTime, seek } from '../state/view/view.ts'
 
@@ -23,11 +24,18 @@ type SubjectProps = {
   readonly subjects: readonly SubjectWithKinds[]
   /** The ids of the chosen subjects. */
   readonly chosen: readonly (string | undefined)[]
+  /** When the fault starts, in ms. The subject that leads just before is named after its role. */
+  readonly at: number
   onChoose(subject: SubjectWithKinds): void
 }
 
-export function SubjectChoice({ subjects, chosen, onChoose }: SubjectProps) {
+export function SubjectChoice({ subjects, chosen, at, onChoose }: SubjectProps) {
+  const run = useAppState((state) => state.run)
+  const variant = useAppState(({ view }) => (run ? comparedIn(run, view.chosen.compared)[0] : 0))
   if (subjects.length < 2) return null
+  const leader = run?.model.leaderAt?.(run.traces[variant], run.scenario, Math.max(at - 1, 0))
+  const nameOf = ({ name, fields }: SubjectWithKinds): string =>
+    asHeading(leader && fields.node === leader.node ? `${leader.role} (${name})` : name)
   if (subjects.length > MAX_BUTTONS && chosen.length === 1)
     return (
       <select
@@ -35,9 +43,9 @@ export function SubjectChoice({ subjects, chosen, onChoose }: SubjectProps) {
         value={chosen[0]}
         onChange={({ target }) => onChoose(subjects[target.selectedIndex])}
       >
-        {subjects.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {asHeading(name)}
+        {subjects.map((subject) => (
+          <option key={subject.id} value={subject.id}>
+            {nameOf(subject)}
           </option>
         ))}
       </select>
@@ -51,7 +59,7 @@ export function SubjectChoice({ subjects, chosen, onChoose }: SubjectProps) {
           aria-pressed={chosen.includes(subject.id)}
           onClick={() => onChoose(subject)}
         >
-          {asHeading(subject.name)}
+          {nameOf(subject)}
         </button>
       ))}
     </fieldset>

@@ -55,7 +55,7 @@ export function NewFault({ request, site, finish }: Props) {
   )
   return (
     <>
-      <SubjectChoice subjects={subjects} chosen={[subject.id]} onChoose={({ id }) => setChosen(id)} />
+      <SubjectChoice subjects={subjects} chosen={[subject.id]} at={at} onChoose={({ id }) => setChosen(id)} />
       {!isClicked && (
         <div className="fault-times">
           {fieldOf('at', 'Starts at')}

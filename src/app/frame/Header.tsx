@@ -1,5 +1,7 @@
+import { lazy } from 'react'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { Icon } from '../controls/Icon.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { menuDestinations } from '../sections/list.ts'
 import { leaveScreen } from '../state/addressBar.ts'
@@ -10,6 +12,8 @@ import { Destinations } from './Destinations.tsx'
 import { HeaderActionsSlot } from './HeaderActions.tsx'
 import Share, { ShareNote } from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
+
+const NewChoices = lazy(() => import('./NewChoices.tsx'))
 
 /** The page header: name, main parts and actions. Undo and redo appear with the first edit. */
 export function Header() {
@@ -32,6 +36,11 @@ export function Header() {
             Present {formatCount(steps, 'step')}
           </button>
         )}
+        <Lazy>
+          <Menu isLazy label="New" button="New">
+            {(close) => <NewChoices close={close} />}
+          </Menu>
+        </Lazy>
         {hasScenario && <Share />}
         <HeaderActionsSlot />
         <Menu label="Menu" button={<Icon name="more" />} className="icon bare">

@@ -1,7 +1,7 @@
 // Buttons that lead to the panels: skip links for the keyboard, and the bar at the bottom of a phone.
 
 import { AddFaultOrStepButton } from '../scenario/inputs/AddFaultOrStepButton.tsx'
-import { goToElement, openSettings, showTab } from '../state/panels.ts'
+import { goToElement, openCompare, openSettings, showTab } from '../state/panels.ts'
 import { useShowsSafeRange, useShowsSides } from '../state/sweepTab.ts'
 
 const skipTargets: readonly (readonly [name: string, go: () => void])[] = [
@@ -34,6 +34,11 @@ export function PhoneBar() {
         {isSweep ? sweepPanel : 'Why'}
       </button>
       {!isSweep && <AddFaultOrStepButton />}
+      {!isSweep && (
+        <button type="button" onClick={openCompare}>
+          Compare
+        </button>
+      )}
       <button type="button" onClick={openSettings}>
         Settings
       </button>

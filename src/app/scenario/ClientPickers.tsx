@@ -1,4 +1,4 @@
-// The choice between the Java client and librdkafka, for the menu of a variant, the drawer and the review's sentence.
+// The choice between the Java client and librdkafka, for the menu of a variant, the drawer and a system's sentence.
 
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { type Client, type ClientRole, clientNameOf, clients, usesLibrdkafka } from '../../base/kafka/clients.ts'
@@ -6,7 +6,8 @@ import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { Row } from '../controls/Row.tsx'
 
-export const LIBRDKAFKA_USERS = 'In Confluent’s Python, Go and .NET clients'
+export const LIBRDKAFKA_NOTE =
+  'Confluent’s Python, Go and .NET clients use librdkafka, which has its own setting names and defaults.'
 
 type Props = {
   readonly scenario: Scenario
@@ -26,7 +27,7 @@ export const ClientPickers = ({ scenario, variant, suffix = '', onChoose }: Prop
         onChange={({ target }) => onChoose(role, target.value as Client)}
       >
         {clients.map((client) => (
-          <option key={client} value={client} title={client === 'librdkafka' ? LIBRDKAFKA_USERS : undefined}>
+          <option key={client} value={client} title={client === 'librdkafka' ? LIBRDKAFKA_NOTE : undefined}>
             {clientNameOf({ ...variant, clients: { [role]: client } }, role)}
           </option>
         ))}

@@ -4,6 +4,7 @@ import { describeReleaseBasis } from '../../analysis/results/notes/releaseBasis.
 import { listedRelease } from '../../base/kafka/releases.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
 import { setKafkaRelease, setVariantName } from '../../base/scenario/edit/edit.ts'
+import { releaseInput } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { sanitizeText } from '../../base/scenario/parse/reader.ts'
@@ -39,8 +40,14 @@ export function NameField({ variant, index }: VariantProps) {
 const rename = (index: number, name: string): void =>
   edit((scenario) => setVariantName(scenario, index, sanitizeText(name)), typingIn(`name ${index}`))
 
+type PickerProps = VariantProps & {
+  readonly label?: string | undefined
+  /** Further variants that get the chosen release. */
+  readonly alsoFor?: readonly number[]
+}
+
 /** Selects the Kafka release. Unsupported releases are listed as disabled, with the reason. */
-export function ReleasePicker({ variant, index, label }: VariantProps & { readonly label?: string | undefined }) {
+export function ReleasePicker({ variant, index, label, alsoFor = [] }: PickerProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const { releases, notOffered = [] } = labOf({ lab })
   const releaseNotes = useReleaseNotes()
@@ -53,7 +60,7 @@ export function ReleasePicker({ variant, index, label }: VariantProps & { readon
       value={variant.kafka}
       onChange={(event) => {
         const kafka = event.target.value
-        edit((scenario) => setKafkaRelease(scenario, index, kafka))
+        edit((scenario) => releaseInput.set(scenario, [index, ...alsoFor], kafka))
       }}
     >
       {listed?.id !== variant.kafka && <option>{variant.kafka}</option>}

@@ -4,7 +4,7 @@ import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
-import { goToFirst, openDialog, showSection, usePanels } from '../state/panels.ts'
+import { goToFirst, NO_DRAWER, openDialog, showSection, usePanels } from '../state/panels.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { showPicture, withoutSweep } from '../state/view/view.ts'
 
@@ -73,6 +73,6 @@ function showCluster(): void {
 
 function showStateMachine(): void {
   changeView(withoutSweep)
-  usePanels.setState({ tab: 'why', isSideFolded: false, isMachineAsked: true, hasSettings: false })
+  usePanels.setState({ tab: 'why', isSideFolded: false, isMachineAsked: true, ...NO_DRAWER })
   setTimeout(() => goToFirst('.state-machine', 'nearest'))
 }

@@ -1,7 +1,8 @@
 import { useRef } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { formatCount } from '../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { documentedKeyOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import { setSetting } from '../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -12,30 +13,54 @@ import { DottedName } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
 import { openSettings } from '../state/panels.ts'
 
-type Props = { readonly system: Scenario }
+/** `described` are the variants whose settings it lists. */
+type Props = { readonly system: Scenario; readonly described: readonly number[] }
+
+type OwnSetting = { readonly key: string; readonly value: Value; readonly variant: number }
+
+/** Up to this many settings stand in the sentence itself. */
+const MAX_NAMED = 2
 
 /** `3 settings are configured.` The number opens their list. It includes those that only state a default. */
-export function OwnSettings({ system }: Props) {
-  const count = new Set(settingsOf(system).map(({ key }) => key)).size
-  const text = count > 0 ? formatCount(count, 'setting') : 'No setting'
+export function OwnSettings({ system, described }: Props) {
+  const settings = settingsOf(system, described)
+  const count = new Set(settings.map(({ key }) => key)).size
+  const text = summarize(settings, count)
   return (
     <>
       <Menu label={text} button={text} className="system-value" align="start">
-        {(close) => <SettingList system={system} close={close} />}
+        {(close) => <SettingList {...{ system, described, close }} />}
       </Menu>{' '}
       {count > 1 ? 'are' : 'is'} configured.
     </>
   )
 }
 
-function settingsOf(system: Scenario): { key: string; value: unknown; variant: number }[] {
+function summarize(settings: readonly OwnSetting[], keyCount: number): string {
+  if (keyCount === 0) return 'No setting'
+  return settings.length <= MAX_NAMED && settings.length === keyCount
+    ? formatList(settings.map(formatSetting))
+    : formatCount(keyCount, 'setting')
+}
+
+const formatSetting = ({ key, value }: OwnSetting): string => `${documentedKeyOf(key)}=${value}`
+
+function settingsOf(system: Scenario, described: readonly number[]): OwnSetting[] {
   const component = componentOf(system.world.workload)
-  return system.variants.flatMap(({ config }, variant) =>
-    Object.entries(config[component] ?? {}).map(([key, value]) => ({ key, value, variant })),
+  return described.flatMap((variant) =>
+    Object.entries(system.variants[variant].config[component] ?? {}).map(([key, value]) => ({ key, value, variant })),
   )
 }
 
-function SettingList({ system, close }: Props & { close(): void }) {
+/** Removes a setting from its variant, and from those that have its value too and are not listed themselves. */
+function withoutSetting(system: Scenario, described: readonly number[], { key, value, variant }: OwnSetting): Scenario {
+  const unlisted = [...system.variants.keys()].filter((other) => !described.includes(other))
+  const sharing = settingsOf(system, unlisted).filter((other) => other.key === key && other.value === value)
+  const variants = [variant, ...sharing.map((other) => other.variant)]
+  return variants.reduce((edited, each) => setSetting(edited, each, key, undefined), system)
+}
+
+function SettingList({ system, described, close }: Props & { close(): void }) {
   const panel = useRef<HTMLElement>(null)
   const goToNext = useFocusAfterRemoval(panel, 'li > button', ':scope > button')
   const change = (): void => {
@@ -45,22 +70,22 @@ function SettingList({ system, close }: Props & { close(): void }) {
   return (
     <section className="system-settings" ref={panel}>
       <ul>
-        {settingsOf(system).map(({ key, value, variant }, n) => (
-          <li key={`${variant} ${key}`}>
+        {settingsOf(system, described).map((setting, n) => (
+          <li key={`${setting.variant} ${setting.key}`}>
             <span>
               <code>
-                <DottedName text={`${documentedKeyOf(key)}=${value}`} />
+                <DottedName text={formatSetting(setting)} />
               </code>
-              {system.variants.length > 1 && <small>{variantName(system, variant)}</small>}
+              {described.length > 1 && <small>{variantName(system, setting.variant)}</small>}
             </span>
             <button
               type="button"
               className="icon bare"
-              aria-label={`Remove ${documentedKeyOf(key)}`}
+              aria-label={`Remove ${documentedKeyOf(setting.key)}`}
               title="Use the default"
               onClick={() => {
                 goToNext(n)
-                edit((before) => setSetting(before, variant, key, undefined))
+                edit((before) => withoutSetting(before, described, setting))
               }}
             >
               <Icon name="remove" />

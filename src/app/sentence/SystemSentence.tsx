@@ -1,10 +1,14 @@
 import { Fragment, type ReactNode } from 'react'
 import { formatDecimal } from '../../base/core/text/number.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
-import { inputOf, setInput } from '../../base/scenario/inputs/inputs.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { inputOf, releaseInput, setInput } from '../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { SentencePart, SystemSize } from '../../base/scenario/sentence.ts'
 import { Field } from '../controls/Field.tsx'
+import { unitOfInput } from '../controls/fieldUnits.ts'
+import { groupVariants } from '../scenario/inputs/layout.ts'
 import { ReleasePicker } from '../scenario/VariantFields.tsx'
 import { applyInput, parseInVariants } from '../state/typing.ts'
 import { errorIdOf, InlineValue } from './InlineValue.tsx'
@@ -12,14 +16,15 @@ import { OwnSettings } from './OwnSettings.tsx'
 
 type Props = {
   readonly system: Scenario
-  readonly parts: readonly SentencePart[]
+  /** The variants whose values it states. An edit also applies to the others that have the same value. */
+  readonly described: readonly number[]
   /** The ids of the sizes that are marked as assumed. */
-  readonly assumedSizes: readonly string[]
-  readonly isReleaseAssumed: boolean
+  readonly assumedSizes?: readonly string[]
+  readonly isReleaseAssumed?: boolean
   /** Returns the control that shows the name of the clients, and lets the user choose others. */
   renderClients(name: string): ReactNode
   /** Returns the system after `setSize`, with whatever else follows when the user states that size. */
-  stateSize(system: Scenario, id: string, setSize: (system: Scenario) => Scenario): Scenario
+  stateSize?(system: Scenario, id: string, setSize: (system: Scenario) => Scenario): Scenario
 }
 
 /** The period or comma with which a text begins. It stays on the line of the value before it. */
@@ -27,18 +32,20 @@ const punctuationOf = (part: SentencePart | undefined): string =>
   typeof part === 'string' && /^[.,]/.test(part) ? part[0] : ''
 
 /** `Kafka 3.9 on 6 brokers in 3 zones. … 3 settings are configured.` */
-export function SystemSentence({ system, parts, assumedSizes, isReleaseAssumed, renderClients, stateSize }: Props) {
+export function SystemSentence(props: Props) {
+  const { system, described, assumedSizes = [], isReleaseAssumed = false, renderClients, stateSize } = props
+  const variants = described.map((variant) => system.variants[variant])
+  const parts = labOf(system).ownSystem?.sentenceOf({ ...system, variants }) ?? []
   const viewOf = (part: Exclude<SentencePart, string>): ReactNode => {
-    if (part.kind === 'release') return <Releases system={system} isAssumed={isReleaseAssumed} />
+    if (part.kind === 'release') return <Releases {...{ system, described }} isAssumed={isReleaseAssumed} />
     if (part.kind === 'clients') return renderClients(part.name)
-    const isAssumed = assumedSizes.includes(part.size.id)
-    return <SizeField system={system} size={part.size} isAssumed={isAssumed} stateSize={stateSize} />
+    return <SizeField {...{ system, described, stateSize }} size={part} isAssumed={assumedSizes.includes(part.id)} />
   }
   return (
     <div>
       {parts.map((part, n) =>
         typeof part === 'string' ? (
-          part.slice(punctuationOf(part).length)
+          part.slice(typeof parts[n - 1] === 'object' ? punctuationOf(part).length : 0)
         ) : (
           <span key={n} className="system-part">
             {viewOf(part)}
@@ -46,48 +53,67 @@ export function SystemSentence({ system, parts, assumedSizes, isReleaseAssumed, 
           </span>
         ),
       )}{' '}
-      <OwnSettings system={system} />
+      <OwnSettings system={system} described={described} />
     </div>
   )
 }
 
-type ValueProps = { readonly system: Scenario; readonly isAssumed: boolean }
+type ValueProps = Pick<Props, 'system' | 'described'> & { readonly isAssumed: boolean }
 
-const Releases = ({ system, isAssumed }: ValueProps) =>
-  system.variants.map((variant, index) => (
+/** Each release is named once, and its list changes all variants that have it. */
+function Releases({ system, described, isAssumed }: ValueProps) {
+  const groups = groupVariants(releaseInput, system).filter((group) =>
+    group.some((variant) => described.includes(variant)),
+  )
+  return groups.map(([index, ...others], position) => (
     <Fragment key={index}>
-      {index > 0 && ' or '}
-      <InlineValue text={releaseName(variant.kafka)} isAssumed={isAssumed && index === 0}>
-        <ReleasePicker {...{ variant, index }} label={system.variants.length === 1 ? 'Kafka release' : undefined} />
+      {position > 0 && ' or '}
+      <InlineValue text={releaseName(system.variants[index].kafka)} isAssumed={isAssumed && position === 0}>
+        <ReleasePicker
+          variant={system.variants[index]}
+          index={index}
+          alsoFor={others}
+          label={groups.length === 1 ? 'Kafka release' : undefined}
+        />
       </InlineValue>
     </Fragment>
   ))
+}
 
-type SizeProps = ValueProps & Pick<Props, 'stateSize'> & { readonly size: SystemSize }
+type SizeProps = ValueProps & { readonly size: SystemSize; readonly stateSize: Props['stateSize'] }
 
 /** The field has the value of the first variant. A variant with a value of its own keeps it, which reads "3 or 6 brokers". */
-function SizeField({ system, size, isAssumed, stateSize }: SizeProps) {
+function SizeField({ system, described, size, isAssumed, stateSize }: SizeProps) {
   const input = inputOf(system, size.id)
   if (!input) return null
-  const values = system.variants.map((_, variant) => Number(input.get(system, variant)))
-  const [value] = values
-  const variants = [...values.keys()].filter((variant) => values[variant] === value)
-  const others = [...new Set(values)].slice(1).map((each) => `or ${formatDecimal(each)} `)
-  const path = input.path(system, 0)
-  // The user who types an assumed value again has stated it, so this is an edit even if the number stays.
+  const value = input.get(system, described[0])
+  const variants = [...system.variants.keys()].filter((variant) => input.get(system, variant) === value)
+  const values = described.map((variant) => Number(input.get(system, variant)))
+  const others = [...new Set(values)].slice(1).map((other) => `or ${formatDecimal(other)} `)
+  const path = input.path(system, variants[0])
+  const isDuration = input.bounds?.unit === 'ms'
+  const label = isDuration ? input.label : `Number of ${size.nounFor(2)}`
+  const fallback = size.fallbackId && inputOf(system, size.fallbackId)?.get(system, described[0])
+
+  const setSize = (before: Scenario, typed: Value | undefined): Scenario => {
+    const set = (scenario: Scenario): Scenario => setInput(scenario, input, variants, typed)
+    // The user who types an assumed value again has stated it, so this is an edit even if the number stays.
+    return stateSize ? stateSize(before, size.id, set) : set(before)
+  }
   const enterSize = (text: string): void =>
     applyInput(
       path,
       text,
       (scenario) => parseInVariants(input, scenario, variants, text),
-      (typed) => (before) => stateSize(before, size.id, (stated) => setInput(stated, input, variants, typed)),
+      (typed) => (before) => setSize(before, typed),
     )
   return (
     <InlineValue noun={`${others.join('')}${size.nounFor(Math.max(...values))}`} isAssumed={isAssumed}>
       <Field
-        label={`Number of ${size.nounFor(2)}${isAssumed ? ', assumed' : ''}`}
+        label={isAssumed ? `${label}, assumed` : label}
         path={path}
-        value={value}
+        value={value ?? fallback}
+        unit={isDuration ? unitOfInput(input) : ''}
         showsProblem={false}
         errorId={errorIdOf(path)}
         onText={enterSize}

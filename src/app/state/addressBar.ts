@@ -20,7 +20,7 @@ import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './
 import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
-import { type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
+import { NO_DRAWER, type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
 import { keepOverReload, keptValue, leaveValues, readKeptValues, returnToValues } from './reload.ts'
 import { savedScenario } from './savedPage.ts'
 import { type AppState, appState, cannotRun, isReview, setAppState, stateWhere, useAppState } from './state.ts'
@@ -59,7 +59,7 @@ const isScenarioAt = (link: string): boolean => !screenAt(link) && !LEARN.test(l
 /** Shows the screen or the part of the course that an address names, or else the current scenario. */
 function showAddress(link: string): void {
   const screen = screenAt(link)
-  const closed = { dialog: undefined, hasSettings: false }
+  const closed = { dialog: undefined, ...NO_DRAWER }
   if (screen) usePanels.setState({ ...closed, screen, isPresenting: false })
   else usePanels.setState({ ...closed, screen, learn: LEARN.test(link) ? link : undefined })
   setAppState({ playing: false })
@@ -73,7 +73,7 @@ function showClaimsAt(link: string): void {
     tab: 'claims',
     claim: { address, scenario: appState().draft.scenario },
     isSideFolded: false,
-    hasSettings: false,
+    ...NO_DRAWER,
   })
 }
 

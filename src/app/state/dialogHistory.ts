@@ -10,7 +10,7 @@ import { type OpenPanels, usePanels } from './panels.ts'
 /** The `history.state` of the dialogs' entry. */
 type DialogEntry = {
   /** What Forward has to open again. */
-  readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings'>
+  readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings' | 'hasCompare'>
   /** The URL fragment of the entry before this one, with its #. */
   readonly below: string
 }
@@ -57,8 +57,8 @@ function addDialogEntry(): void {
   const needsEntry = openDialogs.length > 0 && !dialogEntry
   if (!needsEntry || pendingStepBack || !writeUrl) return
   writeUrl()
-  const { dialog, hasSettings } = usePanels.getState()
-  dialogEntry = { dialog: { dialog, hasSettings }, below: location.hash }
+  const { dialog, hasSettings, hasCompare = false } = usePanels.getState()
+  dialogEntry = { dialog: { dialog, hasSettings, hasCompare }, below: location.hash }
   history.pushState(dialogEntry, '')
 }
 

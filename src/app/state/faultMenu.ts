@@ -4,6 +4,8 @@ import { create } from 'zustand'
 import { suggestFaultStart } from '../../analysis/results/waits/faultStart.ts'
 import { firstEventFrom } from '../../base/core/trace/trace.ts'
 import { type FaultSite, listFaultSubjects } from '../../base/scenario/faultSubjects.ts'
+import { isOwnSystem } from '../../base/scenario/findPreset.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Action } from '../../drawing/cluster/cluster.ts'
 import { comparedIn } from './results.ts'
 import { appState } from './state.ts'
@@ -45,10 +47,11 @@ export function anchorOf(event?: Event): MenuAnchor {
   return (element ?? document.body).getBoundingClientRect()
 }
 
-/** Opens the menu for a new fault of any subject. */
-export function askForFault(event?: Event, wish?: Pick<FaultMenuRequest, 'subject' | 'at'>): void {
+/** Opens the menu for a new fault of any subject, at the place of an event or below an element. */
+export function askForFault(origin?: Event | Element, wish?: Pick<FaultMenuRequest, 'subject' | 'at'>): void {
   const subjects = listFaultSubjects(appState().draft.scenario).map(({ id }) => id)
-  if (subjects.length > 0) openFaultMenu({ anchor: anchorOf(event), at: defaultStart(), site: { subjects }, ...wish })
+  const anchor = origin instanceof Element ? origin.getBoundingClientRect() : anchorOf(origin)
+  if (subjects.length > 0) openFaultMenu({ anchor, at: defaultStart(), site: { subjects }, ...wish })
 }
 
 /** Returns the start in ms that the menu offers: the playhead if the user has moved it, or else a time that matters. */
@@ -58,7 +61,10 @@ function defaultStart(): number {
   if (!run) return 0
   const hasMovedPlayhead = view.chosen.playhead !== undefined || !showsStory(state)
   if (hasMovedPlayhead) return instantAfterShown(cursorTime(state))
-  return suggestFaultStart(run, comparedIn(run, view.chosen.compared))
+  const { scenario } = run
+  const isFirstFault = isOwnSystem(scenario) && scenario.world.faults.length === 0
+  const startOfFirst = isFirstFault ? labOf(scenario).ownSystem?.faultStartMs : undefined
+  return startOfFirst ?? suggestFaultStart(run, comparedIn(run, view.chosen.compared))
 }
 
 /** An edit comes before the other events of its instant, and would undo those that the picture shows. So it is 1 ms later then. */

@@ -36,6 +36,8 @@ export type OpenPanels = {
   readonly fileToCheck?: File | undefined
   /** Whether the drawer with the settings is open. */
   readonly hasSettings: boolean
+  /** Whether the panel Compare is open. The settings cover it. */
+  readonly hasCompare?: boolean
   /** The address in the course, such as `learn/record/3`, while it is shown instead of a lab. */
   readonly learn?: string | undefined
   /** A lesson or the scenario fills the screen. */
@@ -51,6 +53,9 @@ export const usePanels = create<OpenPanels>()(() => ({
   dialog: undefined,
   hasSettings: false,
 }))
+
+/** Closes Settings and Compare, which take the place of the side column. */
+export const NO_DRAWER = { hasSettings: false, hasCompare: false }
 
 /** Whether the page shows the scenario, in its lab or as a review. */
 export const showsScenario = ({ screen, learn }: OpenPanels): boolean => screen === undefined && learn === undefined
@@ -94,7 +99,7 @@ export function showSection(id: string): void {
 }
 
 export function showTab(tab: SideTab): void {
-  usePanels.setState({ tab, isSideFolded: false, hasSettings: false })
+  usePanels.setState({ tab, isSideFolded: false, ...NO_DRAWER })
   requestAnimationFrame(() => {
     const panel = document.getElementById('side-panel')
     if (!panel) return
@@ -105,9 +110,13 @@ export function showTab(tab: SideTab): void {
   })
 }
 
-export const openSettings = (): void => usePanels.setState({ hasSettings: true })
+export const openSettings = (): void => usePanels.setState({ hasSettings: true, hasCompare: false })
 
 export const closeSettings = (): void => usePanels.setState({ hasSettings: false })
+
+export const openCompare = (): void => usePanels.setState({ hasSettings: false, hasCompare: true })
+
+export const closeCompare = (): void => usePanels.setState({ hasCompare: false })
 
 /** Call it in a click, because only then may the page fill the screen. Without that, it fills the window. */
 export function startPresenting(): void {

@@ -1,7 +1,7 @@
 // Switches between labs and presets. A preset opens with the user's own values, and each lab keeps its last scenario.
 
 import { setUntil } from '../../base/scenario/edit/edit.ts'
-import { firstPresetOf } from '../../base/scenario/findPreset.ts'
+import { FROM_NEW, firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
@@ -51,9 +51,12 @@ async function openCarried(preset: Preset, { scenario, kept, left }: CarriedValu
 
 /** Opens a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */
 export function openNewScenario(name: string): Promise<void> {
-  const { blank, steps, world } = labOf({ lab: name })
-  const scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
-  return navigateToScenario(steps ? scenario : setUntil(scenario, 'auto'))
+  return leaveFor(name, () => {
+    const { blank, steps, world, ownSystem } = labOf({ lab: name })
+    let scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
+    if (ownSystem) scenario = { ...scenario, preset: FROM_NEW }
+    return navigateToScenario(steps ? scenario : setUntil(scenario, 'auto'))
+  })
 }
 
 /** Converts the scenario to another lab, as an edit that can be undone. */

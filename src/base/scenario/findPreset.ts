@@ -71,8 +71,19 @@ export function presetOfLink(link: string, revision: number): Preset | undefined
 export const relatedPresets = (scenario: Scenario): readonly Preset[] =>
   relatedLabNames(scenario.lab).flatMap((lab) => labOf({ lab }).presets)
 
+/** A scenario from New has this in place of the name of a preset. */
+export const FROM_NEW = 'new'
+
+/** Returns whether the user has built a scenario from a healthy system. Before version 1.8, only its title said so. */
+export function isOwnSystem(scenario: Scenario): boolean {
+  const { ownSystem, blank } = labOf(scenario)
+  if (!ownSystem) return false
+  return scenario.preset === undefined ? scenario.title === blank.title : scenario.preset === FROM_NEW
+}
+
 /** The preset that a scenario names, or else the one with its world and its releases. The title plays no part. */
 export const sourcePresetOf = memoize((scenario: Scenario): Preset | undefined => {
+  if (scenario.preset === FROM_NEW) return undefined
   const { presets } = labOf(scenario)
   const named = presets.filter(({ link }) => link === scenario.preset)
   if (named.length > 0) return likelyRevision(named, scenario)

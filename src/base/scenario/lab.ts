@@ -12,6 +12,7 @@ import type { Input } from './inputs/input.ts'
 import type { OfferedReleases } from './parse/versions.ts'
 import type { Preset, PresetGroups } from './preset.ts'
 import type { Scenario, Workload } from './scenario.ts'
+import type { SentencePart } from './sentence.ts'
 
 export type Lab = OfferedReleases & {
   /** Its name in scenarios and links. */
@@ -60,6 +61,13 @@ export type Lab = OfferedReleases & {
    * release, its values are the defaults of files, so changing them changes what existing files mean.
    */
   readonly blank: Scenario
+  /** A lab that New offers has this. */
+  readonly ownSystem?: {
+    /** The system as a sentence. */
+    sentenceOf(scenario: Scenario): SentencePart[]
+    /** When its first fault starts, in ms. By then, each timer that the fault can reach has begun within the picture. */
+    readonly faultStartMs: number
+  }
   /** The lab that its scenarios can be converted to. */
   readonly sibling?: string
   /** The lab in which a file opens if it has faults that only that lab has. */

@@ -1,18 +1,51 @@
-// The parts of a sentence that describes a system, such as "Kafka 3.9 on 6 brokers in 3 zones".
+// The parts of a sentence that describes a system, such as "Kafka 3.9 on 6 brokers in 3 zones". The user edits its values in
+// place, in a review and in a scenario from New.
 
-/** A number of a system that files can omit. */
+import { type ClientRole, usesLibrdkafka } from '../kafka/clients.ts'
+import { inputOf } from './inputs/inputs.ts'
+import type { Scenario } from './scenario.ts'
+
+/** A number of a system. */
 export type SystemSize = {
+  readonly kind: 'size'
   /** The id of its input. */
   readonly id: string
-  /** The keys under which the reader of files reports it as applied. */
-  readonly keys: readonly string[]
-  /** The word after the number, such as `brokers`. */
+  /** The word after the number, such as `brokers`. It is empty for a duration, whose field has its unit. */
   nounFor(value: number): string
+  /** The id of the input whose value applies while this one is empty. */
+  readonly fallbackId?: string
 }
 
 /** Plain words, or a value that can be edited in place. */
 export type SentencePart =
   | string
+  | SystemSize
   | { readonly kind: 'release' }
-  | { readonly kind: 'size'; readonly size: SystemSize }
   | { readonly kind: 'clients'; readonly name: string }
+
+export const release: SentencePart = { kind: 'release' }
+
+export function counted(id: string, singular: string, plural = `${singular}s`): SystemSize {
+  return { kind: 'size', id, nounFor: (value) => (value === 1 ? singular : plural) }
+}
+
+export const durationOf = (id: string): SystemSize => counted(id, '', '')
+
+export const zones = counted('zones', 'zone')
+export const partitions = counted('partitions', 'partition')
+export const recordRate = counted('rate', 'record/s', 'records/s')
+
+/** Returns the part that names the libraries of these clients in all variants, such as `Java and librdkafka`. */
+export function clientsOf({ variants }: Scenario, roles: readonly ClientRole[]): SentencePart {
+  const libraries = roles.flatMap((role) =>
+    variants.map((variant) => (usesLibrdkafka(variant, role) ? 'librdkafka' : 'Java')),
+  )
+  return { kind: 'clients', name: [...new Set(libraries)].join(' and ') }
+}
+
+/** Returns `3 zones that are 40 ms apart`, or `1 zone`. */
+export function zonesOf(scenario: Scenario): SentencePart[] {
+  const hasSeveral = Number(inputOf(scenario, zones.id)?.get(scenario, 0)) > 1
+  if (!hasSeveral) return [zones]
+  return [zones, ' that are ', { ...durationOf('zoneLatency'), fallbackId: 'latency' }, ' apart']
+}

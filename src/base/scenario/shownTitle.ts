@@ -6,7 +6,7 @@ import { capitalize, formatList } from '../core/text/grammar.ts'
 import { faultKindOf, nameFaultSubject } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { equalFaultsKeyOf, isNamedAfterHost, nameEqualFaults, nameFault } from './faultTexts.ts'
-import { differsFromPreset, relatedPresets } from './findPreset.ts'
+import { differsFromPreset, FROM_NEW, relatedPresets } from './findPreset.ts'
 import { labOf } from './labs.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
@@ -19,13 +19,22 @@ const MAX_NAMED_GROUPS = 3
  * the user has changed any fault or step. Another edit only marks it as edited, unless `marksEdits` is false.
  */
 export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
+  const isUntitledSystem = scenario.preset === FROM_NEW && scenario.title === labOf(scenario).blank.title
+  if (isUntitledSystem) return titleOfOwnSystem(scenario)
   const presets = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
   if (presets.length === 0) return scenario.title
   const fitting = presets.filter((preset) => keepsSituation(preset, scenario))
-  if (fitting.length === 0) return labOf(scenario).steps?.titleOf(scenario.world.workload) ?? titleOfFaults(scenario)
+  if (fitting.length === 0)
+    return labOf(scenario).steps?.titleOf(scenario.world.workload) ?? capitalize(nameFaults(scenario))
   if (fitting.some((preset) => isUnedited(preset, scenario))) return scenario.title
   const title = fitting[0].sizedTitle?.replace('#', String(scenario.world.nodes.length)) ?? scenario.title
   return marksEdits ? `${title} (edited)` : title
+}
+
+/** Returns a title such as `My cluster: broker 1 is offline`. */
+function titleOfOwnSystem(scenario: Scenario): string {
+  const hasFaults = listFaultSets(scenario).flat().length > 0
+  return hasFaults ? `${scenario.title}: ${nameFaults(scenario)}` : scenario.title
 }
 
 function keepsSituation({ scenario: original, invitation, place }: Preset, scenario: Scenario): boolean {
@@ -59,25 +68,25 @@ function listFaultSets(scenario: Scenario): Fault[][] {
   return sets
 }
 
-/** Returns a title such as `Brokers 1 and 2 are killed`, or `Broker 1 either is killed or freezes` if the variants differ. */
-function titleOfFaults(scenario: Scenario): string {
+/** Returns a text such as `brokers 1 and 2 are killed`, or `broker 1 either is killed or freezes` if the variants differ. */
+function nameFaults(scenario: Scenario): string {
   const { world, lab } = scenario
   const sets = listFaultSets(scenario)
-  if (sets.flat().length === 0) return 'The system runs without a fault'
+  if (sets.flat().length === 0) return 'the system runs without a fault'
   // Faults that differ only in their times have one name.
   const nameOf = (fault: Fault): string => nameFault(fault, world.nodes, lab)
   const isShared = (fault: Fault): boolean => sets.every((set) => set.map(nameOf).includes(nameOf(fault)))
   const shared = sets[0].filter(isShared)
   const alternatives = sets.map((set) => set.filter((fault) => !isShared(fault)))
   const hasAlternatives = alternatives.flat().length > 0
-  if (!hasAlternatives && haveOneHost(scenario, shared)) return capitalize(nameOnOneHost(scenario, shared, 'and'))
+  if (!hasAlternatives && haveOneHost(scenario, shared)) return nameOnOneHost(scenario, shared, 'and')
 
   const names = nameGroups(scenario, shared)
   if (hasAlternatives) names.unshift(nameAlternatives(scenario, alternatives))
-  if (names.length === 1) return capitalize(names[0])
+  if (names.length === 1) return names[0]
   const last = names.length > MAX_NAMED_GROUPS ? 'more' : names[names.length - 1]
   const others = names.slice(0, Math.min(names.length, MAX_NAMED_GROUPS) - 1)
-  return capitalize(`${others.join(', ')}, and ${last}`)
+  return `${others.join(', ')}, and ${last}`
 }
 
 /** Returns a name for each set of faults that differ only in their hosts. */

@@ -22,6 +22,7 @@ import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
 import { withNodesMoved } from './scenario/movedNodes.ts'
 import { offlineServerInputs } from './scenario/offlineServers.ts'
+import { sentenceOf } from './sentence.ts'
 import { connectionWordings } from './wordings.ts'
 
 const newest = clientReleases.findLast(({ draft }) => !draft) as Release
@@ -55,6 +56,7 @@ export const lab: Lab = {
     former,
   ),
   presetGroups: connectionGroups,
+  ownSystem: { sentenceOf, faultStartMs: 0 },
   blank: {
     v: 1,
     lab: 'client',

@@ -19,6 +19,7 @@ import { failoverPresets, worldWith } from './presets.ts'
 import { failoverInputs } from './scenario/inputs.ts'
 import { problems } from './scenario/problems.ts'
 import { defaultFailover, failoverWorkload, hasConsumers } from './scenario/types.ts'
+import { sentenceOf } from './sentence.ts'
 import { failoverWordings } from './wordings.ts'
 
 export const lab: Lab = {
@@ -57,6 +58,7 @@ export const lab: Lab = {
   problems,
   presets: withFormer([...failoverPresets, ...consumerPresets, ...failoverQuestions, liveCluster], former),
   presetGroups: failoverGroups,
+  ownSystem: { sentenceOf, faultStartMs: 10_000 },
   blank: {
     v: 1,
     lab: 'failover',

@@ -14,6 +14,7 @@ import { groupPresets } from './presets.ts'
 import { groupInputs } from './scenario/inputs.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { defaultConsumerNode, groupWorkload } from './scenario/types.ts'
+import { sentenceOf } from './sentence.ts'
 import { groupWordings } from './wordings.ts'
 
 export const lab: Lab = {
@@ -45,6 +46,7 @@ export const lab: Lab = {
   presets: withFormer([...groupPresets, ...groupQuestions, liveGroup], former),
   presetGroups: groupPresetGroups,
   widerLab: 'failover',
+  ownSystem: { sentenceOf, faultStartMs: 10_000 },
   blank: {
     v: 1,
     lab: 'groups',

@@ -14,6 +14,7 @@ import { quorumPresets } from './presets/quorum.ts'
 import { sweepPresets } from './presets/sweep.ts'
 import { quorumInputs } from './scenario/inputs.ts'
 import { quorumNodes, quorumWorkload } from './scenario/types.ts'
+import { sentenceOf } from './sentence.ts'
 import { quorumWordings } from './wordings.ts'
 
 const newest = controllerReleases.findLast(({ draft }) => !draft) as Release
@@ -44,6 +45,7 @@ export const lab: Lab = {
   mainInputs: ['nodes', 'latency', 'controller.quorum.fetch.timeout.ms', 'controller.quorum.request.timeout.ms'],
   presets: withFormer([...quorumPresets, ...sweepPresets, quorumQuestion, liveQuorum], former),
   presetGroups: quorumGroups,
+  ownSystem: { sentenceOf, faultStartMs: 2000 },
   blank: {
     v: 1,
     lab: 'quorum',

@@ -30,6 +30,7 @@ import { nodeStatesOf } from './lanes/state.ts'
 import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
 import { quorumExchangeOf } from './results/exchange.ts'
+import { leadershipsOf, quorumHistory } from './results/history.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
 import { notes, statements } from './results/statements.ts'
@@ -94,6 +95,12 @@ export const model: LabModel = {
   statements,
   answers,
   notes,
+  leaderAt(trace, _, at) {
+    const leadership = leadershipsOf(quorumHistory(trace)).findLast((state) => state.at <= at)
+    const hasEnded = leadership !== undefined && leadership.endEvent >= 0 && leadership.to <= at
+    const host = trace.subjects.find(({ node }) => node === leadership?.node)?.host
+    return !leadership || hasEnded || host === undefined ? undefined : { node: host, role: 'the leader' }
+  },
   verification,
   machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
   timers: (scenario, variant) => timersOf(quorumWorldOf(scenario, variant)),

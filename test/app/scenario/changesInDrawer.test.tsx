@@ -77,14 +77,12 @@ test.each(sampledInputs(ordinaryCases(6)))(
   },
 )
 
-test('Compare begins with the values before and after the changes', async () => {
+test('Compare offers the values before and after the changes', async () => {
   await openPage('c1.frozen.1')
   act(() => edit((scenario) => inputOf(scenario, 'request.timeout.ms').set(scenario, [0, 1], 8000)))
   const after = figures()[1]
   await click('Compare')
-  const entry = await screen.findByRole('button', { name: /^Before and after my changes/ })
-  expect(entry.previousElementSibling).toBeNull()
-  await click(/^Before and after/)
+  await click('Compare before and after my changes')
   expect(currentScenario().variants.map(({ name }) => name)).toEqual(['a crash', 'a freeze', 'a freeze'])
   expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/30\ss.*8\ss/)
   expect(appState().view.chosen.compared).toEqual([1, 2])

@@ -2,7 +2,7 @@
 
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeAll, describe, expect, test } from 'vitest'
-import CompareChoices from '../../../src/app/scenario/CompareChoices.tsx'
+import ComparePanel from '../../../src/app/scenario/compare/ComparePanel.tsx'
 import { drawerInputsOf } from '../../../src/app/scenario/drawer/groups.ts'
 import { withPastedSettings } from '../../../src/app/scenario/drawer/pastedSettings.ts'
 import { findInputs } from '../../../src/app/scenario/drawer/search.ts'
@@ -14,11 +14,9 @@ import { applyChange } from '../../../src/app/state/edits.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { usesLibrdkafka } from '../../../src/base/kafka/clients.ts'
 import { definitionOf } from '../../../src/base/kafka/librdkafka/definitions.ts'
-import { releaseById } from '../../../src/base/kafka/releases.ts'
 import { effectiveSettings } from '../../../src/base/kafka/settings/effective.ts'
 import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
 import { settingOf } from '../../../src/base/kafka/settings/settings.ts'
-import { compareVersions, lastPatchOf } from '../../../src/base/kafka/versions.ts'
 import { setClient } from '../../../src/base/scenario/edit/clients.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { labelFor } from '../../../src/base/scenario/inputs/input.ts'
@@ -31,6 +29,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { exampleOf } from '../../../src/tools/review/example.ts'
 import { labReviewOf } from '../../../src/tools/review/failures.ts'
 import { SystemSentences } from '../../../src/tools/review/screen/system/SystemSentences.tsx'
+import { propose } from '../../support/compare.tsx'
 import { CompleteForm, loadFormsOf, openDetails, settingRow } from '../../support/form.tsx'
 import { ordinaryCases, withAcceptedSettings } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab } from '../../support/page.ts'
@@ -141,23 +140,15 @@ describe('the drawer', () => {
 })
 
 describe('the choice of a client', () => {
-  test.each(sampledInputs(withChoice))('Compare adds a variant that differs only in it: %s', (_, any) => {
+  test.each(sampledInputs(withChoice))('Compare gives it to one variant, and changes nothing else: %s', (_, any) => {
     const scenario = withAcceptedSettings(withClient(any, 'java'))
     openLab(scenario)
-    render(<CompareChoices close={() => undefined} />)
-    fireEvent.click(screen.getByRole('button', { name: /^librdkafka 2\.16/ }))
-    const { variants } = currentScenario()
-    const added = variants.at(-1)
-    expect(variants.map((each) => usesLibrdkafka(each, rolesIn(scenario)[0]))).toEqual([
-      ...scenario.variants.map(() => false),
-      true,
-    ])
+    render(<ComparePanel />)
+    propose('librdkafka')
+    const changed = currentScenario().variants.filter((each) => usesLibrdkafka(each, rolesIn(scenario)[0]))
+    expect(changed).toHaveLength(1)
+    const [added] = changed
     expect(scenario.variants.map(({ kafka, world }) => [kafka, world])).toContainEqual([added.kafka, added.world])
-    const released = variants.filter(({ kafka }) => !releaseById(kafka).draft)
-    if (released.includes(added))
-      for (const { kafka } of released)
-        expect(compareVersions(lastPatchOf(added.kafka), lastPatchOf(kafka))).toBeGreaterThanOrEqual(0)
-    expect(added.name).toContain('librdkafka')
     // Unlike the Java consumer, librdkafka rejects a poll interval below the session timeout. The page then says so.
     const setting = effectiveSettings(added, 'group')
     const isRejected =
@@ -165,7 +156,6 @@ describe('the choice of a client', () => {
     expect(parse(currentScenario()).problems?.map(({ what }) => what)).toEqual(
       isRejected ? [expect.stringContaining('librdkafka does not start')] : undefined,
     )
-    expect(screen.queryByRole('button', { name: /^librdkafka/ })).toBeNull()
     act(undo)
     expect(currentScenario()).toEqual(scenario)
   })
@@ -173,7 +163,7 @@ describe('the choice of a client', () => {
   test.each(['quorum', 'replication'])('is not offered in %s', (lab) => {
     const { blank } = labOf({ lab })
     openLab(blank)
-    render(<CompareChoices close={() => undefined} />)
+    render(<ComparePanel />)
     render(<VariantMenuFields variant={blank.variants[0]} index={0} />)
     expect(document.body).not.toHaveTextContent('librdkafka')
   })

@@ -19,13 +19,15 @@ import { rangeHint } from '../../../base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { typingIn } from '../../../drawing/timeline/editGesture.ts'
-import { focusField, showField } from '../../controls/focus.ts'
+import { focusField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { ValueSlider } from '../../controls/ValueSlider.tsx'
 import { edit, endGesture, type ScenarioEdit } from '../../state/edits.ts'
 import { openModeledDialog } from '../../state/modeledDialog.ts'
+import { isReview, useAppState } from '../../state/state.ts'
+import { compareInput } from '../compare/comparison.ts'
 import type { Groups } from '../inputs/layout.ts'
-import { canSplit, joinInput, splitInput } from '../inputs/shownInputs.ts'
+import { joinInput } from '../inputs/shownInputs.ts'
 import { shownKeyIn } from '../inputs/shownKeys.ts'
 import { isSettingInput, ownerOf } from './groups.ts'
 import { marksOf } from './InputMessages.tsx'
@@ -41,12 +43,13 @@ type Props = {
   readonly onJoined: () => void
 }
 
-/** What opens below an input: a slider for each field, its help and limits, and the ways to reset, split or join it. */
+/** What opens below an input: a slider for each field, its help and limits, and the ways to reset, compare or join it. */
 export function InputDetails({ input, scenario, groups, labelOf, onEdited, onJoined }: Props) {
   const { range, bounds } = input
   const [[first]] = groups
   const value = input.get(scenario, first)
   const isSetting = isSettingInput(input)
+  const isReviewed = useAppState(isReview)
   const join = (): void => {
     focusField(input.path(scenario, first))
     onJoined()
@@ -72,9 +75,9 @@ export function InputDetails({ input, scenario, groups, labelOf, onEdited, onJoi
       )}
       <p className="setting-actions">
         <ResetToDefault {...{ input, scenario }} variants={groups.flat()} />
-        {canSplit({ input, groups }, scenario) && (
-          <button type="button" className="link" onClick={() => showField(splitInput(input))}>
-            {scenario.variants.length === 1 ? 'Compare another value' : 'A value per variant'}
+        {!input.isShared && !isReviewed && (
+          <button type="button" className="link" onClick={() => compareInput(input)}>
+            Compare another value
           </button>
         )}
         {groups.length > 1 && value !== undefined && allVariantsAllow(input, scenario, groups.flat(), value) && (

@@ -8,18 +8,17 @@ import { clearSettingsSearch, useSettingsSearch } from '../../state/settingsSear
 import { appState, useAppState } from '../../state/state.ts'
 import type { Pasted } from './pastedSettings.ts'
 import { drawTimersOf } from './pictured.ts'
+import { isConfiguration } from './typedLines.ts'
+import { VariantQuestion } from './VariantQuestion.tsx'
 
 /** What became of a text. `before` is the scenario that it has changed, if it has changed anything. */
 type Outcome = Omit<Pasted, 'scenario'> & { readonly before?: Scenario }
 
-/** Whether a text has a key with a value, or more than one line. Any other text is a search. */
-const isConfiguration = (text: string): boolean => /\S\s*[=:]\s*\S|\(.+,.+\)|\n/.test(text.trim())
-
-async function apply(text: string): Promise<Outcome> {
+async function apply(text: string, variants: number[]): Promise<Outcome> {
   try {
     const { withPastedSettings } = await import('./pastedSettings.ts')
     const { scenario: before } = appState().draft
-    const { scenario, ...outcome } = withPastedSettings(before, text)
+    const { scenario, ...outcome } = withPastedSettings(before, text, variants)
     edit(() => scenario)
     if (appState().draft.scenario === before) return outcome
     drawTimersOf(outcome.applied.flatMap(({ id, isChanged }) => (isChanged ? id : [])))
@@ -29,13 +28,21 @@ async function apply(text: string): Promise<Outcome> {
   }
 }
 
-/** The search of the drawer. It also takes settings: pasted ones at once, and a typed one with Enter. */
+/** The search of the drawer. It also takes settings: pasted ones at once, and a typed one with Enter. With several variants, it asks first. */
 export function SearchField() {
   const text = useSettingsSearch()
   const [outcome, setOutcome] = useState<Outcome>()
+  // Settings that wait until the user has said which variants get them.
+  const [waiting, setWaiting] = useState<string>()
+  const applyTo = (settings: string, variants: number[]): void => {
+    setWaiting(undefined)
+    void apply(settings, variants).then(setOutcome)
+  }
   const take = (settings: string): void => {
     clearSettingsSearch()
-    void apply(settings).then(setOutcome)
+    setOutcome(undefined)
+    if (appState().draft.scenario.variants.length === 1) applyTo(settings, [0])
+    else setWaiting(settings)
   }
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData.getData('text/plain')
@@ -76,6 +83,13 @@ export function SearchField() {
           </button>
         )}
       </div>
+      {waiting && (
+        <VariantQuestion
+          text={waiting}
+          onChoose={(variants) => applyTo(waiting, variants)}
+          onCancel={() => setWaiting(undefined)}
+        />
+      )}
       <div aria-live="polite">{outcome && <PastedOutcome {...outcome} />}</div>
     </>
   )

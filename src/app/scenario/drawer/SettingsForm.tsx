@@ -13,7 +13,7 @@ import { ControlGroup } from '../../controls/InputControl.tsx'
 import { Lazy } from '../../controls/Lazy.tsx'
 import type { LabPage } from '../../labPage.ts'
 import { timerMatchesOf } from '../../presets/timerMatches.ts'
-import { goToFirst } from '../../state/panels.ts'
+import { goToFirst, openCompare } from '../../state/panels.ts'
 import { clearSettingsSearch, useSettingsSearch } from '../../state/settingsSearch.ts'
 import { appState, isReview, useAppState } from '../../state/state.ts'
 import { pageTools } from '../../tools.ts'
@@ -48,6 +48,15 @@ export default function SettingsForm() {
     <div className="settings-form">
       <SearchField />
       <ProtocolNotice />
+      {scenario.variants.length > 1 && !isReviewed && (
+        <p className="quiet">
+          A field changes each variant that has its value. To change only one, use{' '}
+          <button type="button" className="link" onClick={openCompare}>
+            Compare
+          </button>
+          .
+        </p>
+      )}
       <ControlGroup>
         {query ? <Matches {...list} query={query} /> : <AllInputs key={scenario.lab} {...list} />}
       </ControlGroup>

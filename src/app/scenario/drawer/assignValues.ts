@@ -107,6 +107,7 @@ function tryAssign(scenario: Scenario, { id, text, variants: wantedVariants }: P
 
   let variants = wantedVariants ?? [...scenario.variants.keys()]
   // A shared input has one value for the whole scenario. Any other is set only in the variants that have it.
+  if (writingInput.isShared && variants.length < scenario.variants.length) return 'All variants share this value.'
   if (!writingInput.isShared) variants = variants.filter((variant) => writingInput.get(scenario, variant) !== undefined)
   if (variants.length === 0) return NO_VARIANT_HAS_IT
 

@@ -1,4 +1,4 @@
-// Gives the settings that the user pastes into the Settings drawer to all variants, and says what became of each.
+// Gives the settings that the user pastes into Settings or Compare to the chosen variants, and says what became of each.
 //
 // For example, the text has the lines `latency=200`, `request.timeout.ms=8000` and `compression.type=lz4`. The first is an input
 // of this page, and is read here. The rest is a configuration of Kafka, in any format, which pastedConfiguration.ts reads.
@@ -24,14 +24,14 @@ const ASSIGNMENT = /^ ?(?:net\.ipv4\.)?([\w.-]{1,200}) *=(.*)$/
 /** Matches an empty line, or one such as `# timeouts`. */
 const BLANK_OR_COMMENT = /^\s*(#|$)/
 
-/** Returns the scenario with the pasted values, and what was applied and what was not. */
-export function withPastedSettings(scenario: Scenario, text: string): Pasted {
+/** Returns the scenario with the pasted values in these variants, or in all. It says what was applied and what was not. */
+export function withPastedSettings(scenario: Scenario, text: string, variants = [...scenario.variants.keys()]): Pasted {
   const assignments: PastedAssignment[] = []
   const kafkaLines: string[] = []
   // This splits the text into lines, and tidies a list that was copied from elsewhere, such as one with bullets.
   for (const line of repairedLines(text)) {
     const assignment = readPageInput(line, scenario)
-    if (assignment) assignments.push(assignment)
+    if (assignment) assignments.push({ ...assignment, variants })
     // A line that was read here becomes an empty one, so that the others keep their numbers.
     kafkaLines.push(assignment ? '' : line)
   }
@@ -41,11 +41,24 @@ export function withPastedSettings(scenario: Scenario, text: string): Pasted {
   const hasOnlyPageInputs = assignments.length > 0 && kafkaLines.every((line) => BLANK_OR_COMMENT.test(line))
   const configuration = hasOnlyPageInputs
     ? { assignments: [], unused: [] }
-    : readPastedConfiguration(kafkaLines.join('\n'), scenario)
+    : readForVariants(kafkaLines.join('\n'), scenario, variants)
 
   const result = assignValues(scenario, keepLastValues([...assignments, ...configuration.assignments]))
   const unused = new Set([...result.rejected, ...configuration.unused])
   return { scenario: result.scenario, applied: result.applied, unused: [...unused] }
+}
+
+/** The reader sees only the chosen variants, so that their releases and clients decide what a key means. */
+function readForVariants(
+  text: string,
+  scenario: Scenario,
+  variants: readonly number[],
+): ReturnType<typeof readPastedConfiguration> {
+  const chosen = { ...scenario, variants: variants.map((variant) => scenario.variants[variant]) }
+  const { assignments, unused } = readPastedConfiguration(text, chosen)
+  const inScenario = (positions: readonly number[] | undefined): readonly number[] =>
+    positions?.map((position) => variants[position]) ?? variants
+  return { assignments: assignments.map((each) => ({ ...each, variants: inScenario(each.variants) })), unused }
 }
 
 /** Reads a line for an input of this page that no configuration of Kafka has under this name. */

@@ -29,12 +29,7 @@ export function findInputs(
   preferred: readonly string[],
 ): Input[] {
   const sought = soughtIn(query)
-  const namesOf = (input: Input): string[] => [
-    input.id,
-    settingIdOf(input.id),
-    input.label,
-    ...scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []),
-  ]
+  const namesOf = (input: Input): string[] => listNames(input, scenario)
   const isSought = (name = ''): boolean => wordsOf(name).join() === sought.join()
   // With librdkafka, request.timeout.ms is the key of one input, and only the id of another.
   const hasKey = (input: Input): boolean =>
@@ -57,6 +52,17 @@ export function findInputs(
   return inputs
     .filter((input) => hasAll([...namesOf(input), input.note ?? ''], sought))
     .sort((a, b) => rankOf(a) - rankOf(b))
+}
+
+function listNames(input: Input, scenario: Scenario): string[] {
+  const keys = scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? [])
+  return [input.id, settingIdOf(input.id), input.label, ...keys]
+}
+
+/** Returns whether a query is a whole name of an input, with or without the `.ms` of a key. */
+export function hasExactName(query: string, input: Input, scenario: Scenario): boolean {
+  const names = listNames(input, scenario).flatMap((name) => [name, name.replace(/\.ms$/, '')])
+  return names.some((name) => wordsOf(name).join() === soughtIn(query).join())
 }
 
 export const findGroups = (query: string, groups: readonly InputGroup[]): InputGroup[] =>

@@ -29,3 +29,6 @@ export function repairedLines(text: string): string[] {
   const isList = asList.every(Boolean)
   return lines.flatMap((line, n) => (isList ? asList[n] : line.includes('.') && assignmentsIn(line)) || line)
 }
+
+/** Whether a text has a key with a value, or more than one line. Any other text is a search. */
+export const isConfiguration = (text: string): boolean => /\S\s*[=:]\s*\S|\(.+,.+\)|\n/.test(text.trim())

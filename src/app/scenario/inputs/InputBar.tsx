@@ -1,24 +1,30 @@
 // The bar with the sliders of a scenario, and the buttons that lead to its other values.
 
-import { lazy, useId, useMemo, useRef } from 'react'
+import { useId, useMemo, useRef, useState } from 'react'
+import { isOwnSystem } from '../../../base/scenario/findPreset.ts'
 import { AfterDrag } from '../../controls/AfterDrag.tsx'
 import { FieldError } from '../../controls/FieldError.tsx'
-import { Lazy } from '../../controls/Lazy.tsx'
-import { Menu } from '../../controls/Menu.tsx'
 import { useWidth } from '../../controls/useSize.ts'
 import { useScreenSize } from '../../frame/screenSize.ts'
-import { closeSettings, openSettings, usePanels } from '../../state/panels.ts'
+import { errorIdOf } from '../../sentence/InlineValue.tsx'
+import { OwnSystem } from '../../sentence/OwnSystem.tsx'
+import { closeCompare, closeSettings, openCompare, openSettings, usePanels } from '../../state/panels.ts'
 import { comparedIn } from '../../state/results.ts'
 import { useAppState } from '../../state/state.ts'
 import { AddFaultOrStepButton } from './AddFaultOrStepButton.tsx'
-import { chooseBarFields, fieldKeyOf, hasRoomForActions } from './barFields.ts'
+import {
+  chooseBarFields,
+  chooseFieldsBesideSentence,
+  fieldKeyOf,
+  hasRoomForActions,
+  withLeadingFields,
+} from './barFields.ts'
 import { OtherChanges } from './Changes.tsx'
 import { InputSlider } from './InputSlider.tsx'
+import { useLeadingInputs } from './leadingInputs.ts'
 import { ProtocolNotice } from './ProtocolNotice.tsx'
 import { useShownInputs } from './shownInputs.ts'
 import './inputs.css'
-
-const CompareChoices = lazy(() => import('../CompareChoices.tsx'))
 
 type Props = {
   readonly hasActions?: boolean
@@ -41,8 +47,16 @@ export function InputBar({ hasActions = true, first }: Props) {
     .map(Number)
     .filter((variant) => variant < scenario.variants.length)
   const drawn = existing.length > 0 ? existing : [0]
-  const fields = chooseBarFields(shown, scenario, drawn, isNarrow ? 0 : width, first)
-  const isOneRow = isNarrow || hasRoomForActions(fields, width)
+  const [isInUse, setInUse] = useState(false)
+  const leading = useLeadingInputs(scenario, drawn, isInUse)
+  const barWidth = isNarrow ? 0 : width
+  const hasSentence = isOwnSystem(scenario)
+  const fields = hasSentence
+    ? chooseFieldsBesideSentence(shown, leading, scenario, drawn, barWidth)
+    : withLeadingFields(chooseBarFields(shown, scenario, drawn, barWidth, first), leading, scenario, drawn, barWidth)
+  const isOneRow = isNarrow || hasSentence || hasRoomForActions(fields, width)
+  const noteFocus = (focused: EventTarget | null): void =>
+    setInUse(focused instanceof Element && focused.closest('.input-slot') !== null)
   const ids = fields.map(({ input }) => input.id).join()
   const rest = useMemo(
     () => (
@@ -56,8 +70,16 @@ export function InputBar({ hasActions = true, first }: Props) {
     [ids, isNarrow],
   )
   return (
-    <section className="input-bar" id="inputs" aria-label="Inputs" ref={root}>
+    <section
+      className="input-bar"
+      id="inputs"
+      aria-label="Inputs"
+      ref={root}
+      onFocus={({ target }) => noteFocus(target)}
+      onBlur={({ relatedTarget }) => noteFocus(relatedTarget)}
+    >
       <div className={isOneRow ? 'input-bar-row' : 'input-bar-row wraps'}>
+        {hasSentence && <OwnSystem system={scenario} />}
         {fields.map(({ width: least, ...field }) => (
           <div
             key={fieldKeyOf(field.input, field.variants)}
@@ -78,14 +100,13 @@ export function InputBar({ hasActions = true, first }: Props) {
 
 function Actions() {
   const hasSettings = usePanels((state) => state.hasSettings)
+  const hasCompare = usePanels((state) => state.hasCompare === true)
   return (
     <div className="input-actions">
       <AddFaultOrStepButton />
-      <Lazy>
-        <Menu isLazy label="Compare" button="Compare">
-          {(close) => <CompareChoices close={close} />}
-        </Menu>
-      </Lazy>
+      <button type="button" aria-expanded={hasCompare} onClick={hasCompare ? closeCompare : openCompare}>
+        Compare
+      </button>
       <button type="button" aria-expanded={hasSettings} onClick={hasSettings ? closeSettings : openSettings}>
         Settings
       </button>
@@ -96,12 +117,12 @@ function Actions() {
 /** The values that were typed anywhere and are not in use. They stay in view after the drawer has closed. */
 export function InvalidValues() {
   const paths = Object.keys(useAppState((state) => state.draft.invalidInputs))
-  const isFormOpen = usePanels((state) => state.hasSettings)
+  const isFormOpen = usePanels((state) => state.hasSettings || state.hasCompare)
   if (isFormOpen) return null
   return (
     <>
       {paths.map((path) => (
-        <FieldError key={path} path={path} showsText />
+        <FieldError key={path} id={errorIdOf(path)} path={path} showsText />
       ))}
       <ProtocolNotice />
     </>

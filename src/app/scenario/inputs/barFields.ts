@@ -5,14 +5,17 @@
 // Sizes are in pixels at the usual font size, as in inputs.css.
 //
 // Only the main inputs, which are those that the scenario is about, can get a field. An example can also ask for
-// certain sliders by their ids, and those come first.
+// certain sliders by their ids, and those come first. What the user compares, and what decides the result of their edits,
+// takes the place of the last ones (leadingInputs.ts).
 
 import { sum } from '../../../base/core/sum.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { firstSlidersOf, mainInputsOf } from '../../../base/scenario/inputs/mainInputs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { estimateWidth } from '../../../drawing/timeline/laneNames.ts'
 import { sliderRangeOf, subtitleOf } from './InputSlider.tsx'
+import type { LeadingInputs } from './leadingInputs.ts'
 import type { ShownInput } from './shownInputs.ts'
 
 export type BarField = {
@@ -37,6 +40,8 @@ const VALUE_WIDTH = { usual: 88, long: 108 }
 const KEY_CHARACTER_WIDTH = 7.1
 /** The buttons beside the sliders. */
 const ACTIONS_WIDTH = 308
+/** The sentence before the sliders of a scenario from New. */
+const SENTENCE_WIDTH = 460
 
 /** The order of the inputs, after those that are asked for by name. */
 const RANK = { size: 0, settingWithSlider: 1, settingWithChoices: 2, otherSlider: 3, otherChoice: 4 }
@@ -67,6 +72,52 @@ export function chooseBarFields(
   return fields.filter((field) => isLatency(field) || otherFields.includes(field))
 }
 
+/** Returns the usual fields with the leading inputs in front. The last usual ones make room, so that the bar keeps its rows. */
+export function withLeadingFields(
+  usualFields: readonly BarField[],
+  { compared, deciding }: LeadingInputs,
+  scenario: Scenario,
+  drawnVariants: readonly number[],
+  barWidth: number,
+): readonly BarField[] {
+  const hasField = ({ input }: ShownInput): boolean => usualFields.some((field) => field.input.id === input.id)
+  const leading = [...compared, ...deciding.filter((shown) => !hasField(shown))]
+  if (leading.length === 0) return usualFields
+  const remaining = usualFields.filter((field) => leading.every(({ input }) => input.id !== field.input.id))
+  const fields = [...leading.flatMap((shown) => createFields(shown, scenario, drawnVariants)), ...remaining]
+
+  const reservedWidth = hasRoomForActions(usualFields, barWidth) ? ACTIONS_WIDTH : 0
+  const isTooLong = (): boolean =>
+    fields.length > Math.max(usualFields.length, MAX_FIELDS) || MARGINS + sumWidths(fields) + reservedWidth > barWidth
+  while (fields.length > MIN_FIELDS && isTooLong())
+    fields.splice(
+      fields.findLastIndex((field) => !isLatency(field)),
+      1,
+    )
+  return fields
+}
+
+/** Returns the fields that fit beside the sentence of a scenario from New. What the sentence states needs no slider. */
+export function chooseFieldsBesideSentence(
+  shownInputs: readonly ShownInput[],
+  { compared, deciding }: LeadingInputs,
+  scenario: Scenario,
+  drawnVariants: readonly number[],
+  barWidth: number,
+): readonly BarField[] {
+  const leading = [...compared, ...deciding]
+  const parts = labOf(scenario).ownSystem?.sentenceOf(scenario) ?? []
+  const statedIds = parts.flatMap((part) => (typeof part !== 'string' && part.kind === 'size' ? part.id : []))
+  const takenIds = [...statedIds, ...leading.map(({ input }) => input.id)]
+  const mainIds = mainInputsOf(scenario)
+  const others = shownInputs.filter(
+    ({ input: { id, isImplied } }) => mainIds.includes(id) && !isImplied && !takenIds.includes(id),
+  )
+  const fields = [...leading, ...others].flatMap((shown) => createFields(shown, scenario, drawnVariants))
+  const fits = (count: number): boolean => hasRoomForActions(fields.slice(0, count), barWidth - SENTENCE_WIDTH)
+  return fields.filter((_, index) => index < MIN_FIELDS || (index < MAX_FIELDS && fits(index + 1)))
+}
+
 /** Returns a number that is lower for an input that comes earlier. A setting is an input with a key in Kafka or Linux. */
 function rankInput({ input, groups }: ShownInput, scenario: Scenario, requestedIds: readonly string[]): number {
   // These ranks are negative, in the order of the list.
@@ -82,7 +133,11 @@ function rankInput({ input, groups }: ShownInput, scenario: Scenario, requestedI
 }
 
 /** Returns a field for each group of variants that has a drawn one, in the order of the drawn variants. */
-function createFields({ input, groups }: ShownInput, scenario: Scenario, drawnVariants: readonly number[]): BarField[] {
+function createFields(
+  { input, groups, isPartial }: ShownInput,
+  scenario: Scenario,
+  drawnVariants: readonly number[],
+): BarField[] {
   const isDrawn = (variant: number): boolean => drawnVariants.includes(variant)
   const findFirstDrawn = (variants: readonly number[]): number => Math.min(...variants.filter(isDrawn))
   const drawnGroups = groups.filter((variants) => variants.some(isDrawn))
@@ -90,7 +145,7 @@ function createFields({ input, groups }: ShownInput, scenario: Scenario, drawnVa
   return drawnGroups.map((variants) => ({
     input,
     variants,
-    isSplit: groups.length > 1,
+    isSplit: isPartial ?? groups.length > 1,
     width: estimateFieldWidth(input, scenario, variants),
   }))
 }

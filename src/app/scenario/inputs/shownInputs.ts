@@ -1,11 +1,9 @@
 // The layout of the inputs in the app state. The input bar and the drawer share it.
 
 import { useMemo } from 'react'
-import { copyVariant } from '../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../../drawing/timeline/editGesture.ts'
-import { edit } from '../../state/edits.ts'
 import { type AppState, appState, setAppState, useAppState } from '../../state/state.ts'
 import { type Groups, groupVariants, type InputLayout, layOutInputs, panelInputsOf } from './layout.ts'
 
@@ -24,7 +22,12 @@ function inputLayoutIn({ draft: { scenario }, gesture, openings }: AppState): In
 }
 
 /** An input, and the variants that share each of its fields. */
-export type ShownInput = { readonly input: Input; readonly groups: Groups }
+export type ShownInput = {
+  readonly input: Input
+  readonly groups: Groups
+  /** Other variants have the input too, but get no field. */
+  readonly isPartial?: true
+}
 
 export function useShownInputs(): readonly ShownInput[] {
   const scenario = useAppState((state) => state.draft.scenario)
@@ -58,20 +61,13 @@ export function variantsSharing(input: Input, variant: number, gesture?: Gesture
   return groupVariants(input, scenario, earlier).find((group) => group.includes(variant)) ?? [variant]
 }
 
-/** Whether `splitInput` would add a field. */
-export const canSplit = ({ input, groups }: ShownInput, { variants }: Scenario): boolean =>
-  !input.isShared && (variants.length === 1 || groups.some(({ length }) => length > 1))
-
-/** Gives each variant its own field, and returns the path of the last. A single variant is copied first. */
-export function splitInput(input: Input): string {
-  if (appState().draft.scenario.variants.length === 1) edit((before) => copyVariant(before, 0))
-  const { scenario } = appState().draft
-  const variants = groupVariants(input, scenario).flat().toSorted()
+/** Gives each variant its own field of an input, even while their values are equal. */
+export function splitInput(input: Input): void {
+  const variants = groupVariants(input, appState().draft.scenario).flat().toSorted()
   setGroups(
     input.id,
     variants.map((variant) => [variant]),
   )
-  return input.path(scenario, variants[variants.length - 1])
 }
 
 /** Gives the variants with equal values one field again. */

@@ -5,7 +5,7 @@
 // Two scenarios are comparable if they have the same lab, the same kind of workload and the same number of variants.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { isOwnSystem, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { differsInValues, isComparable } from '../../../base/scenario/link/was.ts'
 import { parse } from '../../../base/scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
@@ -16,6 +16,8 @@ import { changedView, type ViewState } from './viewState.ts'
 export function baselineScenarioIn({ view, draft }: Pick<AppState, 'view' | 'draft'>): Scenario | undefined {
   const { baselineScenario } = view.chosen
   if (!baselineScenario || !isComparable(baselineScenario, draft.scenario)) return undefined
+  // The empty system that the user has started from was never theirs, so a comparison with it says nothing.
+  if (isOwnSystem(draft.scenario)) return undefined
   return differsInValues(baselineScenario, draft.scenario) ? baselineScenario : undefined
 }
 

@@ -1,6 +1,6 @@
 // The timer whose help is in the column beside the picture. It belongs to one opening of a scenario, and lasts over its edits.
 
-import { type SelectedTimer, usePanels } from '../panels.ts'
+import { NO_DRAWER, type SelectedTimer, usePanels } from '../panels.ts'
 import { appState, useAppState } from '../state.ts'
 
 export function selectTimer(id: string, variant: number): void {
@@ -8,7 +8,7 @@ export function selectTimer(id: string, variant: number): void {
     tab: 'timer',
     timer: { id, variant, opening: appState().view.fitted.opening, replaces: tab === 'timer' ? timer?.replaces : tab },
     isSideFolded: false,
-    hasSettings: false,
+    ...NO_DRAWER,
   }))
 }
 

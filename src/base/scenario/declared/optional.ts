@@ -37,7 +37,7 @@ const proposal = record(
 export const optionalFields = {
   /** Its link name. A later release can have presets that this one lacks, so any name is accepted. */
   preset: text(limits.nameLength, {
-    help: 'The built-in example (preset) from which this scenario was made.',
+    help: 'The built-in example (preset) from which this scenario was made, or "new" for a system that the page describes in a sentence.',
     omit: '',
   }),
   vary: typedTexts({

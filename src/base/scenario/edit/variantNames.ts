@@ -14,6 +14,7 @@ import type { Scenario } from '../scenario.ts'
 import { automaticNameOf, hasAutomaticName } from '../variantClients.ts'
 import { dnsTtlOf, seedOf, worldOf } from '../variantWorld.ts'
 import { listNameParts } from './nameParts.ts'
+import { isProposal } from './proposal.ts'
 
 /** Matches what stands between the phrases of a name such as `Kafka 3.9 with no response`. */
 const SEPARATOR = /, | with | without | and /
@@ -23,7 +24,8 @@ export function renameOutdatedVariants(before: Scenario, after: Scenario): Scena
   if (before.variants.length !== after.variants.length) return after
   // A drag can pass the example's values, and come back to them.
   const example = sourcePresetOf(before)?.scenario
-  const returnsToExample = example !== undefined && namesFit(example, after) && !namesFit(example, before)
+  const returnsToExample =
+    example?.variants.length === after.variants.length && namesFit(example, after) && !namesFit(example, before)
   if (!returnsToExample && namesFit(before, after)) return after
 
   const variants = after.variants.map((variant, index) => {
@@ -67,8 +69,10 @@ function listPhrases(scenario: Scenario, index: number): string[] {
 }
 
 /** Returns each variant's release and clients, and its value of everything else in which the variants differ. */
-function listDifferences(scenario: Scenario): { [topic: string]: unknown[] } {
-  const { variants } = scenario
+function listDifferences(whole: Scenario): { [topic: string]: unknown[] } {
+  // A proposal is a copy of another variant, whose name stays true whatever the proposal changes.
+  const variants = whole.variants.filter((variant) => !isProposal(variant))
+  const scenario = { ...whole, variants }
   const valuesOfVariants = variants.map((_, index) => readValues(scenario, index))
   const differences: { [topic: string]: unknown[] } = {
     releaseAndClients: variants.map(({ kafka, clients }) => [kafka, clients]),

@@ -13,6 +13,7 @@ import { settingOf } from '../../kafka/settings/settings.ts'
 import { configRejectionsOf } from '../configRejections.ts'
 import { setNodeCount } from '../edit/edit.ts'
 import { renameOutdatedVariants } from '../edit/variantNames.ts'
+import { isOwnSystem } from '../findPreset.ts'
 import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { parse } from '../parse/parse.ts'
@@ -35,7 +36,7 @@ export function writeBaselineText(baseline: Scenario, scenario: Scenario): strin
 
 /** Returns the baseline that the view names. Returns undefined if there is none, or if it cannot be read, run or compared. */
 export function readLinkedBaseline({ view, ...scenario }: Scenario): Scenario | undefined {
-  if (!view?.was) return undefined
+  if (!view?.was || isOwnSystem(scenario)) return undefined
   const namedPreset = labOf(scenario).presets.find((preset) => formatPresetName(preset) === view.was)
   const baseline = namedPreset?.scenario ?? applyDifferences(scenario, view.was)
   if (!baseline || !isComparable(baseline, scenario)) return undefined

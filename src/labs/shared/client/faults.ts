@@ -141,7 +141,7 @@ const kinds = {
     asVariant: 'an offline broker',
     formerLabel: 'drops all packets',
     plural: 'are offline',
-    usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
+    usual: ['Take it offline', 'It loses power or its network, so nobody gets an error'],
     noun: 'outage',
     help: 'Packets to the broker are lost, and nobody gets an error. The client’s kernel keeps trying to connect until a timeout expires. Requests on open connections do not get a response.',
   },
@@ -169,7 +169,7 @@ const kinds = {
     label: 'is killed',
     asVariant: 'a killed broker',
     plural: 'are killed',
-    usual: ['Kill it', 'The process ends, and connections are reset'],
+    usual: ['Kill it', 'The process crashes, and its host resets the connections'],
     noun: 'crash',
     wording: {
       ...killWording,

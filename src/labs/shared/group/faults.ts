@@ -40,7 +40,7 @@ const kinds = {
     label: 'is killed',
     asVariant: 'a killed consumer',
     plural: 'are killed',
-    usual: ['Kill it', 'The process ends without leaving the group'],
+    usual: ['Kill it', 'It crashes or loses power, without leaving the group'],
     noun: 'crash',
     help: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
     wording: restartWording('is killed'),

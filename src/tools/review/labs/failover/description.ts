@@ -1,14 +1,14 @@
-// A system as a sentence, and the example that a review opens with.
+// The sizes of a system, and the example that a review opens with.
 
 import { assert } from '../../../../base/core/assert.ts'
-import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import type { Value } from '../../../../base/kafka/settings/types.ts'
 import type { ReviewDraft } from '../../../../base/scenario/declared/view.ts'
 import { setTitle, setUntil } from '../../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import type { SentencePart, SystemSize } from '../../../../base/scenario/sentence.ts'
+import { counted, partitions, recordRate, zones } from '../../../../base/scenario/sentence.ts'
 import { lab } from '../../../../labs/failover/lab.ts'
+import { brokers, consumers, replicas } from '../../../../labs/failover/sentence.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
 import type { SystemDescription } from '../../systemTypes.ts'
 
@@ -59,37 +59,18 @@ export const draftOfExample: ReviewDraft = {
   delay: 9921,
 }
 
-const counted = (id: string, noun: string, keys: readonly string[] = []): SystemSize => ({
-  id,
-  keys,
-  nounFor: (value) => (value === 1 ? noun : `${noun}s`),
-})
-
-const brokers = counted('nodes', 'broker', ['brokers'])
-const zones = counted('zones', 'zone', ['zones'])
-const rate: SystemSize = { id: 'rate', keys: [], nounFor: (value) => (value === 1 ? 'record/s' : 'records/s') }
-const recordSize: SystemSize = { id: 'recordSize', keys: [], nounFor: () => 'bytes per record' }
-const partitions = counted('partitions', 'partition', ['partitions', 'num.partitions'])
-const replicas = counted('replicas', 'replica', ['replication.factor', 'default.replication.factor'])
-const consumers = counted('consumers', 'consumer')
-
-function sentenceOf({ variants }: Scenario): SentencePart[] {
-  const libraries = new Set(
-    (['producer', 'consumers'] as const).flatMap((role) =>
-      variants.map((variant) => (usesLibrdkafka(variant, role) ? 'librdkafka' : 'Java')),
-    ),
-  )
-  const parts: (SentencePart | SystemSize)[] = [
-    ...[{ kind: 'release' } as const, ' on ', brokers, ' in ', zones, '. '],
-    ...[{ kind: 'clients', name: [...libraries].join(' and ') } as const, ' clients write ', rate],
-    ...[' to ', partitions, ' with ', replicas, ', for ', consumers, '.'],
-  ]
-  return parts.map((part) => (typeof part === 'string' || 'kind' in part ? part : { kind: 'size', size: part }))
-}
+const recordSize = counted('recordSize', 'bytes per record', 'bytes per record')
 
 export const description: Omit<SystemDescription, 'exampleSystem'> = {
-  sizes: [brokers, zones, rate, recordSize, partitions, replicas, consumers],
-  sentenceOf,
+  sizes: [
+    { ...brokers, keys: ['brokers'] },
+    { ...zones, keys: ['zones'] },
+    { ...recordRate, keys: [] },
+    { ...recordSize, keys: [] },
+    { ...partitions, keys: ['partitions', 'num.partitions'] },
+    { ...replicas, keys: ['replication.factor', 'default.replication.factor'] },
+    { ...consumers, keys: [] },
+  ],
   waitLeads: { outage: 'Writes may stop for ', readGap: ', and reads for ' },
   usualRequirementsText: 'no record fails or is lost',
 }

@@ -6,13 +6,17 @@
 
 import { readWithLab } from '../../../../app/state/loadPage.ts'
 import { type AppState, appState, isReview } from '../../../../app/state/state.ts'
+import { settingKeys } from '../../../../base/kafka/settings/form.ts'
 import { setTitle, setView } from '../../../../base/scenario/edit/edit.ts'
+import { removeProposal } from '../../../../base/scenario/edit/proposal.ts'
 import { differsFromPreset, relatedPresets, sourcePresetOf } from '../../../../base/scenario/findPreset.ts'
+import { listVariantDifferences, type Pair } from '../../../../base/scenario/inputs/variantDifferences.ts'
 import { allOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { exampleOf } from '../../example.ts'
 import { asReview } from '../../failures.ts'
+import { withProposal } from '../../proposal.ts'
 
 let lastSystem: Scenario | undefined
 
@@ -50,13 +54,34 @@ function takeNewSystem(): Scenario | undefined {
   const canBeReviewed = partOf(scenario.lab, 'review')
   if (!canBeReviewed) return undefined
 
-  const link = linkWithoutView(scenario)
-  if (knownLinks.has(link)) return undefined
+  if (knownLinks.has(linkWithoutView(scenario))) return undefined
   const preset = sourcePresetOf(scenario)
   const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
   if (isUneditedPreset) return undefined
 
-  knownLinks.add(link)
+  return toSystem(scenario)
+}
+
+/**
+ * Returns the first variant of a pair as a system, with the values of the second as its proposal. A proposal can only set
+ * values. So if the two differ in anything else, such as their release, the system has both variants.
+ */
+export function systemOfComparison(scenario: Scenario, pair: Pair): Scenario {
+  const [today, proposed] = pair
+  const differences = listVariantDifferences(scenario, pair)
+  const proposal = differences.flatMap(({ id, input }) => {
+    const value = settingKeys.includes(id) ? input?.get(scenario, proposed) : undefined
+    return value === undefined ? [] : { id, value }
+  })
+  const setsOnlyValues = proposal.length === differences.length
+  const keptVariants: readonly number[] = setsOnlyValues ? [today] : pair
+  const removedVariants = [...scenario.variants.keys()].filter((variant) => !keptVariants.includes(variant))
+  const system = removedVariants.reduceRight(removeProposal, toSystem(scenario))
+  return setsOnlyValues ? withProposal(system, 0, proposal) : system
+}
+
+function toSystem(scenario: Scenario): Scenario {
+  knownLinks.add(linkWithoutView(scenario))
   // The title of a preset names one failure, such as "A zone fails". The review tests many, so such a title is removed.
   const hasTitleOfPreset = relatedPresets(scenario).some(({ title }) => title === scenario.title)
   return asReview(hasTitleOfPreset ? setTitle(scenario, '') : scenario)

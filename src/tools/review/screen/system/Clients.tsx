@@ -1,5 +1,5 @@
 import { Menu } from '../../../../app/controls/Menu.tsx'
-import { ClientPickers } from '../../../../app/scenario/ClientPickers.tsx'
+import { ClientPickers, LIBRDKAFKA_NOTE } from '../../../../app/scenario/ClientPickers.tsx'
 import { edit } from '../../../../app/state/edits.ts'
 import { changeView } from '../../../../app/state/view/changeView.ts'
 import type { Client, ClientRole } from '../../../../base/kafka/clients.ts'
@@ -22,7 +22,7 @@ export function Clients({ system, name, onPaste }: Props) {
           <div className="variant-fields">
             <ClientPickers scenario={system} variant={system.variants[0]} onChoose={choose} />
             <p className="release-note">
-              Confluent’s Python, Go and .NET clients use librdkafka, which has its own setting names and defaults.
+              {LIBRDKAFKA_NOTE}
               {system.example && ' If you choose a client, the example’s settings are removed.'}
             </p>
           </div>

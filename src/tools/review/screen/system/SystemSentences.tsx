@@ -5,7 +5,6 @@ import { SystemSentence } from '../../../../app/sentence/SystemSentence.tsx'
 import { CONFIGURATION_FILE } from '../../../../app/state/droppedFiles.ts'
 import { openSettings } from '../../../../app/state/panels.ts'
 import { useAppState, useDraftProblems } from '../../../../app/state/state.ts'
-import { partOf } from '../../../../base/scenario/labs.ts'
 import { assumedIdsOf, RELEASE, withStatedSize } from '../../assumedSizes.ts'
 import { isProposalPath } from '../proposal/proposalEdits.ts'
 import { Clients } from './Clients.tsx'
@@ -21,8 +20,6 @@ export function SystemSentences() {
   const invalidPaths = new Set([...Object.keys(invalidInputs), ...useDraftProblems().map(({ path }) => path)])
   const [paste, setPaste] = useState<{ readonly dropped?: readonly File[] }>()
   useEffect(() => listenForConfigurations((dropped) => setPaste({ dropped })), [])
-  const review = partOf(system.lab, 'review')
-  if (!review) return null
   // The example has one label, so its single values are not marked as assumed.
   const assumedIds = system.example ? [] : assumedIdsOf(system)
   const openPaste = (): void => setPaste({})
@@ -33,9 +30,9 @@ export function SystemSentences() {
         <div className="system-sentences">
           <SystemSentence
             system={system}
-            parts={review.sentenceOf(system)}
             assumedSizes={assumedIds}
             isReleaseAssumed={assumedIds.includes(RELEASE)}
+            described={[...system.variants.keys()]}
             renderClients={(name) => <Clients system={system} name={name} onPaste={openPaste} />}
             stateSize={withStatedSize}
           />

@@ -1,15 +1,15 @@
-// The first entry of the Compare menu, once the user has changed something. It turns one edited variant into two. For
+// An offer of the panel Compare, once the user has changed something. It turns one edited variant into two. For
 // example, after an edit of a timeout from 30 s to 10 s, the picture then has a variant with 30 s and one with 10 s.
 
-import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { beforeAndAfter, hasChanged } from '../../base/scenario/edit/beforeAndAfter.ts'
-import { withSourcePreset } from '../../base/scenario/findPreset.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import { comparedIn } from '../state/results.ts'
-import { type AppState, appState, useAppState } from '../state/state.ts'
-import { commitDraft } from '../state/undo.ts'
-import { baselineScenarioIn, withoutEdits } from '../state/view/baseline.ts'
-import { changedView } from '../state/view/viewState.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
+import { beforeAndAfter, hasChanged } from '../../../base/scenario/edit/beforeAndAfter.ts'
+import { withSourcePreset } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { comparedIn } from '../../state/results.ts'
+import { type AppState, appState, useAppState } from '../../state/state.ts'
+import { commitDraft } from '../../state/undo.ts'
+import { baselineScenarioIn, withoutEdits } from '../../state/view/baseline.ts'
+import { changedView } from '../../state/view/viewState.ts'
 
 /**
  * The new `scenario`, the `pair` of indexes of the two variants, and the variant that was `removed` if there were
@@ -17,7 +17,7 @@ import { changedView } from '../state/view/viewState.ts'
  */
 type Comparison = ReturnType<typeof beforeAndAfter>
 
-export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => void }) {
+export function BeforeAndAfter() {
   const { scenario } = useAppState((state) => state.draft)
   const baselineScenario = useAppState(baselineScenarioIn)
   const variant = useAppState(chooseChangedVariant)
@@ -28,7 +28,6 @@ export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => voi
   const onClick = (): void => {
     if (!comparison) return
     const { draft, view } = appState()
-    closeMenu()
     // The comparison is the new baseline for further edits. The picture keeps its question: its measure and its timers.
     const { question } = view.chosen
     const newView = changedView(withoutEdits(view), { question, compared: comparison.pair, overlay: undefined })
@@ -38,16 +37,19 @@ export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => voi
     commitDraft(newDraft, undefined, 'opened', newView)
   }
   return (
-    <button type="button" className="with-note" disabled={!comparison} onClick={onClick}>
-      Before and after my changes {note && <small>{note}</small>}
-    </button>
+    <p>
+      <button type="button" className="link" disabled={!comparison} onClick={onClick}>
+        Compare before and after my changes
+      </button>
+      {note && <small>{note}</small>}
+    </p>
   )
 }
 
 /** Returns the small text of the entry: why it is disabled, which variant has to make room, or which one is compared. */
 function describeEffect(scenario: Scenario, variant: number, comparison: Comparison): string | undefined {
   if (!comparison) {
-    return 'These changes cannot be compared. Variants must have the same nodes and workload, and each variant must be valid.'
+    return 'Two variants share their nodes and their workload, so a change of those cannot be shown side by side. Neither can a value that Kafka rejects.'
   }
   if (comparison.removed !== undefined) return `Replaces the variant “${variantName(scenario, comparison.removed)}”`
   return scenario.variants.length > 1 ? `For “${variantName(scenario, variant)}”` : undefined

@@ -1,0 +1,126 @@
+import { useEffect, useId, useRef } from 'react'
+import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { releaseInput } from '../../../base/scenario/inputs/inputs.ts'
+import type { Pair, VariantDifference } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
+import { Icon } from '../../controls/Icon.tsx'
+import { InputField } from '../../controls/InputField.tsx'
+import { DottedName } from '../../controls/RichTextView.tsx'
+import { InputMessages } from '../drawer/InputMessages.tsx'
+import { drawTimersOf } from '../drawer/pictured.ts'
+import { subtitleOf } from '../inputs/InputSlider.tsx'
+import { ReleasePicker } from '../VariantFields.tsx'
+import { keepRows, removeRow, useComparison } from './comparison.ts'
+
+type Props = { readonly scenario: Scenario; readonly pair: Pair; readonly rows: readonly VariantDifference[] }
+
+/** Each difference between the two drawn variants, with a field for both values. */
+export function DifferenceTable({ scenario, pair, rows }: Props) {
+  const table = useRef<HTMLTableElement>(null)
+  const goToNext = useFocusAfterRemoval(table, '.remove-row')
+  const focusedPath = useComparison((state) => state.focusedPath)
+  useEffect(() => {
+    if (focusedPath === undefined) return
+    focusField(focusedPath)
+    useComparison.setState({ focusedPath: undefined })
+  }, [focusedPath])
+  const remove = (row: VariantDifference, index: number): void => {
+    // The table goes with its last row.
+    if (rows.length === 1)
+      table.current?.closest('.compare')?.querySelector<HTMLElement>('.compare-entry input')?.focus()
+    else goToNext(index)
+    removeRow(row, pair)
+  }
+  return (
+    // A row whose values become equal while the user types must not vanish.
+    <table className="compare-table" ref={table} onFocus={() => keepRows(rows.map(({ id }) => id))}>
+      <thead>
+        <tr>
+          {pair.map((variant) => (
+            <th key={variant} scope="col">
+              {asHeading(variantName(scenario, variant))}
+            </th>
+          ))}
+          <td />
+        </tr>
+      </thead>
+      {rows.map((row, index) => (
+        <Row key={row.id} {...{ row, scenario, pair }} onRemove={() => remove(row, index)} />
+      ))}
+    </table>
+  )
+}
+
+type RowProps = Omit<Props, 'rows'> & { readonly row: VariantDifference; onRemove(): void }
+
+function Row({ row, scenario, pair, onRemove }: RowProps) {
+  const errorId = useId()
+  const { label, input } = row
+  const key = input?.keyIn && subtitleOf(input, scenario, pair)
+  const owners = pair.filter((variant) => input?.get(scenario, variant) !== undefined)
+  return (
+    <tbody>
+      <tr>
+        <th scope="rowgroup" colSpan={3}>
+          {label}{' '}
+          {key && (
+            <small>
+              <DottedName text={key} />
+            </small>
+          )}
+        </th>
+      </tr>
+      <tr>
+        {pair.map((variant, column) => (
+          <td key={variant}>
+            {row.input ? (
+              <Value {...{ scenario, variant, errorId }} input={row.input} isChanged={column === 1} />
+            ) : (
+              row.texts[column]
+            )}
+          </td>
+        ))}
+        <td>
+          <button
+            type="button"
+            className="icon bare remove-row"
+            aria-label={`Remove the difference in ${label}`}
+            onClick={onRemove}
+          >
+            <Icon name="remove" />
+          </button>
+        </td>
+      </tr>
+      <tr>
+        <td colSpan={3} id={errorId}>
+          {input &&
+            owners.map((variant) => <InputMessages key={variant} {...{ input, scenario }} variants={[variant]} />)}
+        </td>
+      </tr>
+    </tbody>
+  )
+}
+
+type ValueProps = {
+  readonly input: Input
+  readonly scenario: Scenario
+  readonly variant: number
+  readonly errorId: string
+  readonly isChanged: boolean
+}
+
+function Value({ input, scenario, variant, errorId, isChanged }: ValueProps) {
+  const label = `${input.label} in ${variantName(scenario, variant)}`
+  if (input === releaseInput)
+    return <ReleasePicker variant={scenario.variants[variant]} index={variant} label={label} />
+  if (input.get(scenario, variant) === undefined) return <span className="quiet">Does not exist</span>
+  return (
+    <InputField
+      {...{ input, label, errorId, isChanged }}
+      variants={[variant]}
+      onEdited={() => drawTimersOf([input.id])}
+    />
+  )
+}

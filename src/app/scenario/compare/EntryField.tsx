@@ -1,0 +1,191 @@
+import { type ClipboardEvent, type FormEvent, useId, useRef, useState } from 'react'
+import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
+import { lowerFirst } from '../../../base/core/text/grammar.ts'
+import { isProposal } from '../../../base/scenario/edit/proposal.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import type { Pair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
+import { focusField, focusUnlessTouch } from '../../controls/focus.ts'
+import { DottedName } from '../../controls/RichTextView.tsx'
+import { openSweepOf } from '../../controls/SweepButton.tsx'
+import { closeCompare } from '../../state/panels.ts'
+import { drawerInputsOf, isSettingInput } from '../drawer/groups.ts'
+import { inputsWithKeys } from '../drawer/pictured.ts'
+import { subtitleOf } from '../inputs/InputSlider.tsx'
+import { prepare, type Target, usualTargetOf } from './comparison.ts'
+import { applyEntry, chooseInput, type EntryOutcome, suggestInputs } from './entries.ts'
+
+type Props = {
+  readonly scenario: Scenario
+  readonly pair: Pair | undefined
+  readonly hasRows: boolean
+}
+
+const MAX_SUGGESTIONS = 6
+const MAX_EXAMPLES = 2
+
+/** The one field of Compare, with the settings that match its text. */
+export function EntryField({ scenario, pair, hasRows }: Props) {
+  const [text, setText] = useState('')
+  const [outcome, setOutcome] = useState<EntryOutcome>()
+  const [chosenTarget, setChosenTarget] = useState<Target>()
+  const field = useRef<HTMLInputElement>(null)
+  const id = useId()
+  const hasProposal = pair !== undefined && isProposal(scenario.variants[pair[1]])
+  const offersTargets = pair !== undefined && !hasProposal
+  const isStillDrawn = offersTargets && chosenTarget && pair.includes(chosenTarget.variant)
+  const target = isStillDrawn ? chosenTarget : usualTargetOf(scenario, pair)
+
+  const finish = (result: EntryOutcome): void => {
+    setOutcome(result)
+    if (result.isTaken) setText('')
+  }
+  const submit = (event: FormEvent): void => {
+    event.preventDefault()
+    if (text.trim() !== '') finish(applyEntry(text, prepare(target)))
+  }
+  // A text field would join several lines into one.
+  const takeLines = (event: ClipboardEvent): void => {
+    const pasted = event.clipboardData.getData('text/plain')
+    if (!pasted.trim().includes('\n')) return
+    event.preventDefault()
+    finish(applyEntry(pasted, prepare(target)))
+  }
+  const choose = (input: Input): void => {
+    field.current?.focus()
+    finish(chooseInput(input, text, prepare(target)))
+  }
+  const suggestions = suggestInputs(text, scenario).slice(0, MAX_SUGGESTIONS)
+  return (
+    <form className="compare-entry" onSubmit={submit}>
+      <label htmlFor={id}>{writeQuestion(scenario, target, hasRows)}</label>
+      <div ref={focusAtFirst}>
+        <input
+          id={id}
+          ref={field}
+          type="text"
+          placeholder="A setting, key=value lines, or a release"
+          autoComplete="off"
+          autoCapitalize="none"
+          enterKeyHint="go"
+          spellCheck={false}
+          value={text}
+          onChange={(event) => {
+            setOutcome(undefined)
+            setText(event.target.value)
+          }}
+          onPaste={takeLines}
+        />
+        {text.trim() !== '' && <button type="submit">Add</button>}
+      </div>
+      <div role="status">{outcome && <Remarks outcome={outcome} scenario={scenario} />}</div>
+      {suggestions.length > 0 ? (
+        <ul className="compare-suggestions" aria-label="Matching settings">
+          {suggestions.map((input) => (
+            <li key={input.id}>
+              <button type="button" onClick={() => choose(input)}>
+                {input.label}{' '}
+                <small>
+                  <DottedName text={subtitleOf(input, scenario, [target.variant])} />
+                </small>
+              </button>
+            </li>
+          ))}
+        </ul>
+      ) : (
+        <p className="quiet">For example: {listExamples(scenario, target.variant).join(', ')}</p>
+      )}
+      {offersTargets && <TargetChoice {...{ scenario, pair, target }} onChoose={setChosenTarget} />}
+    </form>
+  )
+}
+
+/** The panel can also be opened for one of its rows. That then has the focus. */
+function focusAtFirst(box: HTMLElement | null): void {
+  focusUnlessTouch(
+    box?.querySelector('input') ?? null,
+    () => !box?.closest('.compare')?.contains(document.activeElement),
+  )
+}
+
+function writeQuestion(scenario: Scenario, { variant, isCopy }: Target, hasRows: boolean): string {
+  if (isCopy) return 'What is different in the proposal?'
+  const name = variantName(scenario, variant)
+  const subject = isProposal(scenario.variants[variant]) ? 'the proposal' : `“${name}”`
+  return hasRows ? `What else is different in ${subject}?` : `What is different in ${subject}?`
+}
+
+/** Returns texts that this scenario accepts: the keys of its main settings, another release and another client. */
+function listExamples(scenario: Scenario, variant: number): string[] {
+  const { mainInputs, releases } = labOf(scenario)
+  const settings = inputsWithKeys(mainInputs, drawerInputsOf(scenario), scenario).filter(isSettingInput)
+  const keys = settings.slice(0, MAX_EXAMPLES).map((input) => subtitleOf(input, scenario, [variant]))
+  const otherRelease = releases.findLast(({ id, draft }) => !draft && id !== scenario.variants[variant].kafka)
+  const otherClient = scenario.variants[variant].clients ? 'Java' : 'librdkafka'
+  const client = clientRolesOf(scenario).length > 0 ? otherClient : undefined
+  return [...keys, otherRelease?.name, client].filter((example) => example !== undefined)
+}
+
+function Remarks({ outcome, scenario }: { readonly outcome: EntryOutcome; readonly scenario: Scenario }) {
+  const { remarks, sharedInput } = outcome
+  const change = (input: Input): void => {
+    closeCompare()
+    requestAnimationFrame(() => focusField(input.path(scenario, 0)))
+  }
+  return (
+    <>
+      {remarks.map((remark) => (
+        <p key={remark} className="field-note">
+          {remark}
+        </p>
+      ))}
+      {sharedInput && (
+        <p className="field-note">
+          Variants can differ in their settings, release, client and latency. They share the value of “
+          {lowerFirst(sharedInput.label)}”.{' '}
+          <button type="button" className="link" onClick={() => openSweepOf(sharedInput.id)}>
+            Show the result for each value
+          </button>{' '}
+          or{' '}
+          <button type="button" className="link" onClick={() => change(sharedInput)}>
+            change it for all variants
+          </button>
+          .
+        </p>
+      )}
+    </>
+  )
+}
+
+type TargetProps = {
+  readonly scenario: Scenario
+  readonly pair: Pair
+  readonly target: Target
+  onChoose(target: Target): void
+}
+
+/** Where neither drawn variant is a proposal, an entry can go to either of them, or to a copy. */
+function TargetChoice({ scenario, pair, target, onChoose }: TargetProps) {
+  const hasRoom = scenario.variants.length < limits.variants
+  const copies = hasRoom ? pair.map((variant) => ({ variant, isCopy: true })) : []
+  const targets: Target[] = [...copies, ...pair.map((variant) => ({ variant, isCopy: false }))]
+  const selected = targets.findIndex(({ variant, isCopy }) => variant === target.variant && isCopy === target.isCopy)
+  return (
+    <label className="compare-target">
+      It goes to
+      <select value={selected} onChange={(event) => onChoose(targets[event.target.selectedIndex])}>
+        {targets.map(({ variant, isCopy }, index) => {
+          const name = asHeading(variantName(scenario, variant))
+          return (
+            <option key={index} value={index}>
+              {isCopy ? `a copy of “${name}”` : `“${name}” itself`}
+            </option>
+          )
+        })}
+      </select>
+    </label>
+  )
+}

@@ -1,0 +1,126 @@
+// The state of the panel Compare: which two variants it shows, where an entry goes, and which rows it keeps.
+//
+// An entry changes only the second of the two. If that is one of an example's own variants, or if there is only one variant,
+// the entry first adds a copy called "Proposal". So the user never loses what they compare with.
+
+import { create } from 'zustand'
+import { addProposal, isProposal, removeProposal } from '../../../base/scenario/edit/proposal.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import {
+  listVariantDifferences,
+  type Pair,
+  toDifference,
+  type VariantDifference,
+} from '../../../base/scenario/inputs/variantDifferences.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { discardInvalidInput, edit } from '../../state/edits.ts'
+import { openCompare } from '../../state/panels.ts'
+import { comparedIn } from '../../state/results.ts'
+import { type AppState, appState } from '../../state/state.ts'
+import { keepInPicture } from '../../state/view/compared.ts'
+import { joinInput, splitInput } from '../inputs/shownInputs.ts'
+
+type Comparison = {
+  /** The ids of the inputs that have a row although their values may be equal, because the user has chosen or edited them. */
+  readonly keptIds: readonly string[]
+  /** The pair of the latest proposal. It stands in for the drawn pair until the run with that proposal has arrived. */
+  readonly addedPair: Pair | undefined
+  /** The path of a field that gets the focus as soon as the panel shows it. */
+  readonly focusedPath: string | undefined
+}
+
+const NO_COMPARISON: Comparison = { keptIds: [], addedPair: undefined, focusedPath: undefined }
+
+export const useComparison = create<Comparison>()(() => NO_COMPARISON)
+
+export const forgetComparison = (): void => useComparison.setState(NO_COMPARISON)
+
+export function keepRows(ids: readonly string[]): void {
+  useComparison.setState(({ keptIds }) => ({ keptIds: [...new Set([...keptIds, ...ids])] }))
+}
+
+/** Returns the two variants in the picture, or undefined if the scenario has only one. */
+export function comparedPairIn({ draft, run, view }: AppState): Pair | undefined {
+  const count = draft.scenario.variants.length
+  if (count === 1) return undefined
+  if (count > 2 && run?.variants.length === count) {
+    const [first, second = 1] = comparedIn(run, view.chosen.compared)
+    return [first, second]
+  }
+  const { addedPair } = useComparison.getState()
+  return addedPair && addedPair[1] < count ? addedPair : [0, 1]
+}
+
+/** The variant that an entry changes. With `isCopy`, it changes a new copy of that variant instead. */
+export type Target = { readonly variant: number; readonly isCopy: boolean }
+
+/** Returns where an entry goes unless the user chooses otherwise. */
+export function usualTargetOf(scenario: Scenario, pair: Pair | undefined): Target {
+  if (!pair) return { variant: 0, isCopy: true }
+  const [, variant] = pair
+  const { variants } = scenario
+  const isOfExample = variants.length === sourcePresetOf(scenario)?.scenario.variants.length
+  return { variant, isCopy: isOfExample && !isProposal(variants[variant]) && variants.length < limits.variants }
+}
+
+/** The scenario with the variant of a target, and the index of that variant. */
+export type Prepared = { readonly scenario: Scenario; readonly variant: number; readonly target: Target }
+
+export function prepare(target: Target): Prepared {
+  const { scenario } = appState().draft
+  if (!target.isCopy) return { scenario, variant: target.variant, target }
+  return { scenario: addProposal(scenario, target.variant), variant: scenario.variants.length, target }
+}
+
+/** Makes `changed` the page's scenario, as one step of Undo. A new proposal is drawn beside its original. */
+export function commit({ target, variant }: Prepared, changed: Scenario): void {
+  if (target.isCopy) {
+    keepInPicture(target.variant)
+    useComparison.setState({ addedPair: [target.variant, variant], keptIds: [] })
+  }
+  edit(() => changed)
+}
+
+/** Gives an input a row, in which the user then types the value of the proposal. */
+export function addRow(prepared: Prepared, input: Input): void {
+  commit(prepared, prepared.scenario)
+  keepRows([input.id])
+  splitInput(input)
+  useComparison.setState({ focusedPath: input.path(prepared.scenario, prepared.variant) })
+}
+
+/** Opens the panel with a row for an input. */
+export function compareInput(input: Input): void {
+  const state = appState()
+  addRow(prepare(usualTargetOf(state.draft.scenario, comparedPairIn(state))), input)
+  openCompare()
+}
+
+/** Returns the rows of the table. Those that the user has touched keep their order, so that none moves under the pointer. */
+export function listRows(scenario: Scenario, pair: Pair, keptIds: readonly string[]): VariantDifference[] {
+  const differences = listVariantDifferences(scenario, pair)
+  const keptRows: VariantDifference[] = []
+  for (const id of keptIds) {
+    const input = inputOf(scenario, id)
+    const row = differences.find((difference) => difference.id === id) ?? (input && toDifference(input, pair))
+    if (row) keptRows.push(row)
+  }
+  return [...keptRows, ...differences.filter(({ id }) => !keptIds.includes(id))]
+}
+
+/** Ends one difference. A proposal goes with its last row. */
+export function removeRow(row: VariantDifference, pair: Pair): void {
+  const [, proposal] = pair
+  const keptIds = useComparison.getState().keptIds.filter((id) => id !== row.id)
+  useComparison.setState({ keptIds })
+  if (row.input) discardInvalidInput(row.input.path(appState().draft.scenario, proposal))
+  edit((before) => {
+    const after = row.remove(before)
+    const isEmptyProposal = isProposal(after.variants[proposal]) && listRows(after, pair, keptIds).length === 0
+    return isEmptyProposal ? removeProposal(after, proposal) : after
+  })
+  if (row.input) joinInput(row.input)
+}

@@ -1,0 +1,113 @@
+// The question of a design review, from the first screen. Filling in a field counts as one action.
+
+import { expect, type Locator, type Page } from '@playwright/test'
+import { headline, holdTrials, openLab, pictured, reopen, tested } from './lab.ts'
+import { test } from './sharedTab.ts'
+
+test.beforeEach(holdTrials)
+
+const MAX_ACTIONS = 14
+const MAX_TABS = 80
+
+type Hands = {
+  press(button: Locator): Promise<void>
+  fill(field: Locator, text: string): Promise<void>
+  choose(list: Locator, label: string): Promise<void>
+}
+
+const pointer = (page: Page): Hands => ({
+  press: (button) => button.click(),
+  async fill(field, text) {
+    await field.click()
+    await page.keyboard.type(text)
+    await page.keyboard.press('Enter')
+  },
+  choose: async (list, label) => void (await list.selectOption(label)),
+})
+
+function keyboard(page: Page): Hands {
+  async function reach(control: Locator): Promise<void> {
+    await control.waitFor()
+    const findKey = () =>
+      control.evaluate((element) => {
+        if (element === document.activeElement) return undefined
+        const isBefore = element.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING
+        return isBefore ? 'Shift+Tab' : 'Tab'
+      })
+    for (let tabs = 0, key = await findKey(); key && tabs < MAX_TABS; tabs++, key = await findKey())
+      await page.keyboard.press(key)
+    await expect(control).toBeFocused()
+  }
+  return {
+    async press(button) {
+      await reach(button)
+      await page.keyboard.press('Enter')
+    },
+    async fill(field, text) {
+      await reach(field)
+      await page.keyboard.type(text)
+      await page.keyboard.press('Enter')
+    },
+    async choose(list, label) {
+      await reach(list)
+      while ((await list.inputValue()) !== label) await page.keyboard.press('ArrowUp')
+    },
+  }
+}
+
+for (const handsOf of [pointer, keyboard])
+  test(`a cluster, a fault and a proposal take at most ${MAX_ACTIONS} actions by ${handsOf.name}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 650 })
+    await openLab(page, '')
+    const { press, fill, choose } = handsOf(page)
+    const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
+    const field = (name: string | RegExp) => page.getByRole('textbox', { name, exact: true })
+    const actions = [
+      () => press(button('New')),
+      () => press(button(/^A cluster with a producer/)),
+      async () => {
+        await expect(button('The leader (broker 1)')).toHaveAttribute('aria-pressed', 'true')
+        await fill(field('Lasts'), '2 min')
+      },
+      () => press(button(/loses power/)),
+      () => choose(page.getByRole('combobox', { name: 'Kafka release' }), '3.6'),
+      () => fill(field('Number of brokers'), '5'),
+      () => fill(field('Number of zones'), '3'),
+      () => fill(field('Latency between zones'), '40'),
+      () => press(button('Settings')),
+      () => fill(page.getByRole('searchbox'), 'request.timeout.ms=10000'),
+      async () => {
+        await page.getByText('Applied 1 value').waitFor()
+        await press(button('Compare'))
+      },
+      () => fill(field(/^What is different/), 'delivery.timeout.ms=30000'),
+    ]
+    expect(actions.length).toBeLessThanOrEqual(MAX_ACTIONS)
+    for (const action of actions) await action()
+
+    await expect(field('Delivery timeout in Today')).toHaveValue('120000')
+    await expect(field('Delivery timeout in Proposal')).toHaveValue('30000')
+    for (const part of [
+      'nodes=5',
+      'zones=3',
+      'zoneLatency=40',
+      'black-hole,1,10000-130000',
+      'v1.kafka=3.6',
+      'v1.request.timeout.ms=10000',
+    ])
+      await expect.poll(() => page.url()).toContain(part)
+    await expect.poll(() => page.url()).toContain('v2.delivery.timeout.ms=30000')
+    expect(page.url()).not.toMatch(/v1\.delivery|was=/)
+    await pictured(page)
+    const answer = await headline(page).textContent()
+    expect(answer).toMatch(/writes stop for 1\d\ss/i)
+
+    await page.setViewportSize({ width: 390, height: 844 })
+    await reopen(page)
+    await expect(headline(page)).toHaveText(answer)
+    await expect(page.getByRole('region', { name: 'System' })).toBeInViewport({ ratio: 1 })
+    await expect(page.locator('.input-slot').first()).toContainText(/Proposal.*Delivery timeout/)
+    if (handsOf === keyboard) return
+    await tested(page)
+    await expect(page.locator('.answer')).toContainText(/to spare/)
+  })
