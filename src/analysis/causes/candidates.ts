@@ -87,11 +87,11 @@ type ObservedWait = {
   findInputs(keys: readonly string[]): Input[]
 }
 
-/** The id of the input behind a part that no setting ends, by the id of the part's rule. */
-const CONDITION_BY_RULE: { readonly [rule: string]: string | undefined } = {
-  latency: 'latency',
-  service: 'service',
-  'one-request-at-a-time': 'service',
+/** The ids of the inputs behind a part that no setting ends, by the id of the part's rule. */
+const CONDITIONS_BY_RULE: { readonly [rule: string]: readonly string[] | undefined } = {
+  latency: ['zoneLatency', 'latency'],
+  service: ['service'],
+  'one-request-at-a-time': ['service'],
 }
 
 /** The fraction of a wait from which a part is large. */
@@ -245,13 +245,13 @@ function describeLargestShare({ shares, value, findInputs }: ObservedWait): Cand
 }
 
 /**
- * Returns the input for the latency or the response time, if the largest share consists of it. Otherwise the list is
+ * Returns the inputs for the latency or the response time, if the largest share consists of it. Otherwise the list is
  * empty.
  */
 function findConditionOfLargestShare({ shares, findInputs }: ObservedWait): Input[] {
   const largest = shares.at(0)
-  const inputId = largest && CONDITION_BY_RULE[largest.rule.id]
-  return inputId ? findInputs([inputId]) : []
+  const inputIds = largest && CONDITIONS_BY_RULE[largest.rule.id]
+  return findInputs(inputIds ?? [])
 }
 
 /**
@@ -319,10 +319,11 @@ function describeFailedWait(
   function findInputBehind({ rule, timer, error }: WaitPart): Input | undefined {
     // A part that a timeout limits has a `timer`. If another setting has shortened that timeout, `ownKey` is its usual
     // key.
-    const key = timer?.ownKey ?? timer?.key ?? rule.setting ?? CONDITION_BY_RULE[rule.id]
+    const key = timer?.ownKey ?? timer?.key ?? rule.setting
+    const keys = key === undefined ? CONDITIONS_BY_RULE[rule.id] : [key]
     // With an `error`, the broker rejects the attempts during this part, so no input decides its length.
-    if (error || key === undefined) return undefined
-    return findInputs([key]).find((input) => input !== deadline)
+    if (error || !keys) return undefined
+    return findInputs(keys).find((input) => input !== deadline)
   }
 
   const largeShares = shares.filter(({ total }) => total >= LARGE_PART * largest.total)

@@ -161,6 +161,7 @@ export type ScenarioFile = Partial<
       readonly partitions?: number
       readonly replicas?: number
       readonly zones?: number
+      readonly zoneLatency?: Time
       readonly consumers?: number
       readonly rate?: number | string
       readonly recordSize?: number

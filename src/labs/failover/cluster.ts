@@ -6,6 +6,7 @@ import { isReply } from '../../analysis/results/sequence.ts'
 import { hasKind, type Subject } from '../../base/core/trace/trace.ts'
 import type { ClusterBuilder, ClusterLink, ClusterMessage } from '../../drawing/cluster/cluster.ts'
 import { WAIT_EXPIRED } from '../../simulation/cluster/trace/consumerEvents.ts'
+import { latencyFromProducer, type ZoneNetwork } from '../../simulation/network/zones.ts'
 import type { BrokerGroup } from './cards/brokerGroups.ts'
 import { brokerNode } from './cards/brokers.ts'
 import { ConsumersView } from './cards/consumers.ts'
@@ -52,15 +53,16 @@ type MessageEnd = { readonly cardName: string; readonly brokerCount: number }
 
 /** Returns the messages that the producer and the controller exchange with brokers, and the consumers' requests that time out. */
 function listMessages({ source, run, groups }: Servers, consumersCardName: string): ClusterMessage[] {
-  // A message needs at least 1 ms to be seen.
-  const latencyMs = Math.max(run.input.latency, 1)
   // A message names its sender and its receiver by their indexes among the subjects of the trace.
-  const endBySubject = run.trace.subjects.map((subject) => findMessageEnd(subject, groups))
+  const { subjects } = run.trace
+  const endBySubject = subjects.map((subject) => findMessageEnd(subject, groups))
   const messages: ClusterMessage[] = []
   for (const message of source.messages) {
     const sender = endBySubject[message.from]
     const receiver = endBySubject[message.to]
     if (!receiver) continue
+    // A message needs at least 1 ms to be seen.
+    const latencyMs = Math.max(findLatencyMs(run.input.network, subjects[message.from], subjects[message.to]), 1)
     // WAIT_EXPIRED is a consumer’s timeout. `findMessageEnd` has no card for a consumer, so this comes before the check
     // of the sender.
     if (hasKind(run.trace, message.event, WAIT_EXPIRED)) {
@@ -80,6 +82,14 @@ function listMessages({ source, run, groups }: Servers, consumersCardName: strin
     messages.push({ ...message, from: sender.cardName, to: receiver.cardName, sentAt, endsAt })
   }
   return messages
+}
+
+/** Returns how long a message is drawn on its way. Only one between the producer and a broker depends on their zones. */
+function findLatencyMs(network: ZoneNetwork, sender: Subject | undefined, receiver: Subject): number {
+  const ends = [sender, receiver]
+  const broker = ends.find((end) => end?.kind === 'broker')?.host
+  const isOfProducer = ends.some((end) => end?.kind === 'client')
+  return isOfProducer && broker !== undefined ? latencyFromProducer(network, broker) : network.latency
 }
 
 /**

@@ -9,8 +9,9 @@ import { limits } from '../../base/scenario/limits.ts'
 import type { ClusterFaultKind } from '../../simulation/cluster/input/faultEffects.ts'
 import type { GroupFaultKind } from '../../simulation/group/input/world.ts'
 import { brokerFaults } from '../shared/client/faults.ts'
+import { zoneNames } from '../shared/zones.ts'
 import { consumerFaults } from './consumerFaults.ts'
-import { MAX_CONTROLLERS, zoneNames } from './scenario/types.ts'
+import { MAX_CONTROLLERS } from './scenario/types.ts'
 
 const rollingFields = {
   brokers: count({

@@ -43,6 +43,14 @@ export const modeledFailover: readonly ModeledFact[] = [
     held: 'recordings of librdkafka',
   },
   {
+    title: 'Zones',
+    models:
+      'A message between two zones has the latency between zones, if that is set. Brokers, controllers and consumers are placed in the zones in turn, and the producer is in the last zone.',
+    leavesOut:
+      'Different distances between the zones, and a producer that fails with its zone. No latency delays a message between a broker and the controller, or the election after a controller has failed. To include those, raise the metadata delay and the election time.',
+    held: 'tables',
+  },
+  {
     title: 'Measures',
     models:
       'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer works as in the Requests lab.',

@@ -18,7 +18,7 @@ export const presetTexts: PresetTexts = {
   },
   'zone-fails': {
     problem: QUESTIONS,
-    keywords: ['availability zone', 'AZ', 'data center'],
+    keywords: ['availability zone', 'AZ', 'data center', 'cross region'],
     background:
       'The zone has two brokers, the active controller and a consumer. Writes resume when a new controller has given up on those brokers and moved their leaders. Nobody reads the failed consumer’s partitions until its session expires. If the zone is offline and not killed, its connections are not reset, so the clients also wait for their request timeouts.',
   },

@@ -7,12 +7,12 @@ import type { Lane, NodeLane, Tone, Track } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
+import { zoneOf } from '../shared/zones.ts'
 import { type BrokerState, brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { isrStatesOf } from './results/isrStates.ts'
 import { joinPeriods, type Period } from './results/periods.ts'
-import { zoneOf } from './scenario/zones.ts'
 import { brokerName } from './trace/queries.ts'
 
 const MAX_ROWS = 5

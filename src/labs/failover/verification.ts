@@ -8,6 +8,7 @@ import { lasting } from '../../analysis/results/remedy.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { seededPhases } from '../../simulation/cluster/input/phases.ts'
+import { latencyBetween } from '../../simulation/network/zones.ts'
 import { compileMembers } from '../shared/group/scenario/compile.ts'
 import { isConsumerFault } from './consumerFaults.ts'
 import { groupSpecOf } from './consumers/compile.ts'
@@ -56,7 +57,8 @@ function worstDelayOfStall(scenario: Scenario, seed: number): number {
   const [stall] = faults.filter(({ kind }) => kind === STALL)
   const [leader] = assignments.find((replicas) => replicas.indexOf(stall.broker) > 0) ?? assignments[0]
   const checkPeriod = Math.max(1, Math.floor(config.lagTime / 2))
-  const fetchInterval = Math.min(Math.ceil(workload.recordEvery), FETCH_WAIT_MAX + 2 * input.latency)
+  const roundTrip = 2 * latencyBetween(input.network, leader, stall.broker)
+  const fetchInterval = Math.min(Math.ceil(workload.recordEvery), FETCH_WAIT_MAX + roundTrip)
   const worstAt = seededPhases(input, leader).lagCheck + fetchInterval + 1
   return (((worstAt - stall.at) % checkPeriod) + checkPeriod) % checkPeriod
 }

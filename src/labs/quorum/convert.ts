@@ -15,13 +15,16 @@ const hasRelease = ({ kafka }: Variant): boolean => listedRelease(controllerRele
 /** Undefined unless the scenario is a failover whose timeouts and latency this lab can have. */
 export function convert({ v, seed, world: { workload, latency }, variants }: Scenario): Scenario | undefined {
   if (workload.kind !== 'failover') return undefined
+  // Without a latency between them, the zones make no difference to a quorum.
+  const { zones = 1, zoneLatency } = workload
+  const distantZones = zoneLatency === undefined ? {} : { zones, zoneLatency }
   const parsed = parse({
     v,
     lab: 'quorum',
     title: 'The controllers without a fault',
     seed,
     until: UNTIL,
-    world: worldWithQuorum(workload.controllers ?? USUAL_CONTROLLERS, latency),
+    world: worldWithQuorum(workload.controllers ?? USUAL_CONTROLLERS, latency, distantZones),
     variants: variants.map(variantOf),
     ...(!variants.every(hasRelease) && {
       note: `Older releases run as ${releaseName(OLDEST)}, which is the oldest release that this lab simulates.`,

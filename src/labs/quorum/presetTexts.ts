@@ -35,7 +35,7 @@ export const presetTexts: PresetTexts = {
   },
   'far-apart': {
     problem: QUESTIONS,
-    keywords: ['stretch cluster', 'multi region', 'KRaft latency', 'controller GC pause'],
+    keywords: ['stretch cluster', 'multi region', 'cross region', 'KRaft latency', 'controller GC pause'],
     background:
       'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait, a round trip, and the leader’s longest pause. But with a longer timeout, the followers also replace a failed leader later.',
   },

@@ -17,7 +17,9 @@ import {
 import { outlastsIdleFetch } from '../../base/kafka/idleFetch.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { longestLatencyOf } from '../../simulation/network/zones.ts'
 import { ELECTION, FETCH, REQUEST } from '../../simulation/quorum/input/settingKeys.ts'
+import { zoneNetworkOf } from '../shared/zones.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 
 const TIMEOUT_MEASURES = ['elections', 'timeouts']
@@ -67,12 +69,13 @@ function adjustFetchTimeout(scenario: Scenario, currentValue: Present, isVoteSlo
   const shorterMs = isFarAboveDefault ? DEFAULT_FETCH_TIMEOUT_MS : MIN_FETCH_TIMEOUT_MS
   // A shorter fetch timeout comes with an election timeout of at most the default, unless the votes need more time.
   const electionTimeout = isVoteSlow ? {} : atMost(currentValue, ELECTION, DEFAULT_ELECTION_TIMEOUT_MS)
+  const latencyMs = longestLatencyOf(zoneNetworkOf(scenario.world))
   const mayKeepTimeout = currentMs >= DEFAULT_FETCH_TIMEOUT_MS && faults.some(({ kind }) => kind === 'pause')
 
   return adjustable(currentValue, FETCH, {
     safe: [MIN_FETCH_TIMEOUT_MS, Math.max(MAX_FETCH_TIMEOUT_MS, currentMs)],
     // The values to choose from are the round times that are long enough for a Fetch without new records.
-    steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, scenario.world.latency)),
+    steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, latencyMs)),
     // `needs` returns the other settings that must change along with a value.
     needs: (ms) => (ms < currentMs ? electionTimeout : {}),
     lower: {

@@ -12,6 +12,7 @@ import { serviceTimeOf } from '../network/broker.ts'
 import { type Brokers, errorCodes, type Respond } from '../network/brokers.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Selector } from '../network/selector.ts'
+import { hasZoneLatency, latencyToFarthest } from '../network/zones.ts'
 import type { Context } from './context.ts'
 import { type ClusterMetadata, Controller } from './controller.ts'
 import { Faults } from './faults.ts'
@@ -200,6 +201,15 @@ export class Cluster implements Brokers {
     return this.replicas[partition].find(({ process }) => process.id === broker)
   }
 
+  /** Returns the one-way latency from a leader to the farthest in-sync follower of these partitions. */
+  followerLatencyOf(leader: number, partitions: readonly number[]): number {
+    const { network } = this.context.input
+    if (!hasZoneLatency(network)) return network.latency
+    const inSync = partitions.flatMap((partition) => this.controller.metadata.partitions[partition].isr)
+    const followers = inSync.filter((broker) => broker !== leader)
+    return latencyToFarthest(network, leader, followers)
+  }
+
   /** The replica whose lock a broker holds while it waits for ZooKeeper. It has at most one. */
   lockedReplicaOf(process: BrokerProcess): Replica | undefined {
     const replica = this.lastLocked.get(process)
@@ -216,8 +226,9 @@ export class Cluster implements Brokers {
     const { partitions = [], sizes = [] } = request.produce ?? {}
     const condition = this.network.hosts.conditionAt(channel, instant(now))
     const serviceTime = serviceTimeOf(condition, request)
-    const each = requestTimeOf(input, condition.latencyOut + condition.latencyBack, serviceTime)
     const simulated = partitions.map((partition) => partition % input.workload.partitions)
+    const followerLatency = this.followerLatencyOf(channel.host, simulated)
+    const each = requestTimeOf(input, condition.latencyOut + condition.latencyBack, serviceTime, followerLatency)
     const at = simulated.reduce((latest, partition) => Math.max(latest, this.handledAt[partition] ?? 0), now)
     const requests = new Map<number, number>()
     simulated.forEach((partition, n) => {

@@ -8,6 +8,7 @@ import { instant } from '../../base/core/time.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
+import { latencyBetween, longestLatencyOf } from '../network/zones.ts'
 import type { Context } from './context.ts'
 import type { LogEntry, Replica } from './replica.ts'
 import { COPIED, NO_LEADER, TRUNCATED } from './trace/events.ts'
@@ -87,7 +88,7 @@ export class Fetchers {
         node: this.context.nameOf(replica.process.id),
         waitsFor: 'its next fetch',
         isInterval: true,
-        usual: this.context.input.config.fetchBackoff + 2 * this.context.input.latency + 1,
+        usual: this.context.input.config.fetchBackoff + 2 * longestLatencyOf(this.context.input.network) + 1,
       }),
       event: 0,
     }
@@ -116,7 +117,12 @@ export class Fetchers {
     fetcher.event = cause
     fetcher.backoff?.expire()
     fetcher.replica.isBackingOff = false
-    this.next(fetcher, this.onFetch, this.context.input.latency)
+    this.next(fetcher, this.onFetch, this.latencyOf(fetcher))
+  }
+
+  /** Returns the one-way latency between a follower and the broker that it takes to be the leader. */
+  private latencyOf({ replica: { process, state } }: Fetcher): number {
+    return latencyBetween(this.context.input.network, process.id, state?.leader ?? NO_LEADER)
   }
 
   private next(fetcher: Fetcher, step: number, delay: number): void {
@@ -147,7 +153,7 @@ export class Fetchers {
     if (!leader.state || !leader.process.isListening || leader.state.leaderEpoch !== state?.leaderEpoch) {
       fetcher.replica.isBackingOff = true
       fetcher.backoff?.start(input.config.fetchBackoff)
-      return this.next(fetcher, this.onFetch, Math.max(input.config.fetchBackoff + 2 * input.latency, 1))
+      return this.next(fetcher, this.onFetch, Math.max(input.config.fetchBackoff + 2 * this.latencyOf(fetcher), 1))
     }
     if (fetcher.replica.isBackingOff) {
       fetcher.replica.isBackingOff = false
@@ -181,8 +187,8 @@ export class Fetchers {
     const { log } = fetcher.replica
     fetcher.offset = commonLength(log, leader.log)
     fetcher.entries = fetcher.offset < log.length ? [] : leader.log.slice(fetcher.offset)
-    if (leader.isLeader) this.next(fetcher, this.onResponse, this.context.input.latency)
-    else this.next(fetcher, this.onFetch, this.context.input.latency)
+    if (leader.isLeader) this.next(fetcher, this.onResponse, this.latencyOf(fetcher))
+    else this.next(fetcher, this.onFetch, this.latencyOf(fetcher))
   }
 
   private handleResponse(fetcher: Fetcher, leader: Replica): void {
@@ -201,7 +207,7 @@ export class Fetchers {
     if (entries.length > 0)
       fetcher.event = context.record(subject, COPIED, rule.REPLICATION, -1, [partition, leader.process.id, log.length])
     replica.highWatermark = Math.min(log.length, leader.highWatermark)
-    this.next(fetcher, this.onFetch, context.input.latency)
+    this.next(fetcher, this.onFetch, this.latencyOf(fetcher))
   }
 }
 

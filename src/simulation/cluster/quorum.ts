@@ -11,6 +11,7 @@
 import { scaleToInt, uniform } from '../../base/core/random.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
+import { latencyBetween, longestLatencyOf } from '../network/zones.ts'
 import type { Context } from './context.ts'
 import type { Controller } from './controller.ts'
 import type { Controllers } from './input/world.ts'
@@ -24,8 +25,8 @@ type QuorumState = 'active' | 'electing' | 'no majority'
 /** A fault of a voter that has its own process. */
 type VoterOutage = Controllers['outages'][number]
 
-/** A leader that resigns sends EndQuorumEpoch. Then the votes and the first commit take one round trip each. */
-const HANDOVER_MESSAGES = 5
+/** After a leader has resigned, the votes and the first commit of its successor take one round trip each. */
+const HANDOVER_ROUND_TRIPS = 2
 
 export class ControllerQuorum {
   /** The index of the leader, or `NO_LEADER`. A silent leader is kept, because it can still continue. */
@@ -90,7 +91,7 @@ export class ControllerQuorum {
     }
 
     this.controller.deactivate(stateEvent)
-    const electionMs = this.drawElectionMs(leaderCondition, wasActive)
+    const electionMs = this.drawElectionMs(leaderCondition, wasActive, failedVoter)
     this.context.at(this.context.now + electionMs, () => {
       // Another change of state in the meantime cancels this election.
       if (stateEvent === this.stateEvent) this.endElection()
@@ -112,14 +113,14 @@ export class ControllerQuorum {
   }
 
   /** Returns the time until the voters have a new leader or, without a majority, until they have lost the old one. */
-  private drawElectionMs(leaderCondition: VoterCondition | undefined, wasActive: boolean): number {
+  private drawElectionMs(leaderCondition: VoterCondition | undefined, wasActive: boolean, failedVoter: number): number {
     const { now, input } = this.context
-    const { latency, seed, election } = input
+    const { seed, election } = input
     const fraction = uniform(seed, 'controller', 'election', this.electionCount++)
 
     // The only voter elects itself when it starts (KafkaRaftClient.initialize).
     if (this.setup.count <= 1) return 0
-    if (leaderCondition === 'resigned') return HANDOVER_MESSAGES * latency
+    if (leaderCondition === 'resigned') return this.computeHandoverMs(failedVoter)
     // A working leader has lost its majority, and resigns when it notices that.
     if (leaderCondition === 'working') return election.checkQuorum
 
@@ -128,6 +129,20 @@ export class ControllerQuorum {
     const retryMs = wasActive ? 0 : election.retry
     const leastMs = Math.max(this.fetchTimeoutAt - now, retryMs)
     return leastMs + scaleToInt(fraction, election.spread + 1)
+  }
+
+  /** Returns how long it takes until EndQuorumEpoch has reached the successor, and its nearest majority has followed. */
+  private computeHandoverMs(resignedVoter: number): number {
+    const { network } = this.context.input
+    const conditions = this.listConditions()
+    const [successor = resignedVoter, ...others] = [...conditions.keys()].filter(
+      (voter) => conditions[voter] === 'working',
+    )
+    const latencies = others.map((voter) => latencyBetween(network, successor, voter)).sort((a, b) => a - b)
+    // The successor has its own vote. With too few other voters, nobody is elected, so their latency does not matter.
+    const neededVotes = Math.floor(conditions.length / 2)
+    const majorityLatency = latencies[neededVotes - 1] ?? longestLatencyOf(network)
+    return latencyBetween(network, resignedVoter, successor) + HANDOVER_ROUND_TRIPS * 2 * majorityLatency
   }
 
   private endElection(): void {

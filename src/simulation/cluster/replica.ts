@@ -10,6 +10,7 @@ import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import { APPENDED, KNOWN_AGAIN } from '../client/trace/producerEvents.ts'
 import { BATCH_DEDUPLICATED } from '../client/trace/producerRules.ts'
 import { errorCodes } from '../network/brokers.ts'
+import { longestLatencyOf } from '../network/zones.ts'
 import { type BatchSequence, followsSequence } from '../producer/batch.ts'
 import type { PartitionState } from './election.ts'
 import { effectiveMinIsr } from './input/world.ts'
@@ -204,7 +205,7 @@ export class Replica {
       node: context.nameOf(id),
       peer: context.nameOf(broker),
       waitsFor: 'the follower to catch up',
-      usual: 2 * FETCH_WAIT_MAX + 4 * context.input.latency,
+      usual: 2 * FETCH_WAIT_MAX + 4 * longestLatencyOf(context.input.network),
     })
     const { caughtUpAt } = this.followers[broker]
     if (caughtUpAt >= 0) this.lagStopwatches[broker].start(context.input.config.lagTime, context.now - caughtUpAt)

@@ -89,7 +89,7 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
     })
     const copiesOf = ({ batch }) => batches.filter((each) => each === batch).length
     const isSettled = ({ ended }) =>
-      input.producer.config.acknowledged || timeOf(trace, ended) < trace.until - input.latency - 1
+      input.producer.config.acknowledged || timeOf(trace, ended) < trace.until - input.network.latency - 1
     const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
     expect(values).toMatchObject({
       lost: records.filter((each) => each.isAcknowledged && isSettled(each) && copiesOf(each) === 0).length,

@@ -94,6 +94,10 @@ function nameUnusualConditions(system: Scenario): string[] {
   const followerOffsetMs = Number(readValue(system, 'followerOffset') ?? 0)
   const conditions: string[] = []
   if (latencyMs !== USUAL_LATENCY_MS) conditions.push(`a latency of ${readableDuration(latencyMs)}`)
+  const zones = Number(readValue(system, 'zones') ?? 1)
+  const zoneLatencyMs = readValue(system, 'zoneLatency')
+  if (zones > 1 && zoneLatencyMs !== undefined)
+    conditions.push(`${zones} zones that are ${readableDuration(Number(zoneLatencyMs))} apart`)
   if (followerOffsetMs > 0) conditions.push(`followers that fetch ${readableDuration(followerOffsetMs)} apart`)
   return conditions
 }

@@ -87,7 +87,7 @@ const groupOfOwner: { readonly [owner: string]: GroupId } = {
   controller: 'broker',
 }
 
-const NETWORK = ['latency', 'service', 'jitter', 'kernel']
+const NETWORK = ['latency', 'zoneLatency', 'service', 'jitter', 'kernel']
 const ITEM_OF_LIST = /^world\.(faults|workload\.\w+)\./
 
 /** Undefined for an input of a list's item, which that list's form has, and for a size that only other examples offer. */

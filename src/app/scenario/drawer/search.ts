@@ -50,7 +50,7 @@ export function findInputs(
       true,
     ].indexOf(true)
   return inputs
-    .filter((input) => hasAll([...namesOf(input), input.note ?? ''], sought))
+    .filter((input) => hasAll([...namesOf(input), input.note ?? '', input.keywords ?? ''], sought))
     .sort((a, b) => rankOf(a) - rankOf(b))
 }
 

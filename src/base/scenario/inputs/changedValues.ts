@@ -68,7 +68,8 @@ export function changeOf(
   const isChoice = input === releaseInput || isClientInput(input)
   const released = isChoice ? earlier : withClientsOf(scenario, withReleasesOf(scenario, earlier))
   const original = input.id === PROTOCOL_KEY ? released : withProtocolsOf(scenario, released)
-  if (!isChoice && !input.keyIn && !inputOf(original, input.id)) return undefined
+  const hasOriginalValue = isChoice || input.keyIn || input.startsEmpty || inputOf(original, input.id)
+  if (!hasOriginalValue) return undefined
   const changed = variants.filter((variant) => {
     const [was, is] = [original, scenario].map((each) => input.get(each, variant))
     return was !== is && (input.whenEmpty !== undefined || (was !== undefined && is !== undefined))
@@ -129,6 +130,21 @@ function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | u
   }
 }
 
+type ChangedInput = { readonly input: Input; readonly change: ChangedValue }
+
+/**
+ * Keeps either an input or its parts. If both directions of a link went from 1 ms to 40 ms, the link stands for them.
+ * Otherwise only the directions can say what has changed.
+ */
+function withoutRepeatedParts<Changed extends ChangedInput>(all: readonly Changed[]): Changed[] {
+  const repeatedIds = all.flatMap(({ input: { id, parts = [] }, change }) => {
+    const changedAlike = all.filter((other) => other.change.was === change.was && other.change.is === change.is)
+    const standsForParts = parts.every((part) => changedAlike.some(({ input }) => input.id === part))
+    return standsForParts ? parts : [id]
+  })
+  return all.filter(({ input }) => !repeatedIds.includes(input.id))
+}
+
 /** All changes of a scenario. Its faults count as one, and so do its steps. */
 export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedValue[] {
   const main = mainInputsOf(scenario)
@@ -144,7 +160,7 @@ export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedV
   })
   // A value that returns with the reset of another only follows from it, as the time per batch does from its records.
   // Of 2 values that follow from each other, the one with a slider stays.
-  const own = new Set(all)
+  const own = new Set(withoutRepeatedParts(all))
   for (const each of all.toSorted((a, b) => main.indexOf(a.input.id) - main.indexOf(b.input.id))) {
     const { input } = each
     const hasReturned = (undone: Scenario): boolean =>

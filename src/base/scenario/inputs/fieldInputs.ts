@@ -21,6 +21,7 @@ export type Access<Stored> = Partial<Pick<Input, 'id' | 'label' | 'help' | 'time
 
 const optionKeys = [
   'note',
+  'keywords',
   'help',
   'isImplied',
   'isFactor',

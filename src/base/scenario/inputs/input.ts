@@ -24,6 +24,10 @@ export type Input = InputOptions & {
   readonly isShared?: true
   /** It is the number of nodes that have a fault, so a change adds or removes faults. */
   readonly isSize?: true
+  /** It is empty when it appears, as the latency of a link to a new node is. So any value is a change. */
+  readonly startsEmpty?: true
+  /** The ids of the inputs that it sets together, such as the two directions of a link. */
+  readonly parts?: readonly string[]
   /** The number that its value is a part of. Its field then reads `2 of 3`. */
   readonly total?: number
   /** What it means in `--set` and in a sweep, if that differs from its field. Scripts and stored links rely on that. */

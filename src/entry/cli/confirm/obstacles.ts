@@ -17,6 +17,8 @@ import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario, Variant, World } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { describeMissingOffsets } from '../../../labs/failover/scenario/offsetsTopic.ts'
+import { zoneNetworkOf } from '../../../labs/shared/zones.ts'
+import { hasZoneLatency } from '../../../simulation/network/zones.ts'
 import { clientProcessesOf, type RealLab, type RealPlan } from './plan.ts'
 
 /** A latency up to this one changes the results by much less than the tolerance of the comparison. */
@@ -116,11 +118,18 @@ function identifyProcess(scenario: Scenario, fault: Fault): string | number {
  * Returns the parts of a network that loopback cannot imitate. `service` is the time that a broker takes to respond, in
  * ms.
  */
-function listLoopbackObstacles({ latency, service, nodes }: World): string[] {
+function listLoopbackObstacles(world: World): string[] {
+  const { latency, service, nodes } = world
   const obstacles: string[] = []
   if (latency > MAX_LATENCY_MS) {
     obstacles.push(
       `A real run on one computer cannot add a latency of ${formatDuration(latency)}. Use --set latency=1.`,
+    )
+  }
+  const network = zoneNetworkOf(world)
+  if (hasZoneLatency(network) && network.zoneLatency > MAX_LATENCY_MS) {
+    obstacles.push(
+      `A real run on one computer cannot add a latency of ${formatDuration(network.zoneLatency)} between zones. Use --set zoneLatency=1.`,
     )
   }
   if (service > MAX_LATENCY_MS) {

@@ -11,7 +11,8 @@ import type { ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
 import { effectiveMinIsr } from '../../../simulation/cluster/input/world.ts'
-import { zoneOf } from '../scenario/zones.ts'
+import { longestLatencyOf } from '../../../simulation/network/zones.ts'
+import { zoneOf } from '../../shared/zones.ts'
 import type { BrokerGroup } from './brokerGroups.ts'
 import { lagCheckOf, removalOf } from './causes.ts'
 import type { Members } from './members.ts'
@@ -172,7 +173,8 @@ function replicasRow(servers: Servers, replicas: readonly Replica[], isNamed: bo
 function timerRow(servers: Servers, members: Members | undefined, { brokers }: BrokerGroup, at: number): TimerRow {
   const working = brokers.filter((broker) => !servers.outageOf(broker, at))
   const nodes = working.map((broker) => servers.names[broker])
-  const lags = servers.lateAt(at, 2 * FETCH_WAIT_MAX + 4 * servers.run.input.latency, { ids: ['replica-lag'], nodes })
+  const usualLagMs = 2 * FETCH_WAIT_MAX + 4 * longestLatencyOf(servers.run.input.network)
+  const lags = servers.lateAt(at, usualLagMs, { ids: ['replica-lag'], nodes })
   const awaited = firstToExpire([
     ...lags.filter((lag) => removalOf(servers, servers.names.indexOf(lag.peer ?? ''), lag, at) === lag),
     ...servers.source

@@ -15,6 +15,7 @@ import { coordinatorNode } from '../../../simulation/cluster/consumers/requests.
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { FailoverInput, GroupedInput, GroupInput } from '../../../simulation/cluster/input/world.ts'
 import type { GroupFault } from '../../../simulation/group/input/world.ts'
+import { latencyBetween, longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { clientBehaviorOf } from '../../shared/client/behavior/resolveConnections.ts'
 import { clientConfig } from '../../shared/client/compile/client.ts'
 import { compileHostFaults, faultsOfNode, healthyCondition } from '../../shared/client/compile/hostConditions.ts'
@@ -29,7 +30,7 @@ import { membersOf } from '../scenario/zones.ts'
 
 export function compileWithGroup(scenario: Scenario, variant: number, eventLimit?: number): GroupedInput {
   const input = compile(scenario, variant, eventLimit)
-  const { workload, scale, seed, latency } = input
+  const { workload, scale, seed, network } = input
   const { partitions, recordEvery, timePerRecord, consumers, coordinator } = workload
   const spec = variantOf(scenario, variant)
   const all = worldOf(scenario, variant).faults
@@ -47,14 +48,15 @@ export function compileWithGroup(scenario: Scenario, variant: number, eventLimit
   const behavior = clientBehaviorOf(spec, 'consumers')
   const members = compileMembers(ofGroup, consumers)
   const speed = scale.consumerSpeed
-  const [{ service }] = input.world.hosts[0].conditions[0]
-  const usualHosts = hostsSeenWith(input, [])
+  // The consumers of a zone see the same hosts, unless their own link has a fault.
+  const hostsByZone = arrayOf(network.zones, (zone) => hostsSeenWith(input, zone, []))
   const group: GroupInput = {
     world: {
       seed,
       until,
       eventLimit: input.world.eventLimit,
-      latency,
+      // The group takes only its limits from this. Each message has the latency of its host.
+      latency: longestLatencyOf(network),
       partitions,
       recordEvery,
       timePerRecord: timePerRecord / speed,
@@ -72,19 +74,19 @@ export function compileWithGroup(scenario: Scenario, variant: number, eventLimit
       ...(scale.isReduced && {
         reduction: {
           pollsPerTurn: Math.max(1, Math.round(Math.max(...scale.partitions) / speed)),
-          commitTime: 2 * latency + Math.max(service, 2 * latency),
         },
       }),
     },
     clients: arrayOf(consumers, (index) => {
       const ofLink = faults.filter(({ consumer, kind }) => consumer === index && /link$/.test(kind))
+      const zone = scale.consumers[index] % network.zones
       return {
         ...input.world,
         skippedDraws: 'passed',
         behavior,
         config,
         faults: [],
-        hosts: ofLink.length > 0 ? hostsSeenWith(input, ofLink) : usualHosts,
+        hosts: ofLink.length > 0 ? hostsSeenWith(input, zone, ofLink) : hostsByZone[zone],
       }
     }),
     offsetsReplicas: assignmentsIn(scenario, variant, {
@@ -125,8 +127,15 @@ function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }:
     .sort((a, b) => a.at - b.at)
 }
 
-/** A consumer sees the faults of the cluster and those of its own link, but not those of the producer's links. */
-function hostsSeenWith({ world, faults, latency }: FailoverInput, ofLink: readonly GroupFault[]): ClientWorld['hosts'] {
+/**
+ * Returns the brokers as a consumer in the zone with this index sees them. It sees the faults of the cluster and those of
+ * its own link, but not those of the producer's links.
+ */
+function hostsSeenWith(
+  { world, faults, network }: FailoverInput,
+  zone: number,
+  ofLink: readonly GroupFault[],
+): ClientWorld['hosts'] {
   return world.hosts.map(({ name, boot, broker, conditions }, host) => {
     const seen = [...faults.filter((fault) => fault.broker === host), ...ofLink].map(
       ({ kind, at, until, slower = 0 }): Fault => ({
@@ -138,7 +147,7 @@ function hostsSeenWith({ world, faults, latency }: FailoverInput, ofLink: readon
         on: true,
       }),
     )
-    const well = healthyCondition(ms(latency), conditions[0][0].service)
+    const well = healthyCondition(ms(latencyBetween(network, zone, host)), conditions[0][0].service)
     return {
       name,
       boot,

@@ -2,7 +2,7 @@
 
 import { eventsOfKind, fieldOf, timeOf } from '../../../base/core/trace/trace.ts'
 import { NO_LEADER, QUORUM } from '../../../simulation/cluster/trace/events.ts'
-import { zoneOf } from '../scenario/zones.ts'
+import { zoneOf } from '../../shared/zones.ts'
 import { brokerName, lacksMajority } from '../trace/queries.ts'
 import type { BrokerState } from './brokerStates.ts'
 import type { FailoverRun } from './failoverRun.ts'

@@ -11,6 +11,7 @@ import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
 import { isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
+import { longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
@@ -45,7 +46,7 @@ function listUnrecordedRelease(release: string, mode: Mode): string[] {
   return recordedMode ? [`${releaseName(release)} in ${mode} mode`] : [releaseName(release)]
 }
 
-function listUnrecordedLoad({ workload, producer }: FailoverInput, { latency, service }: World): string[] {
+function listUnrecordedLoad({ workload, producer, network }: FailoverInput, { service }: World): string[] {
   const items: string[] = []
   if (workload.partitions > 1) items.push('several partitions')
   if (workload.replicas > 3) items.push('more than 3 replicas')
@@ -53,7 +54,7 @@ function listUnrecordedLoad({ workload, producer }: FailoverInput, { latency, se
   // Only records with a size can fill the producer's buffer.
   if (workload.recordSize > 0) items.push('a full buffer')
   if (!producer.config.acknowledged) items.push('acks=0')
-  if (Math.max(latency, service) > MAX_RECORDED_DELAY_MS) items.push('a slow network or broker')
+  if (Math.max(longestLatencyOf(network), service) > MAX_RECORDED_DELAY_MS) items.push('a slow network or broker')
   return items
 }
 

@@ -20,6 +20,8 @@ import { type Open, openOf, ZOOKEEPER_SERVERS } from '../../../base/scenario/edi
 import { effectOfOpen, type RunFacts, USUAL_RECORD_BYTES, verdictOfOpen } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { effectOnBroker, isClusterFault } from '../../../simulation/cluster/input/faultEffects.ts'
+import { longestLatencyOf } from '../../../simulation/network/zones.ts'
+import { zoneNetworkOf } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { describeMissingOffsets, describeRefusedCommits } from '../scenario/offsetsTopic.ts'
@@ -183,7 +185,8 @@ function collectRunFacts(scenario: Scenario, requirement: Requirement, readings:
 function estimateUsage(scenario: Scenario): Usage {
   const workload = failoverOf(scenario)
   const { producers, consumers, recordSize } = workload
-  const { nodes, latency, service } = scenario.world
+  const { nodes, service } = scenario.world
+  const latency = longestLatencyOf(zoneNetworkOf(scenario.world))
   // A request must hold a batch, and what arrives while the one before it is replicated. That takes two round trips, or
   // 4 one-way latencies, and the broker’s own time (`service`).
   const requestMs = Math.max(1, 4 * latency + service)

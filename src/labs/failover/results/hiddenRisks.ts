@@ -19,9 +19,11 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { effectOnBroker, isAbrupt } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { requestTimeOf } from '../../../simulation/cluster/input/world.ts'
+import { longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../shared/group/faults.ts'
 import { compileMembers } from '../../shared/group/scenario/compile.ts'
 import { skipDoubtsAbout } from '../../shared/group/skipRisk.ts'
+import { zoneNetworkOf } from '../../shared/zones.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compoundFaults } from '../faults.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
@@ -209,11 +211,11 @@ function mayBlockTooLong({ scenario, measure, outage: outageMs, setting, hasRoom
 /** Returns whether the batches of a partition would fill faster than the producer can send them. */
 function isOverloaded({ scenario, setting }: RunFacts): boolean {
   const workload = failoverOf(scenario)
-  const { latency, service } = scenario.world
+  const { service } = scenario.world
   const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / SECOND_MS
   const recordsPerBatch = Math.max(1, setting('batch.size') / USUAL_RECORD_BYTES)
   const fillsBatchIn = (ms: number): boolean => recordsPerMs * ms > recordsPerBatch
-  const roundTripMs = 2 * latency
+  const roundTripMs = 2 * longestLatencyOf(zoneNetworkOf(scenario.world))
   // The exact time of a request needs the compiled scenario, which is slow to get. No request takes longer than 2 round
   // trips, so this check spares most scenarios that work.
   if (!fillsBatchIn(2 * roundTripMs + service)) return false

@@ -60,7 +60,7 @@ function testedFor(facts: PartFacts): Tested | undefined {
     case 'sequence gap':
       return { suspects: ['delivery.timeout.ms'] }
     case 'backlog':
-      return { suspects: [IN_FLIGHT, 'batch.size', 'rate', 'recordEvery', 'latency'] }
+      return { suspects: [IN_FLIGHT, 'batch.size', 'rate', 'recordEvery', 'latency', 'zoneLatency'] }
     case 'backoff':
       return {
         suspects: ['retry.backoff.ms', 'retry.backoff.max.ms', 'reconnect.backoff.ms', 'reconnect.backoff.max.ms'],

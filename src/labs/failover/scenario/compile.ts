@@ -19,12 +19,14 @@ import {
   type Partitioning,
   requestTimeOf,
 } from '../../../simulation/cluster/input/world.ts'
+import { latencyFromProducer, longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { producerBehaviorOf } from '../../shared/client/behavior/resolveProducer.ts'
 import { compileClient } from '../../shared/client/compile/client.ts'
 import { withRandomness } from '../../shared/client/compile/compile.ts'
 import { compileProducer } from '../../shared/client/compile/producer.ts'
 import { isTrue } from '../../shared/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../shared/client/scenario/types.ts'
+import { zoneNetworkOf } from '../../shared/zones.ts'
 import { modeOf, releaseBehavior } from '../behavior/releases.ts'
 import { isConsumerFault, namedConsumersOf } from '../consumerFaults.ts'
 import { heartbeatTimeoutOf } from './brokerTimeouts.ts'
@@ -72,7 +74,10 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
   })
   const world = worldOf(ofClient, variant)
   const ownEvents = Math.min(eventLimit, Math.floor(MAX_EVENTS / scenario.variants.length))
-  const compiled = compileClient(ofClient, variant, setting, ownEvents)
+  const network = zoneNetworkOf(worldOf(scenario, variant))
+  const compiled = compileClient(ofClient, variant, setting, ownEvents, (broker) =>
+    latencyFromProducer(network, broker),
+  )
   const controllerEvents = ofControllers
     .filter(({ at }) => at <= compiled.until)
     .map(
@@ -104,7 +109,7 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
     ...compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
     leaders: [{ at: START, leaders, epochs: leaders.map(() => 1) }],
   }
-  const { latency, service } = world
+  const longestRoundTrip = 2 * longestLatencyOf(network)
   const idleLimits = faults.flatMap(({ on, kind, idleFor = DEFAULT_IDLE_LIMIT }) =>
     on && /idle/.test(kind) ? idleFor : [],
   )
@@ -112,7 +117,7 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
     ...{ workload, producer, assignments },
     faults: world.faults,
     otherFaults: [...ofConsumers, ...ofControllers.map(({ index }) => faults[index])],
-    requestTime: requestTimeOf({ world: client, latency, config, assignments }, 2 * latency, service),
+    requestTime: requestTimeOf({ world: client, network, config, assignments }, longestRoundTrip, world.service),
     idleLimit: Math.min(client.config.maxIdle ?? Infinity, ...idleLimits),
   }
   return {
@@ -121,7 +126,7 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
     scale,
     steps: scale.isReduced ? stepsOf(scale, load) : undefined,
     firstRecordAt: 0,
-    latency,
+    network,
     assignments,
     isCompiledForSeed: workload.placement !== 'in order',
     controllers,

@@ -16,10 +16,11 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { remarkOnConsumerFault } from '../../shared/group/scenario/faultRemarks.ts'
+import { zoneNames } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
 import { assignmentsIn } from './placement.ts'
-import { failoverOf, zoneNames } from './types.ts'
+import { failoverOf } from './types.ts'
 import { brokerFaultsOf, controllersOf, faultsOfBroker, isControllerFault, isZoneFault } from './zones.ts'
 
 /** Returns at most one remark for each fault, whether it is enabled or not. */

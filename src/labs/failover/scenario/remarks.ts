@@ -23,28 +23,30 @@ import { withDetail } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { AVAILABILITY_KEY, keys, unusedKeys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { Controllers, FailoverInput } from '../../../simulation/cluster/input/world.ts'
+import { hasZoneLatency, producerIndexOf } from '../../../simulation/network/zones.ts'
 import { markCappedMinIsr } from '../../shared/cappedMinIsr.ts'
 import { isTrue } from '../../shared/client/scenario/settings.ts'
 import { groupSettingMarks } from '../../shared/group/scenario/marks.ts'
+import { describeUnusedZoneLatency, zoneNames, zoneNetworkOf, zoneOf } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compile } from './compile.ts'
 import { electionTimersOf } from './electionTimers.ts'
 import { describeMissingOffsets } from './offsetsTopic.ts'
 import { doRacksMatter, mostReplicasInZone } from './sharedZone.ts'
-import { type CompleteFailover, failoverOf, hasConsumers, zoneNames } from './types.ts'
-import { controllersOf, zoneOf } from './zones.ts'
+import { type CompleteFailover, failoverOf, hasConsumers } from './types.ts'
+import { controllersOf } from './zones.ts'
 
 /** Returns the description of a scenario, as a list of short paragraphs. */
 export function describe(scenario: Scenario): readonly string[] {
-  const { nodes, latency } = scenario.world
+  const { nodes } = scenario.world
   const workload = failoverOf(scenario)
   const { partitions, replicas, producers } = workload
 
-  const lines = [
-    `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
-  ]
+  const lines = [`The cluster has ${formatCount(nodes.length, 'broker')}. ${describeLatency(scenario)}`]
   if (workload.zones > 1) lines.push(describeZones(scenario))
+  const zoneLatency = describeDistantZones(scenario) ?? describeUnusedZoneLatency(scenario.world)
+  if (zoneLatency) lines.push(zoneLatency)
   if (workload.placement !== 'in order') lines.push(describeReplicas(scenario))
   const controllers = describeControllers(scenario)
   if (controllers) lines.push(controllers)
@@ -57,6 +59,30 @@ export function describe(scenario: Scenario): readonly string[] {
   if (workload.consumers > 0) lines.push(describeGroup(scenario))
   lines.push(describeBrokerSpeed(workload))
   return lines
+}
+
+function describeLatency({ world }: Scenario): string {
+  const network = zoneNetworkOf(world)
+  const latency = formatMillis(network.latency)
+  if (!hasZoneLatency(network)) return `The one-way latency is ${latency}.`
+  return `The one-way latency is ${latency} within a zone, and ${formatMillis(network.zoneLatency)} between zones.`
+}
+
+/** Says where the clients are, and which messages the distance does not delay. Undefined if all links are alike. */
+export function describeDistantZones(scenario: Scenario): string | undefined {
+  const network = zoneNetworkOf(scenario.world)
+  if (!hasZoneLatency(network)) return undefined
+  const zone = zoneOf(producerIndexOf(network), network.zones)
+  const { producers, consumers } = failoverOf(scenario)
+  const sentences = [
+    producers > 1
+      ? `The producers are in zone ${zone}, and keep running if a zone fails.`
+      : `The producer is in zone ${zone}, and keeps running if a zone fails.`,
+  ]
+  if (consumers === 1) sentences.push('The consumer is in zone A.')
+  if (consumers > 1) sentences.push('The consumers are placed in the zones in turn.')
+  sentences.push('Messages between a broker and the controller take no time.')
+  return sentences.join(' ')
 }
 
 const MAX_LISTED_BROKERS = 3

@@ -19,6 +19,7 @@ import {
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior } from '../../../simulation/cluster/input/behavior.ts'
+import { zoneLatencyField, zonesField } from '../../shared/zones.ts'
 
 declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
@@ -30,7 +31,6 @@ declare module '../../../base/scenario/scenario.ts' {
 const MAX_PRODUCERS = 10_000
 const MAX_REPLICAS = 5
 export const MAX_CONTROLLERS = 5
-export const zoneNames = ['A', 'B', 'C'] as const
 const HOUR = 3_600_000
 
 const orElse = (value: number) => ({ default: value, mayBeMissing: true }) as const
@@ -123,15 +123,12 @@ export const failoverFields = {
     usual: 300,
     before: 'tickTime',
   }),
-  zones: count({
-    name: 'The number of zones',
-    label: 'Zones',
-    help: 'Brokers and controllers are placed in the zones A, B and C in turn. The replicas of a partition are spread across the zones, unless they are placed without racks.',
-    range: [1, zoneNames.length],
-    min: 1,
-    max: zoneNames.length,
-    omit: 1,
-  }),
+  zones: zonesField(
+    'Brokers and controllers are placed in the zones A, B and C in turn. The replicas of a partition are spread across the zones, unless they are placed without racks.',
+  ),
+  zoneLatency: zoneLatencyField(
+    'The time that a message takes from one zone or region to another, if there are several zones. The producer is in the last zone, and the consumers are placed in the zones in turn. Messages between a broker and the controller take no time.',
+  ),
   combinedNodes: flag({
     label: 'Combined nodes',
     help: 'The first brokers are also the KRaft controllers. Any further controllers are nodes of their own.',
@@ -278,7 +275,7 @@ export const failoverWorkload: RecordField<Failover> = {
   },
 }
 
-export type CompleteFailover = Required<Omit<Failover, 'rate'>> & Pick<Failover, 'rate'>
+export type CompleteFailover = Required<Omit<Failover, 'rate' | 'zoneLatency'>> & Pick<Failover, 'rate' | 'zoneLatency'>
 
 /** The cases of a test share their workload. */
 const completed = memoize((workload: Failover): CompleteFailover => withDefaults(failoverFields, workload))

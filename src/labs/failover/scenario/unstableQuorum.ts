@@ -9,6 +9,8 @@ import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
+import { hasZoneLatency, longestLatencyOf } from '../../../simulation/network/zones.ts'
+import { zoneNetworkOf } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { failoverOf } from './types.ts'
 
@@ -27,7 +29,13 @@ export function tooShortQuorumTimeoutOf(scenario: Scenario, index: number): read
         : Infinity,
     ],
   ] as const
-  return timeouts.find(([, timeout]) => !outlastsIdleFetch(timeout, worldOf(scenario, index).latency))
+  const latency = findVoterLatency(scenario, index)
+  return timeouts.find(([, timeout]) => !outlastsIdleFetch(timeout, latency))
+}
+
+/** Returns the latency from the active controller to its farthest follower. With several zones, one is in another zone. */
+function findVoterLatency(scenario: Scenario, variant: number): number {
+  return longestLatencyOf(zoneNetworkOf(worldOf(scenario, variant)))
 }
 
 export function unstableQuorumOf(scenario: Scenario, variant: number): UnmetPremise | undefined {
@@ -35,14 +43,18 @@ export function unstableQuorumOf(scenario: Scenario, variant: number): UnmetPrem
   // A single controller does not fetch.
   if (!short || failoverOf(scenario).controllers === 1) return undefined
   const [key, timeout] = short
-  const idle = formatMillis(idleFetchTimeAt(worldOf(scenario, variant).latency))
+  const idle = formatMillis(idleFetchTimeAt(findVoterLatency(scenario, variant)))
+  // With pre-vote, a leader can stay in office if the controllers of its own zone are a majority.
+  const effect = hasZoneLatency(zoneNetworkOf(worldOf(scenario, variant)))
+    ? 'Controllers in different zones can keep holding elections, so a failed broker may never be replaced.'
+    : 'The controllers keep holding elections, so a failed broker may never be replaced.'
   const change =
     key === keys.quorumFetch
       ? `Set that timeout well above ${idle}.`
       : 'This lab always uses the default of that timeout, so use a lower latency.'
   return {
     clause: 'the KRaft quorum cannot keep a leader',
-    text: `The controllers keep holding elections, so a failed broker may never be replaced. Only the KRaft quorum lab simulates those elections. When there is nothing new, a controller’s Fetch request takes ${idle}, which is too long for ${key}=${timeout}. ${change}`,
+    text: `${effect} Only the KRaft quorum lab simulates those elections. When there is nothing new, a controller’s Fetch request takes ${idle}, which is too long for ${key}=${timeout}. ${change}`,
     lab: 'quorum',
   }
 }

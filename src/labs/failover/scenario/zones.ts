@@ -5,18 +5,16 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import type { Controllers } from '../../../simulation/cluster/input/world.ts'
+import { zoneOf } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { compoundFaults } from '../faults.ts'
-import { type CompleteFailover, failoverOf, zoneNames } from './types.ts'
+import { type CompleteFailover, failoverOf } from './types.ts'
 
 export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => compoundFaults.get(kind)?.target === 'zone'
 
 export const isControllerFault = ({ kind }: Pick<Fault, 'kind'>): boolean =>
   compoundFaults.get(kind)?.target === 'controller'
-
-/** Of a broker, a controller or a consumer, by its index. */
-export const zoneOf = (index: number, zones: number): string => zoneNames[index % zones]
 
 export const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): number[] =>
   [...Array(count).keys()].filter((index) => zoneOf(index, zones) === zone)

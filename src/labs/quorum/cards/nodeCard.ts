@@ -140,9 +140,10 @@ function describeNeedsOfLeader(quorum: PresentQuorum): Words {
   return [`Needs Fetches from ${followers}`, `Needs ${followers}`]
 }
 
-/** Returns how long a Fetch takes if there are no new records, so that the leader holds it. */
-function idleFetchMs({ world: { config, latency } }: PresentQuorum): number {
-  return config.maxFetchWait + 2 * latency
+/** Returns how long a Fetch usually takes on the longest link if there are no new records, so that the leader holds it. */
+function idleFetchMs({ world: { config, latency, latencies } }: PresentQuorum): number {
+  const initialLatencies = latencies.filter(({ at }) => at === 0).map((link) => link.latency)
+  return config.maxFetchWait + 2 * Math.max(latency, ...initialLatencies)
 }
 
 /** Returns the line that counts the votes or pre-votes that a node has collected, with a flag for each voter. */

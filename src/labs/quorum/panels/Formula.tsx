@@ -1,10 +1,13 @@
 import { focusField } from '../../../app/controls/focus.ts'
+import { useAppState } from '../../../app/state/state.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { settingPath } from '../../../base/kafka/settings/settings.ts'
+import { hasZoneLatency } from '../../../simulation/network/zones.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { zoneNetworkOf } from '../../shared/zones.ts'
 import { conditionsOf, sumOf, type Term, type TimerCondition } from '../results/formula.ts'
 import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
 import { nodeNames, raftNodeName } from '../trace/queries.ts'
@@ -107,6 +110,7 @@ function Sum({ terms, variant }: { readonly terms: readonly Term[]; readonly var
 
 /** A value that links to the form field of its setting or latency. */
 function Value({ term: { value, key, from, label }, variant }: { readonly term: Term; readonly variant: number }) {
+  const network = zoneNetworkOf(useAppState((state) => state.draft.scenario.world))
   const shown = formatNumber(value)
   if (from === 'constant') {
     return (
@@ -115,7 +119,9 @@ function Value({ term: { value, key, from, label }, variant }: { readonly term: 
       </span>
     )
   }
-  const go = () => focusField(key === undefined ? 'world.latency' : settingPath(variant, key, 'controller'))
+  const isBetweenZones = hasZoneLatency(network) && value === network.zoneLatency
+  const latencyPath = isBetweenZones ? 'world.workload.zoneLatency' : 'world.latency'
+  const go = () => focusField(key === undefined ? latencyPath : settingPath(variant, key, 'controller'))
   return (
     <button
       type="button"

@@ -7,11 +7,12 @@ import { useAppState } from '../../../app/state/state.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { quorumOf, setQuorum } from '../scenario/edit.ts'
 import { directionInput, pairInput, pairsOf } from '../scenario/inputs.ts'
+import { commonLatencyOf } from '../scenario/latencies.ts'
 
 /** The one-way latency between each pair of nodes. */
 export function LatencyTable() {
   const scenario = useAppState((state) => state.draft.scenario)
-  const { nodes, latency } = scenario.world
+  const { nodes } = scenario.world
   const isSymmetric = pairsOf(scenario).every(
     ([a, b]) => directionInput(a, b).get(scenario, 0) === directionInput(b, a).get(scenario, 0),
   )
@@ -19,7 +20,8 @@ export function LatencyTable() {
   const isBoth = wantsBoth && isSymmetric
   const cell = (from: number, to: number): ReactNode => {
     if (from === to || (isBoth && from > to)) return null
-    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={formatDuration(latency)} />
+    const placeholder = formatDuration(commonLatencyOf(scenario.world, from, to))
+    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={placeholder} />
   }
   // With one value for both directions, the first column and the last row would be empty.
   const all = [...nodes.keys()]

@@ -1,9 +1,12 @@
 // Describes a scenario for exports.
 
-import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { describeUnusedZoneLatency, zoneNames, zoneNetworkOf } from '../../shared/zones.ts'
 import { quorumOf } from '../scenario/edit.ts'
 import { describeLatency } from '../scenario/inputs.ts'
+import { zoneOfNode } from '../scenario/latencies.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { world } = scenario
@@ -13,8 +16,23 @@ export function describe(scenario: Scenario): readonly string[] {
   const { start, followerOffset } = quorumOf(scenario) ?? {}
   const leader = start === 'elected' ? 'newly elected' : 'stable'
   const apart = start === 'steady' && followerOffset ? ` The followers fetch up to ${followerOffset} ms apart.` : ''
-  return [
+  const lines = [
     `The quorum has ${voters}${others}. The one-way latency is ${describeLatency(scenario)}.`,
     `It starts with a ${leader} leader.${apart}`,
   ]
+  const zones = describeZones(world) ?? describeUnusedZoneLatency(world)
+  if (zones) lines.push(zones)
+  return lines
+}
+
+/** Says which nodes each zone has, and how far apart the zones are. Undefined if there is only one zone. */
+function describeZones(world: World): string | undefined {
+  const { zones, zoneLatency } = zoneNetworkOf(world)
+  if (zones === 1) return undefined
+  const sentences = zoneNames.slice(0, zones).map((zone) => {
+    const members = world.nodes.filter((_, index) => zoneOfNode(world.nodes, index, zones) === zone)
+    if (members.length === 0) return `Zone ${zone} has no node.`
+    return `Zone ${zone} has ${formatList(members.map(({ name }) => name))}.`
+  })
+  return [...sentences, `The zones are ${formatMillis(zoneLatency)} apart.`].join(' ')
 }

@@ -138,7 +138,10 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
     const effect = short.includes('fetchTimeout')
       ? describeTooSlowForFetchTimeout(config)
       : describeTooSlowForRequestTimeout(config)
-    found.push({ suspects: [...short.map((each) => settingKeys[each]), 'latency'], text: [`${delay} ${effect}`] })
+    found.push({
+      suspects: [...short.map((each) => settingKeys[each]), 'latency', 'zoneLatency'],
+      text: [`${delay} ${effect}`],
+    })
   }
   if (trigger?.by === 'fetch timer') {
     const held = findHeldRequestSlot(trace, config, trigger.event, findResetBlocker(trace, trigger.event))
@@ -167,7 +170,7 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const shortest = Math.min(...voters.flatMap((a) => voters.flatMap((b) => (a < b ? roundTrip(a, b) : []))))
   if (shortest >= config.electionTimeout && Number.isFinite(shortest))
     found.push({
-      suspects: [settingKeys.electionTimeout, 'latency'],
+      suspects: [settingKeys.electionTimeout, 'latency', 'zoneLatency'],
       text: [describeSlowVotes(config, shortest)],
     })
   if (trigger?.by === 'election timer')

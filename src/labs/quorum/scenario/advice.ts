@@ -11,8 +11,8 @@ import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.t
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumConfig } from '../../../simulation/quorum/input/world.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
-import { linkLatencyOf } from './edit.ts'
-import type { Quorum } from './types.ts'
+import { quorumOf } from './edit.ts'
+import { latencyOf } from './latencies.ts'
 
 /** The minimum fetch timeout that KIP-1236 proposes, in ms. No release up to 4.4 enforces it. */
 const PROPOSED_BOUND = 1000
@@ -34,7 +34,6 @@ export type TimeoutAdvice = {
 
 type AdviceInput = {
   readonly world: World
-  readonly quorum: Quorum
   readonly config: QuorumConfig
   readonly behavior: QuorumBehavior
   /** The index of the leader. */
@@ -51,7 +50,6 @@ function adviceInputOf(scenario: Scenario, index: number): AdviceInput | undefin
   const [leader = 0, ...followers] = voters
   return {
     world,
-    quorum: world.workload,
     config: quorumConfigOf(variant),
     behavior: quorumBehaviorOf(variant),
     leader,
@@ -59,8 +57,7 @@ function adviceInputOf(scenario: Scenario, index: number): AdviceInput | undefin
   }
 }
 
-const oneWay = ({ quorum, world }: AdviceInput, from: number, to: number): number =>
-  linkLatencyOf(quorum, from, to) ?? world.latency
+const oneWay = ({ world }: AdviceInput, from: number, to: number): number => latencyOf(world, from, to)
 
 const roundTrip = (input: AdviceInput, a: number, b: number): number => oneWay(input, a, b) + oneWay(input, b, a)
 
@@ -298,7 +295,7 @@ const ACCEPTS = 'KIP-1236 accepts'
 /** Marks the settings that the KIP-1236 bound would reject, and the harmful ones that it would accept. */
 export function proposedBoundMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
   const input = adviceInputOf(scenario, variant)
-  if (!input?.quorum.proposedBound) return []
+  if (!input || !quorumOf(scenario)?.proposedBound) return []
   const { fetchTimeout } = input.config
   const broken = timeoutAdviceFor(scenario, variant).filter(
     ({ holds, moot, rule }) => !holds && !moot && rule !== 'beginEpoch',

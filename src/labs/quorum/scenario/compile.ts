@@ -24,6 +24,7 @@ import type {
 import { behaviorOf } from '../behavior/releases.ts'
 import { type QuorumFaultKind, quorumFaults } from '../faults.ts'
 import { quorumOf } from './edit.ts'
+import { listSpecialLinks } from './latencies.ts'
 import type { Quorum } from './types.ts'
 
 /**
@@ -62,7 +63,7 @@ function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, even
     voters: ids.filter((id) => !isObserver(id)),
     observers: ids.filter(isObserver),
     latency: ms(world.latency),
-    latencies: latenciesOf(world, quorum, happenings),
+    latencies: latenciesOf(world, happenings),
     cuts: happenings.flatMap((fault) => cutsOf(fault, world)),
     losses: happenings.flatMap((fault) => lossesOf(fault, world)),
     events: eventsOf(happenings),
@@ -140,7 +141,8 @@ function lossesOf(fault: ActiveFault, world: World): RaftMessageLoss[] {
 const lostMessage = ({ message = 'Fetch' }: Fault): MessageKind => message as MessageKind
 
 /** One entry for each time that a directed link's latency changes, starting from the world's default. */
-function latenciesOf(world: World, { links = [] }: Quorum, happenings: readonly ActiveFault[]): Latency[] {
+function latenciesOf(world: World, happenings: readonly ActiveFault[]): Latency[] {
+  const links = listSpecialLinks(world)
   const slow = happenings
     .filter(({ kind }) => kind === 'slow link')
     .flatMap((fault) => affectedLinks(fault, world).map((way) => ({ ...way, fault })))

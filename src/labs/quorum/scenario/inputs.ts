@@ -8,6 +8,7 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { linkLatencyOf, quorumOf, setLinkLatency, setVoters } from './edit.ts'
+import { latencyOf } from './latencies.ts'
 import { linkLatencyField, quorumWorkload, voterCount } from './types.ts'
 
 const voters = fieldInput(
@@ -60,17 +61,19 @@ export function quorumInputs(scenario: Scenario): Input[] {
     // The pair already states what both directions have.
     const directions = [directionInput(a, b), directionInput(b, a)]
     return [
-      pair,
+      { ...pair, parts: directions.map(({ id }) => id) },
       ...directions.map((each): Input => (pair.get(scenario, 0) === undefined ? each : { ...each, isImplied: true })),
     ]
   })
-  return [voters, ...workloadInputs(quorumWorkload, scenario), ...links]
+  const linkInputs = links.map((input): Input => ({ ...input, startsEmpty: true }))
+  return [voters, ...workloadInputs(quorumWorkload, scenario), ...linkInputs]
 }
 
 /** The one-way latencies that the links have: `1 ms`, `40 to 120 ms`. */
 export function describeLatency(scenario: Scenario): string {
-  const all = pairsOf(scenario).flatMap(([a, b]) => [ownLatency(scenario, a, b), ownLatency(scenario, b, a)])
-  const latencies = (all.length > 0 ? all : [undefined]).map((ms) => ms ?? scenario.world.latency)
+  const { world } = scenario
+  const ofLinks = pairsOf(scenario).flatMap(([a, b]) => [latencyOf(world, a, b), latencyOf(world, b, a)])
+  const latencies = ofLinks.length > 0 ? ofLinks : [world.latency]
   const [least, most] = [Math.min(...latencies), Math.max(...latencies)]
   return least === most ? formatMillis(most) : `${formatNumber(least)} to ${formatMillis(most)}`
 }

@@ -15,6 +15,7 @@ import { record, workloads } from '../../../base/scenario/fields/records.ts'
 import { choice, duration, flag, index } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.ts'
+import { zoneLatencyField, zonesField } from '../../shared/zones.ts'
 
 declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
@@ -70,7 +71,7 @@ const linkEnd = index({
 const { note: _, ...latency } = latencyField
 export const linkLatencyField = {
   ...latency,
-  help: 'The one-way latency of this link, in place of the latency that all other links have.',
+  help: 'The one-way latency of this link, in place of the common latency and the latency between zones.',
 }
 
 const link = record(
@@ -143,6 +144,12 @@ const fields = {
     max: 500,
     omit: 0,
   }),
+  zones: zonesField(
+    'The voters are placed in the zones A, B and C in turn, and so are the observers. The zones only decide which links have the latency between zones.',
+  ),
+  zoneLatency: zoneLatencyField(
+    'The time that a message takes from one zone or region to another, if there are several zones. A link that has its own latency keeps it.',
+  ),
 }
 
 export const quorumWorkload = workloads({ quorum: { help: 'A KRaft quorum. The first voter is the leader.', fields } })

@@ -10,6 +10,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { MAX_FETCH_WAIT, quorumInputOf } from './compile.ts'
 import { quorumOf, setQuorum } from './edit.ts'
+import { listSpecialLinks } from './latencies.ts'
 
 /** Faults are started no later than this, even if the Fetch cycles need longer to repeat together. */
 const MAX_DRIFT_MS = 30_000
@@ -92,8 +93,7 @@ function findCommonCycleMs(cyclesMs: readonly number[]): number {
  * leads, so it swaps its links with that follower. The faults stay with their roles.
  */
 function listOtherLeaders(scenario: Scenario, leader: number, followers: readonly number[]): Arrangement[] {
-  const links = quorumOf(scenario)?.links ?? []
-  if (links.length === 0) return []
+  if (listSpecialLinks(scenario.world).length === 0) return []
   return followers.map((follower) => {
     const swap = (node: number): number => {
       if (node === leader) return follower
@@ -102,8 +102,10 @@ function listOtherLeaders(scenario: Scenario, leader: number, followers: readonl
     return {
       label: `with ${scenario.world.nodes[follower].name} as the leader`,
       apply(original) {
+        // The latency between zones becomes that of single links, so that it is swapped too.
+        const links = listSpecialLinks(original.world)
         const swappedLinks = links.map((link) => ({ ...link, from: swap(link.from), to: swap(link.to) }))
-        return setQuorum(original, { links: swappedLinks })
+        return setQuorum(original, { links: swappedLinks, zones: undefined, zoneLatency: undefined })
       },
     }
   })

@@ -18,6 +18,7 @@ import {
 } from '../../group/consumer/process.ts'
 import { hasRecords } from '../../group/consumer/records.ts'
 import type { GroupRequest } from '../../group/messages.ts'
+import { latencyBetween } from '../../network/zones.ts'
 import { DELIVERED } from '../trace/consumerEvents.ts'
 import { FETCHED } from '../trace/consumerRules.ts'
 import type { ClusterGroupContext } from './context.ts'
@@ -93,13 +94,29 @@ export class ConsumerClient implements ClusterClient, Caller {
     const { world, cluster, now } = this.group
     if (!world.reduction) return 1
     const { maxPollRecords, maxPollInterval } = world.config
-    const each = maxPollRecords * world.timePerRecord + (this.self.commitsSync ? world.reduction.commitTime : 0)
+    const each = maxPollRecords * world.timePerRecord + (this.self.commitsSync ? this.commitTime() : 0)
     const step = Math.min(
       cluster.sends.stepAt(this.self.owned[0] ?? 0, now),
       LONGEST_MERGED_POLL_MS,
       maxPollInterval / 4,
     )
     return each > 0 ? Math.max(1, Math.floor(step / each)) : 1
+  }
+
+  /** A commit takes a round trip to the coordinator, which waits for the followers of the offsets partition. */
+  commitTime(): number {
+    const { world, cluster } = this.group
+    const {
+      network,
+      scale,
+      world: { hosts },
+    } = cluster.context.input
+    const [{ service }] = hosts[0].conditions[0]
+    // The offsets partition follows those of the topic.
+    const offsetsPartition = world.partitions
+    const coordinator = cluster.controller.metadata.partitions[offsetsPartition].lastLeader
+    const latency = latencyBetween(network, scale.consumers[this.self.host.index], coordinator)
+    return 2 * latency + Math.max(service, 2 * cluster.followerLatencyOf(coordinator, [offsetsPartition]))
   }
 
   retryBackoff(failures: number): number {

@@ -4,6 +4,7 @@ import type { RunInput } from '../../../base/runs/labEngine.ts'
 import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { ClientInput, ClientWorld, ProducerWorld } from '../../client/input/world.ts'
 import type { GroupWorld } from '../../group/input/world.ts'
+import { longestLatencyOf, type ZoneNetwork } from '../../network/zones.ts'
 import type { ClusterBehavior } from './behavior.ts'
 import type { ClusterFaultKind } from './faultEffects.ts'
 import type { Scale, SendSteps } from './scale.ts'
@@ -136,8 +137,8 @@ export type FailoverInput = ClientInput &
     /** Undefined in an exact run. */
     readonly steps: SendSteps | undefined
     readonly firstRecordAt: number
-    /** One way, between brokers. */
-    readonly latency: number
+    /** The latencies between brokers, and between controllers. Those of a client are in the conditions of its hosts. */
+    readonly network: ZoneNetwork
     /** The replicas of each partition. The first one leads at the start. */
     readonly assignments: readonly (readonly number[])[]
     readonly config: ClusterConfig
@@ -167,7 +168,8 @@ export type FailoverInput = ClientInput &
  * PRODUCE and a fetch: 4 round trips and 2 responses.
  */
 export function usualWaitOf(input: FailoverInput): number {
-  const { world, latency, producer, steps, scale, workload } = input
+  const { world, network, producer, steps, scale, workload } = input
+  const latency = longestLatencyOf(network)
   const [{ service }] = world.hosts[0].conditions[0]
   const slack = 10
   // In a reduced run, a request can wait for those that the previous one stands for.
@@ -178,14 +180,16 @@ export function usualWaitOf(input: FailoverInput): number {
 
 /**
  * The time in ms between 2 responses on a connection that always has requests to send. A broker handles 1 request at
- * a time, and the producer has a limit of requests in flight.
+ * a time, and the producer has a limit of requests in flight. `followerLatency` is the one-way latency to the farthest
+ * follower that the broker waits for.
  */
 export function requestTimeOf(
-  { world, latency, config, assignments }: Pick<FailoverInput, 'world' | 'latency' | 'config' | 'assignments'>,
+  { world, network, config, assignments }: Pick<FailoverInput, 'world' | 'network' | 'config' | 'assignments'>,
   roundTrip: number,
   service: number,
+  followerLatency = longestLatencyOf(network),
 ): number {
-  const handling = Math.max(service, config.waitsForIsr && assignments[0].length > 1 ? 2 * latency : 0)
+  const handling = Math.max(service, config.waitsForIsr && assignments[0].length > 1 ? 2 * followerLatency : 0)
   return Math.max(handling, (roundTrip + handling) / world.config.maxInFlight)
 }
 

@@ -67,11 +67,11 @@ function recordLongBatch(self: Process, durationMs: number, fault: ConsumerHost[
 function takeProcessingTime(self: Process, recordCount: number): number {
   const { now, world } = self.context
   let exactMs = recordCount * world.timePerRecord
-  if (self.commitsSync && world.reduction) {
+  if (self.commitsSync && self.cluster && world.reduction) {
     // A large group is simulated in a reduced form, in which this batch stands for several real ones. Only the
     // commitSync() after the last of them is simulated, so the time of the others is added here.
     const omittedCommits = Math.ceil(recordCount / world.config.maxPollRecords) - 1
-    exactMs += omittedCommits * world.reduction.commitTime
+    exactMs += omittedCommits * self.cluster.commitTime()
   }
   const followsAtOnce = self.batchEndsAt === now
   if (followsAtOnce) exactMs -= self.spareTime

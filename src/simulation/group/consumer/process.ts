@@ -64,6 +64,8 @@ export type ClusterClient = {
   sendFetches(): void
   /** For how many polls the next one stands. It is more than 1 only in a reduced run. */
   pollsAtOnce(): number
+  /** Returns how long a commitSync() takes in ms. A reduced run adds that for each poll that it leaves out. */
+  commitTime(): number
   /** In ms, with jitter. */
   retryBackoff(failures: number): number
   /** The event that explains why the coordinator does not respond. */

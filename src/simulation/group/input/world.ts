@@ -75,8 +75,6 @@ export type GroupWorld = {
   readonly reduction?: {
     /** A partition that stands for several of a consumer's partitions gets this many polls in a row. */
     readonly pollsPerTurn: number
-    /** The time of a commitSync() in ms, for the polls that are taken as one. */
-    readonly commitTime: number
   }
   /** How late a step is on a real machine. Only a replay has it. `draw` returns a seeded integer in [0, bound). */
   readonly delayOf?: (step: 'first SyncGroup' | 'handover', draw: (bound: number) => number) => number

@@ -77,6 +77,7 @@ test.each([
   ['killed-or-frozen', '3.6.2', 'has Kafka 3.6.2. Use an unpacked Kafka 3.7'],
   ['killed-or-frozen', 'none', 'has no kafka_2.13-VERSION.jar'],
   ['killed-or-frozen --set latency=50', '4.4.0', 'A real run on one computer cannot add a latency of 50 ms'],
+  ['killed-or-frozen --set zones=3 --set zoneLatency=40', '4.4.0', 'cannot add a latency of 40 ms between zones'],
   ['killed-or-frozen --runs 0', '4.4.0', '--runs must be a whole number from 1'],
   ['follower-fails --variant 2', '4.4.0', 'needs root'],
   ['my-crash --set partitions=500', '4.4.0', 'it has 500 partitions, and the limit is 100'],

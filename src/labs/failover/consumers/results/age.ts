@@ -4,6 +4,7 @@ import type { Reading } from '../../../../base/core/measure.ts'
 import { lengthOf } from '../../../../base/core/range.ts'
 import { timeOf } from '../../../../base/core/trace/trace.ts'
 import type { GroupedInput } from '../../../../simulation/cluster/input/world.ts'
+import { latencyToFarthest } from '../../../../simulation/network/zones.ts'
 import { NOTABLE_MS } from '../../results/readings.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
@@ -28,18 +29,24 @@ export function oldestRecordOf({ trace, stored }: ReadRun): ReadGap | undefined 
  * with full batches. From 1 on, its lag never shrinks. Both are of the real group, also in a reduced run.
  */
 export function finalLoadOf(input: GroupedInput): { readonly consumers: number; readonly load: number } {
-  const { scale, workload, latency, group } = input
+  const { scale, workload, group } = input
   const {
     config,
     consumers: [{ commitsSync }],
   } = group.world
   const consumers = scale.realConsumers - group.goneConsumers
   const partitions = Math.ceil(scale.partitions.reduce((sum, each) => sum + each) / consumers)
-  const commitTime = commitsSync ? (2 * latency * scale.consumerSpeed) / config.maxPollRecords : 0
+  const commitTime = commitsSync ? (2 * findCommitLatency(input) * scale.consumerSpeed) / config.maxPollRecords : 0
   return {
     consumers,
     load: consumers > 0 ? (partitions * (workload.timePerRecord + commitTime)) / scale.recordInterval : 0,
   }
+}
+
+/** Returns the longest one-way latency that a commit meets: to the first coordinator, or from there to its followers. */
+function findCommitLatency({ network, scale, group }: GroupedInput): number {
+  const [coordinator, ...followers] = group.offsetsReplicas
+  return latencyToFarthest(network, coordinator, [...scale.consumers, ...followers])
 }
 
 export function ageReading(run: ReadRun): Reading<FailoverWordingId> {

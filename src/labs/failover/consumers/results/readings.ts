@@ -28,6 +28,7 @@ import {
   startsRebalance,
   TARGET,
 } from '../../../../simulation/group/trace/events.ts'
+import { longestLatencyOf } from '../../../../simulation/network/zones.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { skippedReadingOf } from '../../../shared/group/skippedRecords.ts'
 import type { failoverMeasures } from '../../measures.ts'
@@ -109,8 +110,9 @@ function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading<Failove
   )
   const { fetchMaxWait, clients } = input.group
   const { fetchesInBackground } = input.group.world.behavior
+  const roundTripMs = 2 * longestLatencyOf(input.network)
   // librdkafka adds the broker's wait to the timeout of a fetch.
-  const isHeldTooLong = (fetchesInBackground ? 0 : fetchMaxWait) + 2 * input.latency >= clients[0].config.requestTimeout
+  const isHeldTooLong = (fetchesInBackground ? 0 : fetchMaxWait) + roundTripMs >= clients[0].config.requestTimeout
   return countReading(isHeldTooLong ? events : [], 'problem', 'fetch timeouts', 'Fetch timeout')
 }
 

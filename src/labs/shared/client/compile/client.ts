@@ -38,19 +38,21 @@ import {
 /**
  * Returns a variant's world without the producer's part. The scenario must have passed `parse`. `readSetting` returns
  * the value of a setting after Kafka's post-processing, or undefined if the release does not have that setting.
+ * `latencyTo` returns the one-way latency to a node, if that is not the world's.
  */
 export function compileClient(
   scenario: Scenario,
   variantIndex: number,
   readSetting: EffectiveSettings,
   eventLimit: number = limits.events,
+  latencyTo?: (nodeIndex: number) => number,
 ): ClientWorld {
   const variant = variantOf(scenario, variantIndex)
   const world = worldOf(scenario, variantIndex)
   const { workload } = world
   const until = endOf(scenario)
   const behavior = clientBehaviorOf(variant)
-  const hosts = compileHosts(disableImpossibleFaults(behavior, world), until)
+  const hosts = compileHosts(disableImpossibleFaults(behavior, world), until, latencyTo)
   const dnsTtl = findDnsCacheTime(behavior, world)
   const needsProducerId = workload.kind === 'send' && Boolean(workload.newProducer) && isIdempotent(readSetting)
   const caller = compileCaller(workload, behavior, readSetting)
@@ -228,12 +230,12 @@ function disableImpossibleFaults(behavior: AnyBehavior, world: World): World {
  * Returns one host for each node. The node at index i is broker i + 1 in metadata. The k-th bootstrap server also has the
  * node id -k. Both ids refer to the same host.
  */
-function compileHosts(world: World, until: number): Host[] {
-  const healthy = healthyCondition(ms(world.latency), ms(world.service))
+function compileHosts(world: World, until: number, latencyTo?: (nodeIndex: number) => number): Host[] {
   const brokerIdleLimits = listBrokerIdleLimits(world.faults, until)
   let bootstrapServers = 0
   return world.nodes.map(({ name, bootstrap, addresses }, nodeIndex) => {
     if (bootstrap) bootstrapServers += 1
+    const healthy = healthyCondition(ms(latencyTo?.(nodeIndex) ?? world.latency), ms(world.service))
     const host: Host = {
       name,
       boot: bootstrap ? -bootstrapServers : undefined,

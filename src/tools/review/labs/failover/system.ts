@@ -17,12 +17,14 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { modeOf } from '../../../../labs/failover/behavior/releases.ts'
 import { describeLibrdkafkaClients } from '../../../../labs/failover/scenario/librdkafka.ts'
 import { describeMissingOffsets } from '../../../../labs/failover/scenario/offsetsTopic.ts'
-import { describeKeys, describeReplicas } from '../../../../labs/failover/scenario/remarks.ts'
+import { describeDistantZones, describeKeys, describeReplicas } from '../../../../labs/failover/scenario/remarks.ts'
 import { doRacksMatter } from '../../../../labs/failover/scenario/sharedZone.ts'
 import { failoverOf, hasConsumers, withKafkaPlacement } from '../../../../labs/failover/scenario/types.ts'
-import { combinedCountOf, zoneOf } from '../../../../labs/failover/scenario/zones.ts'
+import { combinedCountOf } from '../../../../labs/failover/scenario/zones.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../../../labs/shared/group/faults.ts'
+import { describeUnusedZoneLatency, zoneNetworkOf, zoneOf } from '../../../../labs/shared/zones.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
+import { hasZoneLatency } from '../../../../simulation/network/zones.ts'
 import { assumedSizesOf } from '../../assumedSizes.ts'
 import type { LabReview, SystemFact } from '../../types.ts'
 import { description, draftOfExample, exampleSystem, usualSystem } from './description.ts'
@@ -131,6 +133,8 @@ function listAssumptions(system: Scenario): string[] {
       'Brokers, controllers and consumers are spread evenly across the zones. The producers are outside the zone that fails.',
     )
   }
+  const zoneLatency = describeDistantZones(system) ?? describeUnusedZoneLatency(system.world)
+  if (zoneLatency) assumptions.push(zoneLatency)
   if (hasGroup) {
     assumptions.push(describeDeployment())
     const offsetStore = describeOffsetStore(system)
@@ -163,8 +167,14 @@ function describeSpeeds(system: Scenario): string {
   const { startupTime, catchUpTime } = failoverOf(system)
   const startup = formatPreciseDuration(startupTime)
   const catchUp = formatPreciseDuration(catchUpTime)
-  const latency = formatPreciseDuration(system.world.latency)
-  return `A broker needs ${startup} to start, and then ${catchUp} to catch up with its leaders. A packet takes ${latency} from one host to another.`
+  return `A broker needs ${startup} to start, and then ${catchUp} to catch up with its leaders. ${describeLatency(system)}`
+}
+
+function describeLatency({ world }: Scenario): string {
+  const network = zoneNetworkOf(world)
+  const latency = formatPreciseDuration(network.latency)
+  if (!hasZoneLatency(network)) return `A packet takes ${latency} from one host to another.`
+  return `A packet takes ${latency} within a zone, and ${formatPreciseDuration(network.zoneLatency)} from one zone to another.`
 }
 
 function describeProducers(system: Scenario): string {
