@@ -154,3 +154,11 @@ test.each([
   ['KAFKA-1555 case 2', 'KAFKA-1555 case 2:'],
   ['case 3.1', 'KAFKA-1555 case 3.1:'],
 ])('"%s" finds "%s" first', (query, title) => expect(search(query)[0].title).toContain(title))
+
+test('"cross region" finds the examples with zones and with distant controllers', () => {
+  const titles = search('cross region').map(({ title }) => title)
+  const ids = allPresets()
+    .filter(({ title }) => titles.includes(title))
+    .map(({ id }) => id)
+  expect(ids).toEqual(expect.arrayContaining(['zone-fails', 'far-apart']))
+})

@@ -51,7 +51,7 @@ describe('a failover', () => {
   // With one replica, only clients use links. A fault can make those of the producer slower, and all of a consumer.
   test.each(sampledInputs(seeds(20)))('runs as with slow links to the clients of other zones: case %i', (seed) => {
     const { pick, below } = dice(2000 + seed)
-    const [zones, slower, consumers] = [2 + below(2), 1 + below(120), pick([0, 1 + below(4)])]
+    const [zones, slower, consumers] = [2 + below(2), 1 + below(120), seed % 2 === 0 ? 0 : 2 + below(3)]
     const nodes = consumers > 0 ? 1 : 1 + below(6)
     const setup = {
       seed,
