@@ -225,6 +225,6 @@ describe.each(['failover', 'quorum'])('the input of %s', (lab) => {
   })
 
   test.each(['region', 'cross region', 'data center'])('is found as "%s"', (query) => {
-    expect(findInputs(query, inputsOf(scenario), scenario, []).map(({ id }) => id)).toEqual(['zoneLatency'])
+    expect(findInputs(query, inputsOf(scenario), scenario, []).map(({ id }) => id)).toEqual(['zones', 'zoneLatency'])
   })
 })

@@ -127,7 +127,7 @@ export const failoverFields = {
     'Brokers and controllers are placed in the zones A, B and C in turn. The replicas of a partition are spread across the zones, unless they are placed without racks.',
   ),
   zoneLatency: zoneLatencyField(
-    'The time that a message takes from one zone or region to another, if there are several zones. The producer is in the last zone, and the consumers are placed in the zones in turn. Messages between a broker and the controller take no time.',
+    'The time that a message takes from one zone or region to another. Without a value, the common latency applies between zones too. The producer is in the last zone, and the consumers are placed in the zones in turn. Messages between a broker and the controller take no time.',
   ),
   combinedNodes: flag({
     label: 'Combined nodes',

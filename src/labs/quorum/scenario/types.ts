@@ -148,7 +148,7 @@ const fields = {
     'The voters are placed in the zones A, B and C in turn, and so are the observers. The zones only decide which links have the latency between zones.',
   ),
   zoneLatency: zoneLatencyField(
-    'The time that a message takes from one zone or region to another, if there are several zones. A link that has its own latency keeps it.',
+    'The time that a message takes from one zone or region to another. Without a value, the common latency applies between zones too. A link that has its own latency keeps it.',
   ),
 }
 
