@@ -6,6 +6,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
+import { findOwnComparison } from '../results/comparison/ownComparison.ts'
 import { topicsOf } from '../results/headline/topics.ts'
 import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
 import { findMainOdds } from '../results/notes/oddsNote.ts'
@@ -14,6 +15,7 @@ import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 import { Tester } from '../trials/tester.ts'
 import { badShareOf, describeChanceIn, describeRoleOfChance } from './chance.ts'
+import { judgeComparison } from './comparison/verdict.ts'
 import { explainGap, type GapDifference, judgeGap, type VariantGap } from './gap.ts'
 import { hasSameClients, releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
@@ -29,7 +31,7 @@ const OTHER_SHARE = 0.25
 /** `variants` says for each whether it could be tested. */
 export type TestedTable = { readonly table: Analysis; readonly variants: readonly boolean[] }
 
-/** Analyzes all variants of a run for the answer's table. `onPart` gets the causes before the ranges are ready. */
+/** Analyzes all variants of a run for the answer's table. `onPart` gets the causes before the ranges are ready, and those before the verdict. */
 export function* testTable(
   run: Run,
   compared: Compared,
@@ -62,7 +64,16 @@ export function* testTable(
     difference: gap && describeChanceIn(gap),
     tested: { ...rest, chance: `${chance} ${scope}`.trim() },
   }
-  return { table, variants: tests.map(Boolean) }
+  const testedVariants = tests.map(Boolean)
+  const pair = findOwnComparison(run.scenario, indexes)
+  if (!pair) return { table, variants: testedVariants }
+
+  onPart?.(table)
+  const verdict = yield* judgeComparison(run, pair, tests)
+  // A gap counts as chance if a few seeds reverse it, and must not contradict a verdict that has weighed them all.
+  const isGapReal = gap?.holds === 'chance' && verdict?.differingMeasures.includes(gap.measure)
+  const difference = isGapReal ? undefined : table.difference
+  return { table: { ...table, difference, verdict: verdict?.text }, variants: testedVariants }
 }
 
 function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<VariantGap> {

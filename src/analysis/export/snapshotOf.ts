@@ -7,6 +7,7 @@
 import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOf } from '../../base/core/trace/trace.ts'
 import { comparedOf } from '../results/measures.ts'
+import { questionOnOpening } from '../results/picture/comparisonQuestion.ts'
 import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
 import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
@@ -58,7 +59,8 @@ export function snapshotOf(
 export function withViewQuestion(run: ShownRun): ShownRun {
   const groups = run.variants.map(({ group }) => group)
   const storedQuestion = readQuestion(run.scenario.view)
-  return { ...run, question: questionOf({ ...run, question: storedQuestion }, groups) }
+  const askedRun = { ...run, question: questionOf({ ...run, question: storedQuestion }, groups) }
+  return { ...run, question: questionOnOpening(askedRun, groups, comparedOf(askedRun)) }
 }
 
 /** Returns the event that the view selects, if the run has it. */

@@ -140,6 +140,8 @@ export type Analysis = {
   readonly answers: readonly VariantAnswer[]
   /** A sentence if chance takes part in the difference between the compared variants. */
   readonly difference?: string | undefined
+  /** For the user's own comparison: sentences on whether the changes matter, and which of them. It can be empty. */
+  readonly verdict?: string | undefined
   readonly tested?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string

@@ -28,6 +28,7 @@ export function currentView(state: AppState): View {
     range: _range,
     question: _question,
     provisional: _provisional,
+    pinned: _pinned,
     ...view
   } = writeStoredView(state) ?? {}
   return state.view.chosen.tab === 'sweep' ? { tab: state.view.chosen.tab } : { ...view, ...moment }

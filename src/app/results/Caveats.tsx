@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Analysis } from '../../analysis/results/analysis.ts'
-import { isMethod } from '../../analysis/results/notes/note.ts'
+import { COMPARISON, isMethod } from '../../analysis/results/notes/note.ts'
 import { notesOf } from '../../analysis/results/notes/notes.ts'
 import { headlineOddsNotesOf } from '../../analysis/results/notes/oddsNote.ts'
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
@@ -54,7 +54,9 @@ export function Caveats({ run, isEditable, only, statesOdds }: Props) {
     [run, was, analysis, compared],
   )
   const odds = statesOdds ? headlineOddsNotesOf({ ...run, analysis }, compared) : []
-  const notes = [...odds, ...all].filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))
+  // The notes about a comparison have a line of their own.
+  const caveats = [...odds, ...all].filter((note) => !isMethod(note) && note.id !== COMPARISON)
+  const notes = caveats.filter((note) => only !== 'trials' || note.needsTrials)
   if (notes.length === 0) return null
   return (
     <p className={notes.some(({ level }) => level === 'warning') ? 'run-note' : 'headline-notes'}>

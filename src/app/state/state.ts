@@ -30,7 +30,8 @@ export type Draft = {
   readonly invalidInputs: Readonly<Record<string, InvalidInput>>
 }
 
-export type UndoStep = { readonly draft: Draft; readonly view: ViewState }
+/** `gesture` is the drag or the typing that has led from this step to the next one. */
+export type UndoStep = { readonly draft: Draft; readonly view: ViewState; readonly gesture?: Gesture | undefined }
 
 /** The last successful run, with the lanes of each variant. */
 export type StoredRun = Run & {

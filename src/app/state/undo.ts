@@ -22,7 +22,7 @@ export function commitDraft(
 ): void {
   const { draft: before, view, past, future, gesture: last, notice, setAside = before } = appState()
   const continuesGesture = isSameGesture(gesture, last)
-  const remembered = continuesGesture ? past : [...past, { draft: before, view }].slice(-MAX_UNDO_STEPS)
+  const remembered = continuesGesture ? past : [...past, { draft: before, view, gesture }].slice(-MAX_UNDO_STEPS)
   const setsLength = reason === 'edited' && draft.scenario.until !== remembered.at(-1)?.draft.scenario.until
   setAppState({
     draft,

@@ -10,4 +10,6 @@ export type PictureQuestion = {
   readonly moments?: readonly string[]
   /** No run has had a problem yet. The first one that has replaces the question. */
   readonly isProvisional?: true
+  /** A link opens with this measure, even if the user's own variants differ only in another. */
+  readonly isPinned?: true
 }

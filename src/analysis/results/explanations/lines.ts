@@ -9,13 +9,16 @@
 //   2. A written explanation, which is an entry of the lab's table that fits the variant's run (table.ts).
 //   3. A fallback that is put together from the events of the run, as in the example (fallback.ts).
 //
-// With the last two, each compared variant has its own line, unless their texts are equal.
+// With the last two, each compared variant has its own line, unless their texts are equal. In the user's own comparison,
+// that includes texts which differ only in the value of a compared time.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
+import { changesBetween } from '../comparison/changes.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
-import { headlineVariantsOf } from '../headline/worstVariant.ts'
+import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
@@ -47,6 +50,8 @@ export function explanationLinesOf(run: ShownRun, compared: Compared): Explanati
 
   // The lines explain the measure that the headline starts with.
   const measureId = storyMeasureOf(run, compared)
+  const shared = findSharedExplanation(run, compared, measureId)
+  if (shared) return [shared]
   const lines = headlineVariantsOf(run, compared).map((variant): ExplanationLine => {
     const written = writtenExplanationOf(run, variant.index, measureId)
     if (written) return { ...written, variant }
@@ -65,6 +70,8 @@ export function writtenTextsOf(run: Run, compared: Compared): string[] {
   if (answer) return [answer]
 
   const measureId = storyMeasureOf(run, compared)
+  const shared = findSharedExplanation(run, compared, measureId)
+  if (shared) return [shared.text]
   const lines = headlineVariantsOf(run, compared).map((variant) => {
     const text = writtenExplanationOf(run, variant.index, measureId)?.text ?? ''
     return { text, variant }
@@ -74,18 +81,44 @@ export function writtenTextsOf(run: Run, compared: Compared): string[] {
   return linesWithText.map((line) => toPlainText(formatExplanationLine(line)))
 }
 
+/** Returns the explanation that both of the user's variants get if the lab leaves out the values of the compared times. */
+function findSharedExplanation(run: Run, compared: Compared, measureId: string): WrittenExplanation | undefined {
+  const pair = findOwnComparison(run.scenario, withWorstVariant(run, compared))
+  if (!pair) return undefined
+  const comparedKeys: string[] = []
+  for (const change of changesBetween(run.scenario, pair)) {
+    if (change.kind !== 'input' || change.input.bounds?.unit !== 'ms') continue
+    comparedKeys.push(change.id, change.input.keyIn?.(run.scenario, pair[1]) ?? change.id)
+  }
+  if (comparedKeys.length === 0) return undefined
+  const [first, second] = pair.map((variant) => writtenExplanationOf(run, variant, measureId, comparedKeys))
+  return first?.text === second?.text ? first : undefined
+}
+
 /** Returns the entry of the lab's table that explains a measure in one variant, or undefined if none fits. */
-export function writtenExplanationOf(run: Run, variant: number, measureId: string): WrittenExplanation | undefined {
+export function writtenExplanationOf(
+  run: Run,
+  variant: number,
+  measureId: string,
+  comparedKeys: readonly string[] = [],
+): WrittenExplanation | undefined {
   if (rejectedClientOf(run.scenario, variant)) return REJECTED_SETTINGS
   // A run that has stopped early has no result to explain.
   if (isStopped(run, variant)) return undefined
 
   const readings = run.readings[variant]
   const cache = getCache(readings)
-  if (cache.has(measureId)) return cache.get(measureId)
+  const cacheKey = [measureId, ...comparedKeys].join()
+  if (cache.has(cacheKey)) return cache.get(cacheKey)
   const scenario = variantAlone(run.scenario, variant)
-  const explanation = run.model.explain?.({ trace: run.traces[variant], scenario, measure: measureId, readings })
-  cache.set(measureId, explanation)
+  const explanation = run.model.explain?.({
+    trace: run.traces[variant],
+    scenario,
+    measure: measureId,
+    readings,
+    comparedKeys,
+  })
+  cache.set(cacheKey, explanation)
   return explanation
 }
 

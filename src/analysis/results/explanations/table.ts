@@ -10,11 +10,23 @@
 // The conditions read the trace, and need no trials. So the page draws the explanation together with the picture.
 
 import type { Readings } from '../../../base/core/measure.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
+/**
+ * The keys of the times in which two compared variants differ. An entry then names these settings without their values, so
+ * that one text can be true of both variants.
+ */
+export type ComparedKeys = { readonly comparedKeys?: readonly string[] | undefined }
+
+/** Returns `fetch timeout of 2 s`, or only `fetch timeout` if that setting is compared. */
+export function nameTimeout({ comparedKeys }: ComparedKeys, key: string, term: string, ms: number): string {
+  return comparedKeys?.includes(key) ? term : `${term} of ${formatDuration(ms)}`
+}
+
 /** The run of one variant, as the picture draws it. */
-export type DrawnRun = {
+export type DrawnRun = ComparedKeys & {
   readonly trace: Trace
   /** It has only this variant, whose index is therefore 0. */
   readonly scenario: Scenario

@@ -9,11 +9,11 @@
 import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { chooseMainMeasure, isBad } from '../measures.ts'
+import { chooseMainMeasure, gradeDifference, isBad, NOT_DIFFERENT } from '../measures.ts'
 import { type Odds, stateOdds } from '../notes/oddsNote.ts'
 import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
-import { boundingClauseOf, capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
+import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
 import type { NamedVariant } from './comparedNames.ts'
 import type { HeadlineHarm } from './harm.ts'
 import { wordingIdOf } from './readingWords.ts'
@@ -73,17 +73,18 @@ function stateHarm(
   const isTrueOfBoth = joinWords(clause) === joinWords(clauseOf(run, measureId, second.index))
   if (isTrueOfBoth) return isOtherVariantSpared ? [...clause, ` ${first.phrase}`] : clause
 
-  // Two more amounts would make the headline too long, so it says "up to 31 s". One click draws both.
-  if (differOnlyInAmount(run.readings[first.index][measureId], run.readings[second.index][measureId])) {
-    return boundingClauseOf(run, measureId, [first.index, second.index])
+  // Two more amounts make the headline long, which is worth it only if they really differ.
+  if (areNearlyEqual(run.readings[first.index][measureId], run.readings[second.index][measureId])) {
+    return clauseOf(run, measureId, first.index, `about ${roundedAmountOf(run, measureId, first.index)}`)
   }
   return pairOf(run, measureId, first, second)
 }
 
-/** Returns whether two readings have the same words around their amounts, and neither is a lower bound. */
-function differOnlyInAmount(a: Reading | undefined, b: Reading | undefined): boolean {
+/** Returns whether two readings have the same words around almost the same amount, and neither is a bound. */
+function areNearlyEqual(a: Reading | undefined, b: Reading | undefined): boolean {
   if (!a || !b) return false
-  if (a.atLeast || b.atLeast) return false
+  if (a.atLeast || b.atLeast || a.isUpperBound || b.isUpperBound) return false
+  if (gradeDifference(a, b) !== NOT_DIFFERENT) return false
   return wordingIdOf(a) === wordingIdOf(b) && a.name === b.name && a.detail === b.detail && a.noun === b.noun
 }
 

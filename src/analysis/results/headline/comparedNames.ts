@@ -11,6 +11,8 @@
 // "330 s with eager rebalancing" credits the protocol. If the variants also differ in a timeout, that can be false. Their
 // names are then quoted too, as the headings of their lanes, and a sentence lists all their differences.
 //
+// The names "Today" and "Proposal" credit no single difference, and read `today` and `with the proposal`.
+//
 // Each part of a name has its `text`, and in `afterWith` the form in which it follows "with". That is undefined if it
 // does not fit there. A part can also have a `topic`, which is the setting that it states.
 
@@ -23,6 +25,8 @@ import { phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { isProposal } from '../comparison/ownComparison.ts'
+import { findProposalPhrase } from '../comparison/proposal.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { NO_FAULT } from './faultNames.ts'
 import { pairDifferencesOf } from './pairDifferences.ts'
@@ -59,17 +63,20 @@ const OLDEST_USUAL_RELEASE = '3.0'
 export function nameCompared(scenario: Scenario, compared: Compared): ComparedNames {
   const indexes = compared.filter((variant) => variant !== undefined)
   const names = shortenNames(scenario, indexes)
-  const addsRelease = mustAddRelease(names)
+  // Another sentence says all that a proposal changes (comparison/proposal.ts).
+  const hasProposal = indexes.some((index) => isProposal(scenario, index))
+  const addsRelease = !hasProposal && mustAddRelease(names)
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
 
   // Two kinds of differences need no place in the names: a setting that only one of the releases has (`isOfRelease`),
   // and the release itself, if the phrase adds it.
   let differencesToState = differences.filter(({ isOfRelease }) => !isOfRelease).length
   if (addsRelease) differencesToState--
-  const areNamesComplete = stateAllDifferences(names, differencesToState)
+  const areNamesComplete = hasProposal || stateAllDifferences(names, differencesToState)
 
   const variants = names.map((name) => {
-    const phrase = areNamesComplete ? writePhrase(name) : `in ${quoteName(name)}`
+    const usualPhrase = areNamesComplete ? writePhrase(name) : `in ${quoteName(name)}`
+    const phrase = findProposalPhrase(scenario, name.index) ?? usualPhrase
     return {
       index: name.index,
       name: joinTexts(name.parts.map(({ text }) => text)),

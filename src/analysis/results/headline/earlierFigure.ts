@@ -5,6 +5,8 @@ import { cellOf } from '../table.ts'
 /** The figure that a measure had before an edit. Undefined if it reads the same now, or if the variants are others. */
 function earlierFigure(before: Run | undefined, run: Run, variant: number, id: string): string | undefined {
   if (before?.traces.length !== run.traces.length || !before.readings[variant][id]) return undefined
+  // Writes that did not stop have no figure, and "Writes stop no → 12 s" could not be read.
+  if (labOf(run.scenario).measures[id].isClause && before.readings[variant][id].severity === 'none') return undefined
   const [was, is] = [before, run].map((each) => cellOf(each, variant, id).value)
   return was === is ? undefined : was
 }

@@ -11,7 +11,9 @@
 // Any other second measure gets a sentence for the line below the headline.
 
 import { joinWords } from '../../../base/core/wording.ts'
-import { isBad, type Results } from '../measures.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { isProposal } from '../comparison/ownComparison.ts'
+import { chooseMainMeasure, isBad, type Results } from '../measures.ts'
 import { findHeadlineOdds, toOtherRunAction } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { endsBeforeFaults, isTested } from '../notes/untested.ts'
@@ -22,6 +24,7 @@ import type { Sentence } from './clauses.ts'
 import { type NamedVariant, nameCompared } from './comparedNames.ts'
 import { findHarm, type HeadlineHarm } from './harm.ts'
 import { describeNoResult, describeUntested } from './noResult.ts'
+import { describeNoFailure } from './otherOutcomes.ts'
 import { hasAmount, neverEnds } from './readingWords.ts'
 import { chooseResultTone } from './resultTone.ts'
 import { mainStatementOf, secondStatementOf } from './sentences.ts'
@@ -38,7 +41,7 @@ export function headlineOf(run: Run, selected: Compared): Headline {
 
   // The odds say how often runs with other seeds end differently.
   const odds = findHeadlineOdds(run, variants)
-  if (!odds) return headline
+  if (!odds) return withNoFailure(run, headline, variants)
   const addition = describeOdds(run, odds, variants, isOneClause)
   return appendLinkedWords(headline, addition, toOtherRunAction(odds))
 }
@@ -101,6 +104,17 @@ function describeThisRun(run: Run, compared: Compared, variants: readonly NamedV
   if (!harm || harm.id === measureId) return { headline, isOneClause }
   const addition = describeHarm(run, harm, variants, isOneClause)
   return { headline: appendLinkedWords(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
+}
+
+/** Returns the headline about a proposal with `No record fails or is lost`, if its waits could suggest otherwise. */
+function withNoFailure(run: Run, headline: Headline, variants: readonly NamedVariant[]): Headline {
+  const mainId = chooseMainMeasure(run)
+  const isWait = labOf(run.scenario).measures[mainId]?.unit === 'ms'
+  const isLongWait = isWait && variants.some(({ index }) => isBad(run.readings[index][mainId]))
+  const hasProposal = variants.some(({ index }) => isProposal(run.scenario, index))
+  if (!isLongWait || !hasProposal || headline.linkedWords) return headline
+  const [text, otherText = text] = variants.map(({ index }) => describeNoFailure(run, index))
+  return text !== '' && text === otherText ? { sentence: [...headline.sentence, `. ${text}`] } : headline
 }
 
 /** Returns the variants that have harm in another measure, or a problem that depends on the seed. */

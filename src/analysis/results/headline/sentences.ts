@@ -10,6 +10,7 @@
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { isFailure } from '../compare.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure, formatMeasureAmount, gradeDifference, type Results, rankSeverity } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { boundingClauseOf, capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
@@ -100,6 +101,9 @@ function chooseStated({ readings }: Results, id: string, variants: readonly Name
 function fitsOneClause(results: Results, topics: Topics, variants: readonly NamedVariant[]): boolean {
   const { main, isAlike, isSame } = topics
   if (!isAlike) return false
+  // The user's own change can be small, and the picture draws both results. So one clause must be exactly true of both.
+  const pair = results.question && findOwnComparison(results.scenario, indexesOf(variants))
+  if (pair) return new Set(pair.map((variant) => joinWords(clauseOf(results, main, variant)))).size === 1
   if (isSame || !results.question?.moments) return true
   // A claim’s verdict can be about a small difference, and `about 130 s` is neither 127 s nor 131 s.
   const rounded = roundedAmountOf(results, main, chooseStated(results, main, variants))

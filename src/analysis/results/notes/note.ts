@@ -63,8 +63,11 @@ export const LIBRDKAFKA_BASIS = 'librdkafka'
 /** Whether a note says what the simulation is based on. */
 export const isCoverage = ({ id }: Note): boolean => id === COVERAGE || id === LIBRDKAFKA_BASIS
 
+/** The id of the notes that say what the user compares, and what comes of it. */
+export const COMPARISON = 'comparison'
+
 /** Whether a note continues the headline. */
-export const isOfHeadline = ({ id }: Note): boolean => id === 'headline'
+export const isOfHeadline = ({ id }: Note): boolean => id === 'headline' || id === COMPARISON
 
 export const isMethod = ({ level }: Pick<Partial<Note>, 'level'>): boolean => level === 'method'
 

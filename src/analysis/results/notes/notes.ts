@@ -8,6 +8,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
 import { isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { describeComparison } from '../comparison/proposal.ts'
 import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
 import { secondResultOf } from '../headline/headline.ts'
 import { lossesBeside } from '../headline/losses.ts'
@@ -20,7 +21,7 @@ import { idempotenceNotesOf, scenarioCaveatsOf } from './assumptions.ts'
 import { describeUnequalLengths } from './faultLengths.ts'
 import { joinNotes } from './joinNotes.ts'
 import { lossNotesOf } from './lossNotes.ts'
-import { asNotes, isMethod, type LabNote, type Note } from './note.ts'
+import { asNotes, COMPARISON, isMethod, type LabNote, type Note } from './note.ts'
 import { oddsNotesOf } from './oddsNote.ts'
 import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
 import { endsInStream, isEndless } from './runLength.ts'
@@ -32,7 +33,8 @@ export function notesOf(run: Run, compared: Compared): Note[] {
   const { scenario, analysis } = run
   const all = variantNamesOf(scenario).map((name, index) => ({ name, index }))
   const stated = headlineVariantsOf(run, compared)
-  const { differences } = nameCompared(scenario, withWorstVariant(run, compared))
+  const statedPair = withWorstVariant(run, compared)
+  const { differences } = nameCompared(scenario, statedPair)
   const ofLab = run.traces.map((trace, variant) => run.model.notes?.(trace, scenario, variant) ?? [])
   // The details of a run matter little if its client would not start.
   const isRejected = stated.every(({ index }) => rejectedClientOf(scenario, index))
@@ -55,6 +57,8 @@ export function notesOf(run: Run, compared: Compared): Note[] {
       differences,
       describeUnequalLengths(scenario, compared),
     ]),
+    ...shared({ id: COMPARISON, level: 'fact' }, stated, describeComparison(run, statedPair)),
+    ...shared({ id: COMPARISON, level: 'fact', needsTrials: true }, stated, [analysis?.verdict]),
     ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
     ...byVariant(chance, all, (variant) => {
       const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare

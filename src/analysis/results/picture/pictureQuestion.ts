@@ -4,13 +4,14 @@
 // 12 rebalances. With a shorter session, consumers also time out, which is more serious. The picture still counts the
 // rebalances. A preset declares its question. Any other scenario gets one from its first run that has a problem, and
 // until then its question is provisional. After that, only the user changes the measure, unless an edit leaves a
-// scenario that does not have it.
+// scenario that does not have it, or adds a difference between the user's variants (comparisonQuestion.ts).
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { topicsOf } from '../headline/topics.ts'
 import { chooseMainMeasure, comparedOf, isBad, measuresBySeverity } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
@@ -38,9 +39,10 @@ export function questionAfterEdit(
   const { scenario: lastScenario, question: lastQuestion } = runBeforeEdit
   // If the preset's question still fits the scenario, or fits it again, it wins as long as that keeps the measure. So
   // the preset gets its own timers back. A preset that starts healthy has a provisional question, and also gets its
-  // measure back.
+  // measure back, unless the user's own comparison has chosen another.
   const presetQuestion = findPresetQuestion(run)
-  const fitsPreset = presetQuestion?.isProvisional || presetQuestion?.measure === lastQuestion?.measure
+  const returnsToHealthy = presetQuestion?.isProvisional && !findOwnComparison(run.scenario, comparedOf(run))
+  const fitsPreset = returnsToHealthy || presetQuestion?.measure === lastQuestion?.measure
   // A link in a document can show a claim, whose question marks events (`moments`). The preset's question does not
   // replace that.
   if (presetQuestion && fitsPreset && !lastQuestion?.moments) return presetQuestion
@@ -75,8 +77,16 @@ function chooseQuestion(run: Run, groups: readonly LaneGroup[]): PictureQuestion
   const variants = comparedOf(run).filter((variant) => variant !== undefined)
   const hasUserChosenMeasure = measuresBySeverity(run).some((id) => id === run.scenario.measure)
   const headlineMeasure = hasUserChosenMeasure ? undefined : topicsOf(run, variants)?.main
-  const measure = headlineMeasure ?? chooseMainMeasure(run)
+  return chooseQuestionAbout(run, groups, variants, headlineMeasure ?? chooseMainMeasure(run))
+}
 
+/** Returns the question about a measure, with the timers that explain it in these variants. */
+export function chooseQuestionAbout(
+  run: Run,
+  groups: readonly LaneGroup[],
+  variants: readonly number[],
+  measure: string,
+): PictureQuestion {
   const variantsWithProblem = variants.filter((variant) => isBad(run.readings[variant][measure]))
   const isProblem = variantsWithProblem.length > 0
   const variantsToExplain = isProblem ? variantsWithProblem : variants
@@ -86,12 +96,20 @@ function chooseQuestion(run: Run, groups: readonly LaneGroup[]): PictureQuestion
 }
 
 /** Returns a question as a link stores it. An empty id comes before the added timers: `writes,request,session,,backoff`. */
-export function viewOfQuestion({ measure, timers, added = [], moments, isProvisional }: PictureQuestion): View {
+export function viewOfQuestion({
+  measure,
+  timers,
+  added = [],
+  moments,
+  isProvisional,
+  isPinned,
+}: PictureQuestion): View {
   const ids = [measure, ...timers.filter((id) => !added.includes(id))]
   if (added.length > 0) ids.push('', ...added)
   let view: View = { question: ids.join(',') }
   if (moments) view = { ...view, moments: moments.join(';') }
   if (isProvisional) view = { ...view, provisional: true }
+  if (isPinned) view = { ...view, pinned: true }
   return view
 }
 
@@ -103,6 +121,7 @@ export function readQuestion(view: View = {}): PictureQuestion | undefined {
   let question: PictureQuestion = { measure, timers: timers.slice(0, MAX_QUESTION_TIMERS) }
   if (view.moments) question = { ...question, moments: view.moments.split(';') }
   if (view.provisional) question = { ...question, isProvisional: true }
+  if (view.pinned) question = { ...question, isPinned: true }
   return withAddedTimers(question, addedIds?.split(','))
 }
 

@@ -1,11 +1,19 @@
 // Chooses the question of a new run, which is the measure and the timers to draw.
 
+import {
+  addsDifference,
+  questionForComparison,
+  questionOnOpening,
+} from '../../../analysis/results/picture/comparisonQuestion.ts'
 import { questionAfterEdit, questionOf, withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
+import type { Compared } from '../../../analysis/results/result.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
+import { comparedIn } from '../results.ts'
 import { appState, isDrag, type StoredRun } from '../state.ts'
+import { withViewChanged } from './changeView.ts'
 import { listLaneGroups, withKeptLanes } from './question.ts'
-import { isSameExample, type RunReason } from './viewAfterRun.ts'
+import { isSameExample, type RunReason, viewAfterRun } from './viewAfterRun.ts'
 import type { ViewState } from './viewState.ts'
 
 type RunOrigin = {
@@ -14,25 +22,44 @@ type RunOrigin = {
   readonly restored: ViewState | undefined
 }
 
+type AskedRun = StoredRun & { readonly question: PictureQuestion }
+
 /** A drag keeps the question. While the user types, it follows from `previous`, the run before the first keystroke. */
-export function questionFor(
-  run: StoredRun,
-  previous: StoredRun | undefined,
-  { reason, gesture, restored }: RunOrigin,
-): PictureQuestion {
+export function questionFor(run: StoredRun, previous: StoredRun | undefined, origin: RunOrigin): PictureQuestion {
+  const { reason, gesture, restored } = origin
   const { view, run: last } = appState()
-  const { question } = (restored ?? view).chosen
-  const asked =
-    last && reason !== 'opened' && !restored && !isDrag(gesture)
-      ? withAddedTimers(questionAfterEdit(previous ?? last, run, listLaneGroups(run)), question?.added)
-      : question
-  const next = questionOf({ ...run, question: asked }, listLaneGroups(run))
-  const keepsLanes =
-    reason === 'edited' &&
-    !restored &&
-    !isDrag(gesture) &&
-    last &&
-    isSameExample(last, run) &&
-    last.variants.length === run.variants.length
+  const groups = listLaneGroups(run)
+  const { question, compared } = (restored ?? view).chosen
+  if (!last || reason === 'opened' || restored || isDrag(gesture)) {
+    const askedRun = { ...run, question: questionOf({ ...run, question }, groups) }
+    const isOpened = reason === 'opened' && !restored
+    return isOpened ? questionOnOpening(askedRun, groups, comparedIn(askedRun, compared)) : askedRun.question
+  }
+
+  const runBeforeEdit = previous ?? last
+  const kept = withAddedTimers(questionAfterEdit(runBeforeEdit, run, groups), question?.added)
+  const askedRun = { ...run, question: questionOf({ ...run, question: kept }, groups) }
+  const next = needsMeasureForComparison(runBeforeEdit, askedRun)
+    ? questionForComparison(askedRun, groups, findNextCompared(askedRun, previous, reason))
+    : askedRun.question
+  const keepsLanes = reason === 'edited' && isSameExample(last, run) && last.variants.length === run.variants.length
   return keepsLanes ? withKeptLanes({ ...run, question: next }, view) : next
+}
+
+/** Returns whether an edit brings the first problem, or a new difference that is not the work of a slider. */
+function needsMeasureForComparison(runBeforeEdit: StoredRun, run: AskedRun): boolean {
+  if (run.variants.length === 1) return false
+  const hasFirstProblem = runBeforeEdit.question?.isProvisional && !run.question.isProvisional
+  if (hasFirstProblem) return true
+  // The scenario runs once more after a drag, and only the step of Undo still knows that it was one.
+  const followsDrag = isDrag(appState().past.at(-1)?.gesture)
+  return !followsDrag && addsDifference(runBeforeEdit.scenario, run.scenario)
+}
+
+/** Returns the variants that the page is going to draw. Of three or four, an edit can bring another one into view. */
+function findNextCompared(run: AskedRun, previous: StoredRun | undefined, reason: RunReason): Compared {
+  if (run.variants.length <= 2) return comparedIn(run)
+  const state = appState()
+  const { view } = withViewChanged(state, viewAfterRun(state, run, reason, previous))
+  return comparedIn(run, view.chosen.compared)
 }

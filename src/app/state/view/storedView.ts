@@ -103,7 +103,7 @@ function writeEditKeys(state: AppState): View {
   // `openings` counts the scenarios that were opened. Right after one is opened, the run is still that of the one
   // before.
   const isRunOfThisScenario = run?.openings === openings
-  const questionKeys = isRunOfThisScenario ? writeQuestion(run) : {}
+  const questionKeys = isRunOfThisScenario ? writeQuestion(run, state.view.chosen.compared) : {}
   const baselineScenario = baselineScenarioIn(state)
   const was = baselineScenario && writeBaselineText(baselineScenario, draft.scenario)
   return was ? { ...questionKeys, was } : questionKeys

@@ -121,6 +121,9 @@ const viewFields = {
     omit: '',
   }),
   provisional: flag({ help: 'Whether the first edit that causes a problem replaces "question".' }),
+  pinned: flag({
+    help: 'Whether the page opens with "question" even if your own variants differ only in another measure.',
+  }),
   was: declareField<string>({
     help: 'The scenario before the edits, as the page writes it. It is ignored if it cannot be read.',
     read: (input) => (typeof input === 'string' && input.length <= limits.wasLength ? input : undefined),

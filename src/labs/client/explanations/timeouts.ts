@@ -11,7 +11,7 @@ import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, settingInForce } from '../../shared/client/events/settingValue.ts'
+import { formatSettingAsCode, nameSetting, settingInForce } from '../../shared/client/events/settingValue.ts'
 import { JITTER } from '../../shared/client/timers/periodList.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
 import { type ConnectionFacts, endingInputOf } from './facts.ts'
@@ -157,6 +157,8 @@ export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {
   )
   const about = { timers: ['setup'], endedBy: endingInputOf(facts, key) }
   const isKip601 = key === SETUP && !usesLibrdkafka(trace, 'producer')
+  if (facts.comparedKeys?.includes(key ?? SETUP))
+    return { ...about, text: `${problem} The client gives up when its setup timeout expires.` }
   if (isKip601 && hasEnded && setback.problem === 'unanswered SYN' && triesAnotherBroker(facts))
     return {
       ...about,
@@ -171,7 +173,7 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
   if (!setback || !['request timeout', 'idle timeout', 'kernel'].includes(setback.end)) return undefined
   const rule = ruleOf(trace, setback.attempt.endEvent)
   if (!rule.setting) return undefined
-  const limit = toPlainText([formatSettingAsCode(scenario, 0, rule.setting)])
+  const limit = nameSetting(facts, rule.setting)
   const timer = timerOfRule(clientTimers(scenario, 0), rule)
   const about = { timers: timer ? [timer.id] : [], endedBy: endingInputOf(facts, rule.setting) }
   if (setback.problem === 'frozen' && setback.end === 'request timeout')

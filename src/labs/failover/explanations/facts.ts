@@ -4,13 +4,12 @@ import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import type { Range } from '../../../base/core/range.ts'
-import { toPlainText } from '../../../base/core/text/richText.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { sessionKeyOf } from '../../../simulation/cluster/input/settingKeys.ts'
-import { formatSettingAsCode, fullQueueKeyOf } from '../../shared/client/events/settingValue.ts'
+import { fullQueueKeyOf, nameSetting } from '../../shared/client/events/settingValue.ts'
 import type { ReadRun } from '../consumers/results/readRun.ts'
 import { readRunOf } from '../consumers/results/variantRun.ts'
 import { isConnectionFault } from '../faults.ts'
@@ -69,7 +68,7 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
 }
 
 /** The scenario has one variant. */
-export function factsOf(trace: Trace, scenario: Scenario): Facts {
+export function factsOf(trace: Trace, scenario: Scenario, comparedKeys?: readonly string[]): Facts {
   const run = runOf(trace, scenario, 0)
   const ofConnections = worldOf(scenario, 0)
     .faults.filter(({ on, kind }) => on && isConnectionFault(kind))
@@ -88,7 +87,7 @@ export function factsOf(trace: Trace, scenario: Scenario): Facts {
     sessionKey: sessionKeyOf(run.input.behavior),
     queueLimit: fullQueueKeyOf(scenario, 0),
     retryBackoff: Number(settingValue(scenario, 0, 'retry.backoff.ms')?.value),
-    setting: (key) => toPlainText([formatSettingAsCode(scenario, 0, key)]),
+    setting: (key) => nameSetting({ scenario, comparedKeys }, key),
     timersOf: (...keys) => keys.flatMap((key) => timerWithKey(failoverTimers(scenario)[0], key)?.id ?? []),
     faultOf,
     nameOf(broker, during) {
@@ -99,7 +98,7 @@ export function factsOf(trace: Trace, scenario: Scenario): Facts {
 }
 
 /** The scenario has one variant, and consumers. */
-export const groupFactsOf = (trace: Trace, scenario: Scenario): GroupFacts => ({
-  ...factsOf(trace, scenario),
+export const groupFactsOf = (trace: Trace, scenario: Scenario, comparedKeys?: readonly string[]): GroupFacts => ({
+  ...factsOf(trace, scenario, comparedKeys),
   ...readRunOf(trace, scenario, 0),
 })

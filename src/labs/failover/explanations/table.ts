@@ -52,9 +52,20 @@ const table: readonly Entry[] = [
   shortWait,
 ]
 
-export function explain({ trace, scenario, measure, readings }: DrawnRun): WrittenExplanation | undefined {
-  const group = hasConsumers(scenario) ? groupFactsOf(trace, scenario) : undefined
-  const found = findExplanation(table, { ...(group ?? factsOf(trace, scenario)), group, measure, readings })
+export function explain({
+  trace,
+  scenario,
+  measure,
+  readings,
+  comparedKeys,
+}: DrawnRun): WrittenExplanation | undefined {
+  const group = hasConsumers(scenario) ? groupFactsOf(trace, scenario, comparedKeys) : undefined
+  const found = findExplanation(table, {
+    ...(group ?? factsOf(trace, scenario, comparedKeys)),
+    group,
+    measure,
+    readings,
+  })
   return found && { text: found.text, timers: found.timers ?? [], endedBy: found.endedBy }
 }
 

@@ -1,6 +1,6 @@
 // Reads from the run of a group what its explanations need.
 
-import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
+import type { ComparedKeys, ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import {
   type EventIndex,
@@ -12,7 +12,8 @@ import {
   timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
-import type { GroupFault, GroupFaultKind, GroupWorld } from '../../../simulation/group/input/world.ts'
+import { settingKeys } from '../../../simulation/group/input/settingKeys.ts'
+import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
@@ -21,18 +22,19 @@ import type { GroupRun } from '../results/groupRun.ts'
 export type GroupEntry = ExplanationEntry<GroupRun>
 
 /** A run, and the event to explain: a timeout, or what ends the largest part of a wait. */
-export type EventFacts = GroupRun & {
-  readonly event: EventIndex
-  readonly atMs: number
-  /** The start of the wait. For a timeout that is explained by itself, it is `atMs`. */
-  readonly fromMs: number
-  /** The index of the consumer that the event is about. It is negative for the coordinator. */
-  readonly consumer: number
-  /** `consumer 2`. */
-  readonly name: string
-  /** `Consumer 2`, for the start of a sentence. */
-  readonly title: string
-}
+export type EventFacts = GroupRun &
+  ComparedKeys & {
+    readonly event: EventIndex
+    readonly atMs: number
+    /** The start of the wait. For a timeout that is explained by itself, it is `atMs`. */
+    readonly fromMs: number
+    /** The index of the consumer that the event is about. It is negative for the coordinator. */
+    readonly consumer: number
+    /** `consumer 2`. */
+    readonly name: string
+    /** `Consumer 2`, for the start of a sentence. */
+    readonly title: string
+  }
 
 export type EventEntry = ExplanationEntry<EventFacts>
 
@@ -95,5 +97,8 @@ export function waitFactsOf(run: GroupRun, event: EventIndex, fromMs: number): E
   return eventFactsOf(run, removal ?? event, fromMs)
 }
 
-/** Returns `max.poll.interval.ms=300000`. */
-export const formatPollLimit = ({ config }: GroupWorld): string => `max.poll.interval.ms=${config.maxPollInterval}`
+/** Returns `max.poll.interval.ms=300000`, or only the key if it is compared. */
+export function formatPollLimit({ world, comparedKeys }: EventFacts): string {
+  const key = settingKeys.maxPollInterval
+  return comparedKeys?.includes(key) ? key : `${key}=${world.config.maxPollInterval}`
+}

@@ -1,8 +1,8 @@
 // Explains why the coordinator gets no heartbeat from a consumer, and removes it after the session timeout.
 
-import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
-import { formatDuration } from '../../../base/core/text/duration.ts'
+import { findExplanation, nameTimeout, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { causeOf, eventsOfKind, fieldOf, hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { keyInForce, settingKeys } from '../../../simulation/group/input/settingKeys.ts'
 import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import {
@@ -17,7 +17,10 @@ import {
 
 const aboutSession = (text: string): WrittenExplanation => ({ text, timers: ['session'] })
 
-const formatSession = ({ world }: EventFacts): string => formatDuration(world.config.sessionTimeout)
+function nameSessionTimeout(facts: EventFacts): string {
+  const key = keyInForce(settingKeys.sessionTimeout, facts.world)
+  return nameTimeout(facts, key, 'session timeout', facts.world.config.sessionTimeout)
+}
 
 /** Returns the time at which the session timer last restarted. */
 const silentSinceMs = ({ trace, event, atMs }: EventFacts): number => atMs - fieldOf(trace, event, 'since')
@@ -49,7 +52,7 @@ const killedConsumerIsSilent: EventEntry = (facts) => {
       `${title} is killed, so it cannot tell the group that it is leaving. It comes back as a new member, and the coordinator keeps the old one until the session timeout.`,
     )
   return aboutSession(
-    `${title} is killed, so it cannot tell the group that it is leaving. The coordinator removes it only when its heartbeats are missing for the session timeout of ${formatSession(facts)}.`,
+    `${title} is killed, so it cannot tell the group that it is leaving. The coordinator removes it only when its heartbeats are missing for the ${nameSessionTimeout(facts)}.`,
   )
 }
 
@@ -80,14 +83,14 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
       `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter than the timeout.`,
     )
   return aboutSession(
-    `A frozen consumer cannot send heartbeats, so it looks like a crashed one. The coordinator removes ${name} after the session timeout of ${formatSession(facts)}.`,
+    `A frozen consumer cannot send heartbeats, so it looks like a crashed one. The coordinator removes ${name} after the ${nameSessionTimeout(facts)}.`,
   )
 }
 
 const linkHoldsHeartbeats: EventEntry = (facts) => {
   if (!findOwnFault(facts, 'cut link', silentSinceMs(facts))) return undefined
   return aboutSession(
-    `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the session timeout of ${formatSession(facts)}.`,
+    `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the ${nameSessionTimeout(facts)}.`,
   )
 }
 

@@ -133,7 +133,7 @@ const entriesByMeasure: { readonly [measure in GroupMeasure]: readonly GroupEntr
   skipped: [records.recordsAreSkipped],
 }
 
-export function explain({ trace, scenario, measure }: DrawnRun): WrittenExplanation | undefined {
+export function explain({ trace, scenario, measure, comparedKeys }: DrawnRun): WrittenExplanation | undefined {
   const table = [open.coordinatorRejectsJoin, ...entriesByMeasure[measure as GroupMeasure]]
-  return findExplanation(table, variantRun(trace, scenario, 0))
+  return findExplanation(table, { ...variantRun(trace, scenario, 0), comparedKeys })
 }

@@ -18,10 +18,11 @@ import {
 } from './facts.ts'
 import { sessionTimesOut } from './sessionTimeouts.ts'
 
-const pollDoesNotRestartTimer: EventEntry = ({ trace, event, world, title }) => {
+const pollDoesNotRestartTimer: EventEntry = (facts) => {
+  const { trace, event, title } = facts
   if (!hasRule(trace, event, rule.SKIPPED_POLL_EVENT)) return undefined
   return {
-    text: `${title} polls in time, but only every second poll restarts the timer of ${formatPollLimit(world)}. This may be a bug in Kafka.`,
+    text: `${title} polls in time, but only every second poll restarts the timer of ${formatPollLimit(facts)}. This may be a bug in Kafka.`,
     timers: ['poll'],
   }
 }
@@ -33,7 +34,7 @@ const fullBatchesKeepTimingOut: EventEntry = (facts) => {
   if (!hasRule(trace, batch, rule.BATCH_SIZE) || !keepsRebalancing(facts)) return undefined
   const records = formatCount(fieldOf(trace, batch, 'records'), 'record')
   return {
-    text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than ${formatPollLimit(facts.world)}. The consumer drops out of the group, joins again, and gets another such batch.`,
+    text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than ${formatPollLimit(facts)}. The consumer drops out of the group, joins again, and gets another such batch.`,
     timers: ['poll'],
   }
 }
@@ -51,8 +52,8 @@ function describeMissingPoll(facts: EventFacts): string {
 const pollComesTooLate: EventEntry = (facts) => {
   if (!hasKind(facts.trace, facts.event, POLL_TIMEOUT)) return undefined
   const consequence = hasStaticMembers(facts)
-    ? `It stops its heartbeats after ${formatPollLimit(facts.world)}.`
-    : `It gives up its partitions and leaves the group only after ${formatPollLimit(facts.world)}.`
+    ? `It stops its heartbeats after ${formatPollLimit(facts)}.`
+    : `It gives up its partitions and leaves the group only after ${formatPollLimit(facts)}.`
   return { text: `${describeMissingPoll(facts)} ${consequence}`, timers: ['poll'] }
 }
 

@@ -1,6 +1,6 @@
 // What the written explanations need to know about a run of a quorum.
 
-import type { DrawnRun, ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
+import type { ComparedKeys, DrawnRun, ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { type Election, electionsOf, fetchTimeouts } from '../results/elections.ts'
@@ -14,7 +14,7 @@ import { findSlowFetch, type SlowFetch } from './slowFetch.ts'
 export type Facts = Pick<DrawnRun, 'measure' | 'readings'> & {
   readonly trace: Trace
   readonly world: QuorumWorld
-  readonly config: QuorumConfig
+  readonly config: QuorumConfig & ComparedKeys
   readonly history: QuorumHistory
   readonly hasPreVote: boolean
   readonly elections: readonly Election[]
@@ -31,14 +31,14 @@ export type Facts = Pick<DrawnRun, 'measure' | 'readings'> & {
 
 export type Entry = ExplanationEntry<Facts>
 
-export function factsOf({ trace, scenario, measure, readings }: DrawnRun): Facts {
+export function factsOf({ trace, scenario, measure, readings, comparedKeys }: DrawnRun): Facts {
   const world = quorumWorldOf(scenario, 0)
   return {
     trace,
     measure,
     readings,
     world,
-    config: world.config,
+    config: { ...world.config, comparedKeys },
     history: quorumHistory(trace),
     hasPreVote: world.behavior.preVote === 'asked',
     elections: electionsOf(trace, world),

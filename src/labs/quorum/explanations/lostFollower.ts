@@ -5,7 +5,6 @@
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
-import { formatDuration } from '../../../base/core/text/duration.ts'
 import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
@@ -21,6 +20,7 @@ import {
   describeMissingResponse,
   describeUnknownLeader,
   HIGHER_EPOCH,
+  nameFetchTimeout,
 } from './mechanisms.ts'
 import { hasOutage } from './slowFetch.ts'
 
@@ -70,11 +70,11 @@ export const voterMissesLeader: Entry = ({ elections, nameOf }) => {
 /** Returns the sentence on why a follower gets no response in time. `timeout` is the state that it enters as a result. */
 function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: StateInterval): WrittenExplanation {
   const name = nameOf(timeout.node)
-  const limit = formatDuration(config.fetchTimeout)
+  const limit = nameFetchTimeout(config)
   const timers = ['fetch']
   if (hasOutage(trace, timeout.node, timeout))
     return {
-      text: `The follower ${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`,
+      text: `The follower ${name} cannot fetch while it is frozen, so its ${limit} expires.`,
       timers,
     }
 
@@ -82,14 +82,14 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   const leader = timeout.before?.leader ?? timeout.node
   if (!areLinked(world, timeout.node, leader, timeout.at))
     return {
-      text: `The follower ${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`,
+      text: `The follower ${name} cannot fetch over the cut link, so its ${limit} expires.`,
       timers,
     }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
   const blockingEvent = findResetBlocker(trace, timeout.event)
   if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
-    const text = `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`
+    const text = `${name}’s link works again, but no retry of its Fetch succeeds within the ${limit}.`
     return { text, timers }
   }
 
@@ -102,7 +102,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   // The request timeout has expired in time. But up to Kafka 3.7, which tracks requests `by id`, it does not wake the
   // thread, so there is no retry.
   if (world.behavior.requestSlots === 'by id') {
-    const text = `This release does not repeat a lost Fetch, so ${name}’s fetch timeout of ${limit} expires.`
+    const text = `This release does not repeat a lost Fetch, so ${name}’s ${limit} expires.`
     return { text, timers }
   }
   return { text: describeMissingResponse(name, config), timers }

@@ -14,7 +14,7 @@ import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
 import { findShorteningEndEpoch } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import type { LeaderLoss } from './leaderLoss.ts'
-import { describeSlowFetch } from './mechanisms.ts'
+import { describeSlowFetch, nameFetchTimeout } from './mechanisms.ts'
 
 /** Fits if the new leader is replaced too, because the fetch timeout is too short for an idle Fetch. */
 export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections, nameOf }) => {
@@ -79,7 +79,7 @@ export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) =
   const freeze = history.of(loss.leader).outages.find(({ at }) => at === loss.gap.from)
   if (!freeze || freeze.to - freeze.at >= config.fetchTimeout) return undefined
   return {
-    text: `The freeze is shorter than the fetch timeout of ${formatDuration(config.fetchTimeout)}, but the followers were already waiting when the freeze began. So they time out before ${nameOf(loss.leader)}’s response arrives.`,
+    text: `The freeze is shorter than the ${nameFetchTimeout(config)}, but the followers were already waiting when the freeze began. So they time out before ${nameOf(loss.leader)}’s response arrives.`,
     timers: ['fetch'],
   }
 }
@@ -91,7 +91,7 @@ export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
   const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
   if (!isBackBeforeTimeout) return undefined
   return {
-    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the controllers hold an election.`,
+    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the ${nameFetchTimeout(config)} expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -106,7 +106,7 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
   const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
   if (!expiresAfterReturn) return undefined
   return {
-    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the fetch timeout of ${formatDuration(config.fetchTimeout)} still expires, and the controllers hold an election.`,
+    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the ${nameFetchTimeout(config)} still expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -125,7 +125,7 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
   if (loss.timeout)
     return { text: `A follower times out, but ${name} is back before any controller has won an election.` }
   return {
-    text: `${name} is back before the fetch timeout of ${formatDuration(config.fetchTimeout)} expires on a follower. So it stays the leader.`,
+    text: `${name} is back before the ${nameFetchTimeout(config)} expires on a follower. So it stays the leader.`,
     timers: ['fetch'],
   }
 }
@@ -165,18 +165,16 @@ export const followersReplaceLeader: Entry = (facts) => {
 /** Returns the sentence on how the followers notice the fault. Returns undefined if the followers themselves have failed. */
 function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap }: LeaderLoss): string | undefined {
   const name = nameOf(leader)
-  const timeout = formatDuration(config.fetchTimeout)
-  if (how === 'stopped')
-    return `The followers notice that the leader ${name} was killed only after their fetch timeout of ${timeout}.`
-  if (how === 'paused')
-    return `The followers notice that the leader ${name} is frozen only after their fetch timeout of ${timeout}.`
+  const timeout = nameFetchTimeout(config)
+  if (how === 'stopped') return `The followers notice that the leader ${name} was killed only after their ${timeout}.`
+  if (how === 'paused') return `The followers notice that the leader ${name} is frozen only after their ${timeout}.`
   if (how !== 'cut off') return undefined
 
   // A leader also counts as cut off if its links work, but too many followers are stopped. The sentence below would
   // then be wrong, so there is none if the leader has links to a majority.
   const linkedVoters = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
   if (2 * linkedVoters.length > world.voters.length) return undefined
-  return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`
+  return `The followers notice that ${name} is cut off only after their ${timeout}.`
 }
 
 /** Returns the sentence on how the election goes. */

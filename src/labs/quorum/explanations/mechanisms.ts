@@ -1,6 +1,8 @@
 // The sentences that the written explanations share with the statements of a tested cause. Each is a whole sentence.
 
+import { type ComparedKeys, nameTimeout } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 
 export const ONLY_VOTER =
@@ -11,6 +13,10 @@ export const OBSERVER_SEARCH =
 
 export const UPDATE_VOTER_LOOP =
   'The follower cannot send its UpdateRaftVoter request while a Fetch is unanswered. Instead of sleeping, its Raft thread checks again and again.'
+
+/** Returns `fetch timeout of 2 s`, or only `fetch timeout` if the variants differ in it. */
+export const nameFetchTimeout = (config: QuorumConfig & ComparedKeys): string =>
+  nameTimeout(config, FETCH, 'fetch timeout', config.fetchTimeout)
 
 /** Returns how many voters are a majority. */
 export const majorityOf = ({ voters }: QuorumWorld): number => Math.floor(voters.length / 2) + 1
@@ -27,14 +33,14 @@ export function describeMissingMajority(world: QuorumWorld, running: number): st
 export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: number): string =>
   `When the leader has no new records, it waits ${formatDuration(maxFetchWait)} before it answers a Fetch. The network adds ${formatDuration(roundTripMs)}.`
 
-export const describeTooSlowForFetchTimeout = ({ fetchTimeout }: QuorumConfig): string =>
-  `A follower with a fetch timeout of ${formatDuration(fetchTimeout)} gives up before the response arrives.`
+export const describeTooSlowForFetchTimeout = (config: QuorumConfig): string =>
+  `A follower with a ${nameFetchTimeout(config)} gives up before the response arrives.`
 
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
   `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`
 
-export const describeSlowFetch = ({ maxFetchWait, fetchTimeout }: QuorumConfig, roundTripMs: number): string =>
-  `A Fetch without new records takes ${formatDuration(maxFetchWait + roundTripMs)}, but it must take less than the fetch timeout of ${formatDuration(fetchTimeout)}.`
+export const describeSlowFetch = (config: QuorumConfig, roundTripMs: number): string =>
+  `A Fetch without new records takes ${formatDuration(config.maxFetchWait + roundTripMs)}, but it must take less than the ${nameFetchTimeout(config)}.`
 
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`
@@ -42,11 +48,11 @@ export const describeRoundTrip = (roundTripMs: number): string =>
 export const describeSlowVotes = ({ electionTimeout }: QuorumConfig, roundTripMs: number): string =>
   `A vote needs a round trip of ${formatDuration(roundTripMs)}, which is too slow for an election timeout of ${formatDuration(electionTimeout)}.`
 
-export const describeMissingResponse = (name: string, { fetchTimeout }: QuorumConfig): string =>
-  `The follower ${name} does not get a Fetch response within its fetch timeout of ${formatDuration(fetchTimeout)}.`
+export const describeMissingResponse = (name: string, config: QuorumConfig): string =>
+  `The follower ${name} does not get a Fetch response within its ${nameFetchTimeout(config)}.`
 
-export const describeLateRetry = (name: string, { requestTimeout, fetchTimeout }: QuorumConfig): string =>
-  `The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(requestTimeout)}, but its fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
+export const describeLateRetry = (name: string, config: QuorumConfig): string =>
+  `The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
 
 export const describeIsolatedElections = (name: string): string =>
   `While ${name} is cut off, it starts elections without asking the others first (no pre-vote). Each one raises its epoch (the election number).`

@@ -7,6 +7,7 @@ import { isSingleLoss } from '../events/faultEffect.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
 import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
+import { nameFetchTimeout } from './mechanisms.ts'
 
 const isStable = ({ timeouts, elections, gaps }: Facts): boolean =>
   timeouts.length + elections.length + gaps.length === 0
@@ -25,7 +26,7 @@ export const retryIsInTime: Entry = (facts) => {
   )
   if (!isRetried) return undefined
   return {
-    text: `The follower ${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the fetch timeout of ${formatDuration(config.fetchTimeout)} would expire.`,
+    text: `The follower ${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the ${nameFetchTimeout(config)} would expire.`,
     timers: ['request', 'fetch'],
   }
 }
@@ -65,20 +66,19 @@ export const followerStillWaits: Entry = (facts) => {
   })
   if (waiting === undefined) return undefined
   return {
-    text: `The follower ${nameOf(waiting)} still waits for a Fetch response when the run ends, but its fetch timeout of ${formatDuration(config.fetchTimeout)} has not expired yet.`,
+    text: `The follower ${nameOf(waiting)} still waits for a Fetch response when the run ends, but its ${nameFetchTimeout(config)} has not expired yet.`,
     timers: ['fetch'],
   }
 }
 
 export const responsesAreInTime: Entry = (facts) => {
   if (!isStable(facts)) return undefined
-  const limit = formatDuration(facts.config.fetchTimeout)
+  const limit = nameFetchTimeout(facts.config)
   const closest = closestResponseOf(facts)
-  if (!closest)
-    return { text: `The run ends before a follower could reach its fetch timeout of ${limit}.`, timers: ['fetch'] }
+  if (!closest) return { text: `The run ends before a follower could reach its ${limit}.`, timers: ['fetch'] }
   const longest = formatDuration(facts.config.fetchTimeout - closest.left)
   return {
-    text: `The leader’s responses arrive at most ${longest} apart, within the fetch timeout of ${limit}. So the followers do not ask for an election.`,
+    text: `The leader’s responses arrive at most ${longest} apart, within the ${limit}. So the followers do not ask for an election.`,
     timers: ['fetch'],
   }
 }

@@ -2,9 +2,10 @@
 // comes from. A key can be that of a Kafka setting, of a sysctl (a setting of the kernel), or of the JVM's DNS cache.
 // Where a wait has two limits, this file also chooses the key to name.
 
+import type { ComparedKeys } from '../../../../analysis/results/explanations/table.ts'
 import type { SettingWithOrigin } from '../../../../analysis/results/result.ts'
 import { settingValue } from '../../../../analysis/results/settingValue.ts'
-import { code, type TextPiece } from '../../../../base/core/text/richText.ts'
+import { code, type TextPiece, toPlainText } from '../../../../base/core/text/richText.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../../base/kafka/dnsCache.ts'
 import { withoutPrefix } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
@@ -38,6 +39,16 @@ export function formatSettingAsCode(scenario: Scenario, variant: number, key: st
   const setting = settingInForce(scenario, variant, key)
   if (!setting) return code(keyFor(scenario.variants[variant], key))
   return code(`${withoutPrefix(setting.key)}=${setting.value}`)
+}
+
+/** Returns a setting for a written explanation: `request.timeout.ms=30000`, or only its key if it is compared. The scenario has one variant. */
+export function nameSetting(
+  { scenario, comparedKeys }: ComparedKeys & { readonly scenario: Scenario },
+  key: string,
+): string {
+  const setting = settingInForce(scenario, 0, key)
+  if (setting && comparedKeys?.includes(key)) return withoutPrefix(setting.key)
+  return toPlainText([formatSettingAsCode(scenario, 0, key)])
 }
 
 /** Returns the key that would limit the growth of a wait: `retry.backoff.max.ms` for `retry.backoff.ms`. It may not exist. */

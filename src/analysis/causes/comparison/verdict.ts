@@ -1,0 +1,205 @@
+// Answers the user's own comparison from many runs. The headline has the drawn run, and the verdict adds what that cannot show:
+//
+//   The shorter delivery timeout changes nothing in this failure. In 25 runs, every record has at least 18 s to spare.
+//
+// It uses the runs that both variants already have with other seeds and fault times (effects.ts). Further runs find which
+// of several changes matter (idleChanges.ts), and how close an idle timeout comes to mattering (spareTime.ts). It speaks
+// only of this failure, and gives no all-clear for a change that no run has tested.
+
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { type Timer, termOf, termWithArticle } from '../../../base/core/timers.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import type { Experiment } from '../../../base/runs/trial.ts'
+import { enabledFaultsOf } from '../../../base/scenario/findPreset.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { switchNamed } from '../../../base/scenario/switches.ts'
+import { compareReadings, thresholds } from '../../results/compare.ts'
+import { canTestChanges, changesBetween, type VariantChange } from '../../results/comparison/changes.ts'
+import type { VariantPair } from '../../results/comparison/ownComparison.ts'
+import { nameKey } from '../../results/comparison/proposal.ts'
+import { nameCompared } from '../../results/headline/comparedNames.ts'
+import { chooseMainMeasure, columnNameOf, isBad } from '../../results/measures.ts'
+import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
+import { isTested, untestedIn } from '../../results/notes/untested.ts'
+import type { Run } from '../../results/run.ts'
+import { pairsOf } from '../samples.ts'
+import type { VariantTest } from '../variantTest.ts'
+import { areResultsEqual, type CasePair, findRealEffects, type RealEffect } from './effects.ts'
+import { findIdleChanges, type IdleChanges } from './idleChanges.ts'
+import { ProposalRuns } from './proposalRuns.ts'
+import { findSpareTime } from './spareTime.ts'
+
+export type Verdict = {
+  /** Whole sentences. It is empty if the headline says all. */
+  readonly text: string
+  /** The ids of the measures in which the variants really differ. */
+  readonly differingMeasures: readonly string[]
+}
+
+type Comparison = {
+  readonly run: Run
+  readonly pair: VariantPair
+  /** The changes that the simulation reads. */
+  readonly changes: readonly VariantChange[]
+  /** The readings of both variants in each case. The first is the drawn run. */
+  readonly cases: readonly CasePair[]
+  readonly runs: ProposalRuns
+}
+
+const NOT_TESTED = 'These runs do not test the difference between the variants.'
+
+/** Returns the verdict, or undefined if the variants have no difference to test. `tests` has an entry for each variant of the run. */
+export function* judgeComparison(
+  run: Run,
+  pair: VariantPair,
+  tests: readonly (VariantTest | undefined)[],
+): Experiment<Verdict | undefined> {
+  const allChanges = changesBetween(run.scenario, pair)
+  if (!canTestChanges(allChanges)) return undefined
+  const [today, proposal] = pair.map((index) => tests[index])
+  const cannotRun = pair.some((index) => rejectedClientOf(run.scenario, index) || untestedIn(run, index).premise)
+  if (!today || !proposal || cannotRun) return { text: NOT_TESTED, differingMeasures: [] }
+
+  const changes = allChanges.filter(({ kind }) => kind !== 'unused')
+  const samplePairs = pairsOf(today.samples, proposal.samples)
+  const cases = samplePairs.map(([before, after]): CasePair => [before.readings, after.readings])
+  const proposalSamples = samplePairs.map(([, sample]) => sample)
+  const runs = new ProposalRuns(proposal, proposalSamples, changes.length)
+  const comparison: Comparison = { run, pair, changes, cases, runs }
+  const effects = findRealEffects(run.scenario, cases)
+
+  const sentences: string[] = []
+  if (effects.length > 0) sentences.push(...(yield* describeEffects(comparison, effects, today)))
+  else if (changes.length > 0) sentences.push(...(yield* describeNoEffect(comparison)))
+  const unusedKeys = allChanges.filter(({ kind }) => kind === 'unused').map(({ id }) => documentedKeyOf(id))
+  if (unusedKeys.length > 0) sentences.push(`These runs do not use ${formatList(unusedKeys)}, so that is not tested.`)
+  return { text: sentences.join(' '), differingMeasures: effects.map(({ id }) => id) }
+}
+
+/** Returns why the runs cannot show that a change does nothing, or undefined if they can. */
+function describeMissingTest({ run, pair, cases }: Comparison): string | undefined {
+  if (!pair.every((index) => isTested(run, index))) return NOT_TESTED
+  // A lab with steps has its faults in its schedule.
+  if (labOf(run.scenario).steps || enabledFaultsOf(run.scenario).length > 0) return undefined
+  const hasProblem = cases.flat().some((readings) => Object.values(readings).some(isBad))
+  return hasProblem ? undefined : 'Nothing fails yet. Add a fault to test the difference between the variants.'
+}
+
+function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
+  const { run, changes, cases } = comparison
+  const missingTest = describeMissingTest(comparison)
+  if (missingTest) return [missingTest]
+  const idle = { changes, areExactlyIdle: areResultsEqual(run.scenario, cases) }
+  const statement = stateIdle(comparison, idle)
+  if (idle.areExactlyIdle) return [statement, ...(yield* describeSpareTime(comparison, idle))]
+  if (cases.length === 1) return [statement]
+  if (findDrawnDirection(comparison) === 'same')
+    return [statement, `Neither variant is clearly better in ${cases.length} runs.`]
+  return [statement, `${cases.length} runs show that the difference in this one is due to chance.`]
+}
+
+function* describeEffects(
+  comparison: Comparison,
+  effects: readonly RealEffect[],
+  today: VariantTest,
+): Experiment<string[]> {
+  const { run, changes, cases, runs } = comparison
+  const mainId = chooseMainMeasure(run)
+  const drawnDirection = findDrawnDirection(comparison)
+  const mainEffect = effects.find(({ id }) => id === mainId)
+  const confirmsHeadline = mainEffect?.direction === drawnDirection
+  const sentences: string[] = []
+  if (!confirmsHeadline && cases.length > 1) {
+    if (!mainEffect && drawnDirection !== 'same')
+      sentences.push(`The difference in “${columnNameOf(run, mainId)}” is due to chance.`)
+    sentences.push(stateEffect(comparison, mainEffect ?? effects[0]))
+  }
+
+  const canFindIdle = describeMissingTest(comparison) === undefined
+  const idle = canFindIdle ? yield* findIdleChanges(runs, today.subject.scenario, changes) : undefined
+  if (idle) return [...sentences, stateMattering(comparison, idle), ...(yield* describeSpareTime(comparison, idle))]
+  if (!confirmsHeadline || cases.length === 1) return sentences
+  return [`The results differ like this in ${describeShare(mainEffect.count, cases.length)} with random timing.`]
+}
+
+/** Returns how the changes move the headline's measure in the drawn run. */
+function findDrawnDirection({ run, pair }: Comparison): 'better' | 'same' | 'worse' {
+  const id = chooseMainMeasure(run)
+  const [before, after] = pair.map((index) => run.readings[index][id])
+  if (!before || !after) return 'same'
+  if (before.severity === 'none' && after.severity === 'none') return 'same'
+  return compareReadings(labOf(run.scenario).measures[id], before, after, thresholds.shown)
+}
+
+function stateEffect({ run, pair, cases }: Comparison, { id, direction, count }: RealEffect): string {
+  const { variants } = nameCompared(run.scenario, [Math.min(...pair), Math.max(...pair)])
+  const phrase = variants.find(({ index }) => index === pair[1])?.phrase
+  return `In ${describeShare(count, cases.length)}, the result for “${columnNameOf(run, id)}” is ${direction} ${phrase}.`
+}
+
+const describeShare = (count: number, runCount: number): string =>
+  count === runCount ? `all ${runCount} runs` : `${count} of ${runCount} runs`
+
+/** Returns the sentence that tells the changes that matter from the idle ones. Of two changes, naming one says it of both. */
+function stateMattering(comparison: Comparison, idle: IdleChanges): string {
+  if (comparison.changes.length === 2) return stateIdle(comparison, idle)
+  const mattering = comparison.changes.filter((change) => !idle.changes.includes(change))
+  const names = formatList(mattering.map((change) => nameChange(comparison, change)))
+  if (mattering.length === 1) return `Only ${names} matters in this failure.`
+  return `Only ${names} matter in this failure.`
+}
+
+function stateIdle(comparison: Comparison, { changes, areExactlyIdle }: IdleChanges): string {
+  if (changes.length > 1) {
+    if (areExactlyIdle) return 'The differences between the variants change nothing in this failure.'
+    return 'The differences between the variants have no clear effect in this failure.'
+  }
+  const name = capitalize(nameChange(comparison, changes[0]))
+  if (areExactlyIdle) return `${name} changes nothing in this failure.`
+  return `${name} has no clear effect in this failure.`
+}
+
+/** Returns the sentence about the first of the idle timeouts that has time to spare, or no sentence. */
+function* describeSpareTime(comparison: Comparison, { changes, areExactlyIdle }: IdleChanges): Experiment<string[]> {
+  const { runs, changes: allChanges } = comparison
+  if (!areExactlyIdle || runs.samples.length === 1) return []
+  for (const { id } of changes) {
+    const timer = findTimer(comparison, id)
+    const input = inputOf(runs.scenario, id)
+    if (!timer || timer.isInterval || input?.bounds?.unit !== 'ms') continue
+    const spare = yield* findSpareTime(runs, input, timer)
+    if (!spare) continue
+
+    const [runCount, time, timeout] = [runs.samples.length, formatResultDuration(spare.ms), termWithArticle(timer)]
+    if (spare.kind === 'lowest')
+      return [`In ${runCount} runs, ${timeout} could be as low as ${time} with the same result.`]
+    const wasJustNamed = changes.length === 1 && allChanges.length <= 2
+    if (wasJustNamed && id === 'delivery.timeout.ms')
+      return [`In ${runCount} runs, every record has at least ${time} to spare.`]
+    return [`In ${runCount} runs, ${timeout} has at least ${time} to spare.`]
+  }
+  return []
+}
+
+function findTimer({ run, pair }: Comparison, inputId: string): Timer | undefined {
+  return run.model.timers?.(run.scenario, pair[1]).find(({ input, absence }) => input === inputId && !absence)
+}
+
+/** Returns a change as the subject of a sentence: `the shorter delivery timeout`, `the other value of acks`. */
+function nameChange(comparison: Comparison, change: VariantChange): string {
+  if (change.kind === 'switch') return `the behavior “${switchNamed(change.id).label}”`
+  if (change.kind !== 'input') return `the other ${change.id}`
+  const { run, pair } = comparison
+  const { input } = change
+  if (!input.keyIn) return input.id === 'kafka' ? 'the other release' : `the other ${lowerFirst(input.label)}`
+
+  const key = nameKey(run.scenario, pair[1], input)
+  const [before, after] = pair.map((index) => input.get(run.scenario, index))
+  const areTimes = input.bounds?.unit === 'ms' && Number(before) > 0 && Number(after) > 0
+  if (!areTimes) return `the other value of ${key}`
+  const timer = findTimer(comparison, input.id)
+  const term = timer ? termOf(timer) : key
+  return Number(after) < Number(before) ? `the shorter ${term}` : `the longer ${term}`
+}

@@ -1,0 +1,100 @@
+// Says what a comparison is about. The names "Today" and "Proposal" do not tell the recipient of a link, so a sentence does:
+//
+//   The proposal uses delivery.timeout.ms=30000 instead of 120000.
+
+import { capitalize, formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { clientNameOf } from '../../../base/kafka/clients.ts'
+import { releaseName } from '../../../base/kafka/releases.ts'
+import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import { clientInputIds } from '../../../base/scenario/inputs/clients.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { PROPOSAL, TODAY } from '../../../base/scenario/proposalNames.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { switchValue } from '../../../base/scenario/switches.ts'
+import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
+import { describeValue, variantName } from '../headline/variantNames.ts'
+import type { Results } from '../measures.ts'
+import type { Compared } from '../result.ts'
+import { changesBetween, type VariantChange } from './changes.ts'
+import { isProposal, type VariantPair } from './ownComparison.ts'
+
+/** Returns `today`, `with the proposal` or `with proposal 2`. Undefined for a variant with any other name. */
+export function findProposalPhrase(scenario: Scenario, variant: number): string | undefined {
+  const { name } = scenario.variants[variant]
+  // A name that two variants share is shown with additions.
+  if (variantName(scenario, variant) !== name) return undefined
+  if (name === TODAY) return 'today'
+  return isProposal(scenario, variant) ? `with ${nameProposal(scenario, variant)}` : undefined
+}
+
+function nameProposal(scenario: Scenario, variant: number): string {
+  const name = variantName(scenario, variant)
+  return name === PROPOSAL ? 'the proposal' : lowerFirst(name)
+}
+
+/** Returns the sentences that need no trials: that the variants are identical, or what each proposal among them is. */
+export function describeComparison(results: Results, [first, second]: Compared): string[] {
+  if (second === undefined) return []
+  const { scenario } = results
+  if (areIdentical(results, [first, second])) {
+    return ['The two variants are identical, so there is nothing to compare yet.']
+  }
+  const proposals = [first, second].filter((variant) => isProposal(scenario, variant))
+  const sentences = proposals.map((proposal) => {
+    const other = proposal === first ? second : first
+    // Each of two proposals is a change of today's system, and not of the other one.
+    const today = isProposal(scenario, other) ? scenario.variants.findIndex(({ name }) => name === TODAY) : other
+    return describeProposal(scenario, [today < 0 ? other : today, proposal])
+  })
+  return sentences.filter((sentence) => sentence !== undefined)
+}
+
+function areIdentical({ scenario, readings }: Results, pair: VariantPair): boolean {
+  const [first, second] = pair
+  const haveSameResults = Object.keys(readings[first]).every(
+    (id) => readings[first][id]?.value === readings[second][id]?.value,
+  )
+  return haveSameResults && changesBetween(scenario, pair).length === 0
+}
+
+function describeProposal(scenario: Scenario, pair: VariantPair): string | undefined {
+  const [today, proposal] = pair
+  const changes = changesBetween(scenario, pair)
+  if (changes.length === 0) return undefined
+  const subject = capitalize(nameProposal(scenario, proposal))
+  const list = formatList(changes.map((change) => describeChange(scenario, proposal, change)))
+
+  const [change] = changes
+  const earlier = changes.length === 1 && change.kind === 'input' && formatValue(scenario, today, change.input)
+  return earlier ? `${subject} uses ${list} instead of ${earlier}.` : `${subject} uses ${list}.`
+}
+
+/** Returns what a variant has, as it follows "uses": `acks=1`, `Kafka 4.4`, `librdkafka for the producer`. */
+function describeChange(scenario: Scenario, variant: number, change: VariantChange): string {
+  if (change.kind === 'faults') return 'other faults'
+  if (change.kind === 'unused') return `another value of ${documentedKeyOf(change.id)}`
+  if (change.kind === 'switch') {
+    return `the behavior “${shortSwitchText(change.id, switchValue(scenario.variants[variant], change.id))}”`
+  }
+  const { input } = change
+  const value = formatValue(scenario, variant, input) ?? ''
+  if (input.id === clientInputIds.producer) return `${value} for the producer`
+  if (input.id === clientInputIds.consumers) return `${value} for the consumers`
+  return input.keyIn ? `${nameKey(scenario, variant, input)}=${value}` : value
+}
+
+/** Returns the key of a setting or a sysctl, as the user writes it for a variant. */
+export const nameKey = (scenario: Scenario, variant: number, input: Input): string =>
+  withoutPrefix(documentedKeyOf(input.keyIn?.(scenario, variant) ?? input.id))
+
+/** Returns the value of a setting as a file has it, and any other value in words. Undefined if the variant has none. */
+function formatValue(scenario: Scenario, variant: number, input: Input): string | undefined {
+  const value = input.get(scenario, variant)
+  if (value === undefined) return undefined
+  if (input.id === 'kafka') return releaseName(String(value))
+  if (input.id === clientInputIds.producer) return clientNameOf(scenario.variants[variant], 'producer')
+  if (input.id === clientInputIds.consumers) return clientNameOf(scenario.variants[variant], 'consumers')
+  if (!input.keyIn) return describeValue(input, value, [value])
+  return String(input.writtenIn?.(scenario, variant, value) ?? value)
+}

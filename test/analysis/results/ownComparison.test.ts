@@ -1,0 +1,180 @@
+// What the headline and the lines below it say about a comparison that the user has made.
+
+import { describe, expect, test } from 'vitest'
+import { findRealEffects } from '../../../src/analysis/causes/comparison/effects.ts'
+import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { changePrefix } from '../../../src/analysis/results/headline/earlierFigure.ts'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
+import { formatMeasureAmount, measuresBySeverity } from '../../../src/analysis/results/measures.ts'
+import { COMPARISON, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { joinWords } from '../../../src/base/core/wording.ts'
+import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { partOf } from '../../../src/base/scenario/labs.ts'
+import { decode } from '../../../src/base/scenario/link/link.ts'
+import { withWorld } from '../../../src/base/scenario/scenario.ts'
+import { withPageQuestion } from '../../../src/entry/cli/snapshot.ts'
+import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
+import { CUT_OFF_CONTROLLERS, FETCH_TIMEOUT, withProposal } from '../../support/proposals.ts'
+import { withTable } from '../../support/results.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+const PAIR = [0, 1] as const
+
+const drawn = (scenario) => withPageQuestion(runScenario(scenario))
+const proposed = (id: string, values) => drawn(withProposal(presetOf(id).scenario, values))
+const headline = (run, compared = PAIR): string => normalizeSpaces(headlineText(headlineOf(run, compared)))
+const comparisonLine = (run, compared = PAIR): string =>
+  normalizeSpaces(textsOf(notesOf(run, compared).filter(({ id }) => id === COMPARISON)).join(' '))
+const verdict = (run): string => normalizeSpaces(withTable(run, PAIR).analysis.verdict)
+
+describe('laws', () => {
+  /** Each timer of the scenario is proposed a little shorter, and much shorter. */
+  function* proposalsFor(scenario, number: number) {
+    const timers = partOf(scenario.lab, 'model').timers?.(scenario, 0) ?? []
+    const ids = timers.filter(({ input, absence }) => input && !absence).map(({ input }) => input)
+    for (const [position, id] of ids.slice(0, 3).entries()) {
+      const value = inputOf(scenario, id)?.get(scenario, 0)
+      if (typeof value !== 'number' || value < 100) continue
+      const share = (number + position) % 3 === 0 ? 0.5 : 0.96
+      const proposal = withProposal(scenario, { [id]: Math.round(share * value) })
+      if (configRejectionsOf(proposal).length === 0) yield proposal
+    }
+  }
+
+  test.each(ordinaryCases(sampledRuns(200)))(
+    '%s: "in both variants" is said only of equal results',
+    (name, scenario) => {
+      for (const proposal of proposalsFor(scenario, Number(name.split(' ')[1]))) {
+        const run = runScenario(proposal)
+        for (const measure of measuresBySeverity(run)) {
+          const asked = { ...run, question: { measure, timers: [] } }
+          const { id, sentence } = mainStatementOf(asked, PAIR)
+          if (!/in both variants/i.test(joinWords(sentence))) continue
+          // Each variant gets the same statement if it is alone.
+          const [today, ofProposal] = PAIR.map((variant) => joinWords(mainStatementOf(asked, [variant]).sentence))
+          expect(ofProposal, id).toBe(today)
+          expect(run.readings[1][id].fails, id).toBe(run.readings[0][id].fails)
+        }
+      }
+    },
+  )
+
+  test.each(ordinaryCases(sampledRuns(40), 'quorum'))(
+    '%s: "changes nothing" is true of the drawn run',
+    (_, scenario) => {
+      const [proposal] = proposalsFor(scenario, 0)
+      if (!proposal) return
+      const run = drawn(proposal)
+      if (!verdict(run).includes('changes nothing')) return
+      for (const id of measuresBySeverity(run)) {
+        const [today, ofProposal] = run.readings.map((readings) => readings[id].value)
+        expect(Math.abs(today - ofProposal), id).toBeLessThanOrEqual(0.01 * Math.abs(today))
+      }
+    },
+  )
+})
+
+describe('the headline', () => {
+  test('names today and the proposal, and a line says what is proposed', () => {
+    const run = proposed('my-crash', { 'session.timeout.ms': 10_000, 'max.poll.records': 100, kafka: '3.9' })
+    expect(headline(run)).toMatch(/^Reading stops for \d+ s today, and for \d+ s with the proposal$/)
+    expect(comparisonLine(run)).toBe('The proposal uses Kafka 3.9, session.timeout.ms=10000 and max.poll.records=100.')
+  })
+
+  test('describes each of two proposals as a change of today', () => {
+    const { scenario } = presetOf('my-crash')
+    const [today, first] = withProposal(scenario, { 'session.timeout.ms': 10_000 }).variants
+    const [, second] = withProposal(scenario, { 'session.timeout.ms': 20_000 }).variants
+    const run = drawn({ ...scenario, variants: [today, first, { ...second, name: 'Proposal 2' }] })
+    expect(headline(run, [1, 2])).toMatch(/s with the proposal, and for \d+ s with proposal 2$/)
+    expect(comparisonLine(run, [1, 2])).toBe(
+      'The proposal uses session.timeout.ms=10000 instead of 45000. Proposal 2 uses session.timeout.ms=20000 instead of 45000.',
+    )
+  })
+
+  test('has both values of a small difference', () => {
+    expect(headline(proposed('my-crash', { 'session.timeout.ms': 44_000 }))).toMatch(/47 s today, and for 46 s with/)
+  })
+
+  test('of an old link names the result that differs, and its explanations become one', () => {
+    const run = drawn(decode(CUT_OFF_CONTROLLERS).scenario)
+    expect(headline(run)).toBe(
+      'The quorum has no leader for 3884 ms with fetch timeout 2 s, and for 6884 ms with fetch timeout 5 s',
+    )
+    expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
+  })
+
+  test('adds both values of another problem, and no "up to"', () => {
+    const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
+    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3884 ms .* 6884 ms /)
+  })
+
+  test('is followed by a line if the variants are identical', () => {
+    expect(comparisonLine(proposed('far-apart', {}))).toMatch(/^The two variants are identical/)
+  })
+
+  test('of writes that did not stop before has no earlier figure', () => {
+    const { scenario } = presetOf('broker-dies')
+    const run = runScenario(scenario)
+    expect(formatMeasureAmount(run, 'outage', 0)).toMatch(/\d\ss$/)
+    expect(changePrefix(runScenario(withWorld(scenario, { faults: [] })), run, 0, 'outage')).toBe('')
+  })
+})
+
+describe('the verdict', () => {
+  test('says that a timeout changes nothing, and how much it has to spare', () => {
+    const { scenario } = presetOf('broker-dies')
+    const run = drawn(withProposal(scenario, { 'delivery.timeout.ms': 60_000 }))
+    const [, seconds] = verdict(run).match(
+      /^The shorter delivery timeout changes nothing in this failure\. In \d+ runs, every record has at least (\d+) s to spare\.$/,
+    )
+    expect(1000 * Number(seconds)).toBeLessThanOrEqual(60_000 - run.readings[1].outage.value)
+  })
+
+  test('names the one of several changes that matters', () => {
+    const values = {
+      [FETCH_TIMEOUT]: 5000,
+      'controller.quorum.append.linger.ms': 10,
+      'controller.quorum.election.backoff.max.ms': 900,
+    }
+    expect(verdict(proposed('far-apart', values))).toBe('Only the longer fetch timeout matters in this failure.')
+  })
+
+  test('gives no all-clear without a fault', () => {
+    expect(verdict(proposed('break-group', { 'session.timeout.ms': 10_000 }))).toMatch(/^Nothing fails yet\./)
+  })
+
+  test('gives no all-clear for a setting that the runs do not use', () => {
+    const scenario = withProposal(presetOf('far-apart').scenario, {})
+    const parked = { controller: { 'controller.quorum.auto.join.enable': true } }
+    const run = drawn({ ...scenario, variants: [scenario.variants[0], { ...scenario.variants[1], parked }] })
+    expect(verdict(run)).toBe('These runs do not use controller.quorum.auto.join.enable, so that is not tested.')
+  })
+
+  test('is not written for an example', () => {
+    expect(withTable(runScenario(presetOf('two-dead-of-three').scenario)).analysis.verdict).toBeUndefined()
+  })
+
+  const reading = (value: number) => ({ value, event: -1, wording: '', severity: value > 0 ? 'problem' : 'none' })
+  const repeated = (count: number, before: number, after: number) =>
+    Array(count).fill([{ elections: reading(before) }, { elections: reading(after) }])
+  test.each([
+    ['each case agrees', repeated(20, 2, 1), 'better'],
+    ['few cases disagree', [...repeated(18, 1, 2), ...repeated(2, 2, 1)], 'worse'],
+    ['the wins are even', [...repeated(11, 1, 2), ...repeated(9, 2, 1)], undefined],
+    [
+      'one case differs within the spread',
+      [...repeated(10, 1, 1), ...repeated(9, 2, 2), ...repeated(1, 1, 2)],
+      undefined,
+    ],
+    ['one case has a new problem', [...repeated(19, 0, 0), ...repeated(1, 0, 1)], 'worse'],
+  ])('tells a difference from chance if %s', (_, cases, direction) => {
+    expect(findRealEffects(presetOf('far-apart').scenario, cases).at(0)?.direction).toBe(direction)
+  })
+})
