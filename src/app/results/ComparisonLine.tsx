@@ -11,7 +11,7 @@ import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 
 const LONG_VERDICT =
-  'The shorter session timeout changes nothing in this failure. In 50 runs, the session timeout could be as low as 8.5 s with the same result.'
+  'The shorter max poll interval changes nothing in this failure. In the worst of 100 runs, it has about 290 s to spare.'
 
 export function ComparisonLine({ run }: { readonly run: StoredRun }) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
@@ -25,8 +25,8 @@ export function ComparisonLine({ run }: { readonly run: StoredRun }) {
   const start = sentences.join(' ')
   const pendingText = getsVerdict && isTesting ? 'Testing the difference with more runs…' : ''
   return (
-    <p className="comparison-line" data-room={getsVerdict ? `${start} ${LONG_VERDICT}` : undefined}>
+    <span className="comparison-line" data-room={getsVerdict ? `${start} ${LONG_VERDICT}` : undefined}>
       <span>{withNonBreakingSpaces(`${start} ${verdict ?? pendingText}`.trim())}</span>
-    </p>
+    </span>
   )
 }

@@ -20,14 +20,15 @@ import { decode } from '../../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { withPageQuestion } from '../../../src/entry/cli/snapshot.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
-import { CUT_OFF_CONTROLLERS, FETCH_TIMEOUT, withProposal } from '../../support/proposals.ts'
+import { CUT_OFF_CONTROLLERS, FETCH_TIMEOUT, withProposal, withValues } from '../../support/proposals.ts'
 import { withTable } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const PAIR = [0, 1] as const
 
 const drawn = (scenario) => withPageQuestion(runScenario(scenario))
-const proposed = (id: string, values) => drawn(withProposal(presetOf(id).scenario, values))
+const proposedFor = (scenario, values) => drawn(withProposal(scenario, values))
+const proposed = (id: string, values) => proposedFor(presetOf(id).scenario, values)
 const headline = (run, compared = PAIR): string => normalizeSpaces(headlineText(headlineOf(run, compared)))
 const comparisonLine = (run, compared = PAIR): string =>
   normalizeSpaces(textsOf(notesOf(run, compared).filter(({ id }) => id === COMPARISON)).join(' '))
@@ -128,13 +129,19 @@ describe('the headline', () => {
 })
 
 describe('the verdict', () => {
-  test('says that a timeout changes nothing, and how much it has to spare', () => {
-    const { scenario } = presetOf('broker-dies')
-    const run = drawn(withProposal(scenario, { 'delivery.timeout.ms': 60_000 }))
+  test('says that a timeout changes nothing, and has time to spare that a run confirms', () => {
+    const today = withValues(presetOf('broker-dies').scenario, 0, { 'request.timeout.ms': 5000 })
+    const run = proposedFor(today, { 'delivery.timeout.ms': 60_000 })
     const [, seconds] = verdict(run).match(
       /^The shorter delivery timeout changes nothing in this failure\. In \d+ runs, every record has at least (\d+) s to spare\.$/,
     )
-    expect(1000 * Number(seconds)).toBeLessThanOrEqual(60_000 - run.readings[1].outage.value)
+    const failedWith = (ms: number) => proposedFor(today, { 'delivery.timeout.ms': ms }).readings[1].failed.value
+    expect(failedWith(60_000 - 1000 * Number(seconds))).toBe(0)
+    expect(failedWith(55_000 - 1000 * Number(seconds))).toBeGreaterThan(0)
+  })
+
+  test('finds a small difference that each run has', () => {
+    expect(verdict(proposed('my-crash', { 'session.timeout.ms': 43_000 }))).toMatch(/^The results differ like this/)
   })
 
   test('names the one of several changes that matters', () => {

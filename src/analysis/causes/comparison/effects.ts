@@ -8,7 +8,7 @@
 import type { Measure, Reading, Readings } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { compareReadings, thresholds } from '../../results/compare.ts'
+import { compareReadings, type Threshold, thresholds } from '../../results/compare.ts'
 import { endAlike, isBad, measuresBySeverity, rankSeverity } from '../../results/measures.ts'
 
 /** The readings of one case, without and with the changes. */
@@ -28,6 +28,9 @@ export type RealEffect = {
 const CLEAR_LEAD = 2.5
 /** Two amounts count as equal within this fraction, because most changes move an event by a millisecond or two. */
 const EQUAL_FRACTION = 0.01
+
+/** The threshold within one case. It can be low, because a real difference must also repeat in other cases. */
+export const UNEQUAL: Threshold = { factor: 1 + EQUAL_FRACTION, ms: 0 }
 
 /** Returns the measures that really differ, the most serious first. */
 export function findRealEffects(scenario: Scenario, cases: readonly CasePair[]): RealEffect[] {
@@ -69,7 +72,7 @@ function findRealEffect(
   pairs: readonly ReadingPair[],
   caseCount: number,
 ): RealEffect | undefined {
-  const directions = pairs.map(([before, after]) => compareReadings(measure, before, after, thresholds.shown))
+  const directions = pairs.map(([before, after]) => compareReadings(measure, before, after, UNEQUAL))
   const toEffect = (direction: RealEffect['direction']): RealEffect => ({
     id,
     direction,

@@ -9,7 +9,7 @@ import type { VariantTest } from '../variantTest.ts'
 import type { CasePair } from './effects.ts'
 
 /** The budget allows this many runs for each sample, and this many for each change. */
-const RUNS_PER_SAMPLE = 4
+const RUNS_PER_SAMPLE = 5
 const RUNS_PER_CHANGE = 10
 
 export class ProposalRuns {

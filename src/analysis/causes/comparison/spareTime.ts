@@ -12,16 +12,20 @@ import type { ProposalRuns } from './proposalRuns.ts'
 export type SpareTime =
   /** The timeout limits a measured wait, and the longest one leaves this much of it. */
   | { readonly kind: 'left'; readonly ms: number }
+  /** The same, but no run can confirm it. Kafka rejects a delivery timeout below the request timeout. */
+  | { readonly kind: 'estimated'; readonly ms: number }
   /** The lowest value that was found to give the same result in each case. */
   | { readonly kind: 'lowest'; readonly ms: number }
 
+/** What is added to the longest measured wait, in the first and in the second try. */
+const EXTRA_WAITS_MS = [0, 1000]
 /** Each step halves the range, so the search ends within 3% of the proposed value. */
 const SEARCH_STEPS = 5
 
 /** Returns the room that a timeout has in all cases. Undefined if it has none, or if the budget ends first. */
 export function* findSpareTime(runs: ProposalRuns, input: Input, timer: Timer): Experiment<SpareTime | undefined> {
-  const leftMs = yield* findTimeLeft(runs, input, timer)
-  if (leftMs !== undefined) return { kind: 'left', ms: leftMs }
+  const timeLeft = yield* findTimeLeft(runs, input, timer)
+  if (timeLeft) return timeLeft
 
   // One case gives a first value cheaply. Only the cases that need more than that take part in the second search.
   const proposedMs = Number(input.get(runs.scenario, 0))
@@ -37,22 +41,25 @@ export function* findSpareTime(runs: ProposalRuns, input: Input, timer: Timer): 
   return { kind: 'left', ms: roundToShown(proposedMs - lowestMs, Math.floor) }
 }
 
-/** Returns what the longest wait leaves of the timeout, rounded down. Undefined unless the timer limits a measured wait. */
-function* findTimeLeft(runs: ProposalRuns, input: Input, { limits }: Timer): Experiment<number | undefined> {
+/** Returns what the longest wait leaves of the timeout. Undefined unless the timer limits a measured wait. */
+function* findTimeLeft(runs: ProposalRuns, input: Input, { limits }: Timer): Experiment<SpareTime | undefined> {
   if (!limits) return undefined
   const { scenario, samples } = runs
   const findWaitMs = ({ readings }: Sample): number => Math.max(...limits.map((id) => readings[id]?.value ?? 0))
   const [worst] = samples.toSorted((a, b) => findWaitMs(b) - findWaitMs(a))
   const proposedMs = Number(input.get(scenario, 0))
-  if (findWaitMs(worst) >= proposedMs) return undefined
-  const leftMs = roundToShown(proposedMs - findWaitMs(worst), Math.floor)
 
-  // A record can wait longer than writes stop, for example behind a backlog. So the worst case runs without the time that
-  // seems to be left. Kafka rejects that if it is below the request timeout, and then the measured wait has to do.
-  const neededMs = proposedMs - leftMs
-  if (configRejectionsOf(input.set(scenario, [0], neededMs)).length > 0) return leftMs
-  const changedSamples = yield* findChangedSamples(runs, input, neededMs, [worst])
-  return changedSamples.length === 0 ? leftMs : undefined
+  // A record waits a little longer than writes stop, and much longer behind a backlog. So the cases run again without the
+  // time that seems to be left.
+  for (const extraMs of EXTRA_WAITS_MS) {
+    const leftMs = roundToShown(proposedMs - findWaitMs(worst) - extraMs, Math.floor)
+    if (leftMs <= 0) return undefined
+    const neededMs = proposedMs - leftMs
+    if (configRejectionsOf(input.set(scenario, [0], neededMs)).length > 0) return { kind: 'estimated', ms: leftMs }
+    if ((yield* findChangedSamples(runs, input, neededMs, [worst])).length > 0) continue
+    if ((yield* findChangedSamples(runs, input, neededMs, samples)).length === 0) return { kind: 'left', ms: leftMs }
+  }
+  return undefined
 }
 
 /** Returns the lowest value above `tooLowMs` with which these cases keep their results. */

@@ -15,21 +15,21 @@ import { enabledFaultsOf } from '../../../base/scenario/findPreset.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { switchNamed } from '../../../base/scenario/switches.ts'
-import { compareReadings, thresholds } from '../../results/compare.ts'
+import { compareReadings } from '../../results/compare.ts'
 import { canTestChanges, changesBetween, type VariantChange } from '../../results/comparison/changes.ts'
 import type { VariantPair } from '../../results/comparison/ownComparison.ts'
 import { nameKey } from '../../results/comparison/proposal.ts'
 import { nameCompared } from '../../results/headline/comparedNames.ts'
-import { chooseMainMeasure, columnNameOf, isBad } from '../../results/measures.ts'
+import { chooseMainMeasure, columnNameOf, endAlike, formatMeasureAmount, isBad } from '../../results/measures.ts'
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../../results/notes/untested.ts'
 import type { Run } from '../../results/run.ts'
 import { pairsOf } from '../samples.ts'
 import type { VariantTest } from '../variantTest.ts'
-import { areResultsEqual, type CasePair, findRealEffects, type RealEffect } from './effects.ts'
+import { areResultsEqual, type CasePair, findRealEffects, type RealEffect, UNEQUAL } from './effects.ts'
 import { findIdleChanges, type IdleChanges } from './idleChanges.ts'
 import { ProposalRuns } from './proposalRuns.ts'
-import { findSpareTime } from './spareTime.ts'
+import { findSpareTime, type SpareTime } from './spareTime.ts'
 
 export type Verdict = {
   /** Whole sentences. It is empty if the headline says all. */
@@ -95,9 +95,7 @@ function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
   const statement = stateIdle(comparison, idle)
   if (idle.areExactlyIdle) return [statement, ...(yield* describeSpareTime(comparison, idle))]
   if (cases.length === 1) return [statement]
-  if (findDrawnDirection(comparison) === 'same')
-    return [statement, `Neither variant is clearly better in ${cases.length} runs.`]
-  return [statement, `${cases.length} runs show that the difference in this one is due to chance.`]
+  return [statement, `In ${cases.length} runs, the results differ only by chance.`]
 }
 
 function* describeEffects(
@@ -124,19 +122,21 @@ function* describeEffects(
   return [`The results differ like this in ${describeShare(mainEffect.count, cases.length)} with random timing.`]
 }
 
-/** Returns how the changes move the headline's measure in the drawn run. */
+/** Returns how the changes move the headline's measure in the drawn run, as far as the reader can see that. */
 function findDrawnDirection({ run, pair }: Comparison): 'better' | 'same' | 'worse' {
   const id = chooseMainMeasure(run)
   const [before, after] = pair.map((index) => run.readings[index][id])
   if (!before || !after) return 'same'
   if (before.severity === 'none' && after.severity === 'none') return 'same'
-  return compareReadings(labOf(run.scenario).measures[id], before, after, thresholds.shown)
+  const haveSameAmount = formatMeasureAmount(run, id, pair[0]) === formatMeasureAmount(run, id, pair[1])
+  if (haveSameAmount && endAlike(before, after)) return 'same'
+  return compareReadings(labOf(run.scenario).measures[id], before, after, UNEQUAL)
 }
 
 function stateEffect({ run, pair, cases }: Comparison, { id, direction, count }: RealEffect): string {
   const { variants } = nameCompared(run.scenario, [Math.min(...pair), Math.max(...pair)])
   const phrase = variants.find(({ index }) => index === pair[1])?.phrase
-  return `In ${describeShare(count, cases.length)}, the result for “${columnNameOf(run, id)}” is ${direction} ${phrase}.`
+  return `“${columnNameOf(run, id)}” is ${direction} ${phrase} in ${describeShare(count, cases.length)}.`
 }
 
 const describeShare = (count: number, runCount: number): string =>
@@ -163,24 +163,30 @@ function stateIdle(comparison: Comparison, { changes, areExactlyIdle }: IdleChan
 
 /** Returns the sentence about the first of the idle timeouts that has time to spare, or no sentence. */
 function* describeSpareTime(comparison: Comparison, { changes, areExactlyIdle }: IdleChanges): Experiment<string[]> {
-  const { runs, changes: allChanges } = comparison
+  const { runs } = comparison
   if (!areExactlyIdle || runs.samples.length === 1) return []
+  // Only then does the sentence before this one name the timeout.
+  const isNamed = changes.length === 1 && comparison.changes.length <= 2
   for (const { id } of changes) {
     const timer = findTimer(comparison, id)
     const input = inputOf(runs.scenario, id)
     if (!timer || timer.isInterval || input?.bounds?.unit !== 'ms') continue
     const spare = yield* findSpareTime(runs, input, timer)
-    if (!spare) continue
-
-    const [runCount, time, timeout] = [runs.samples.length, formatResultDuration(spare.ms), termWithArticle(timer)]
-    if (spare.kind === 'lowest')
-      return [`In ${runCount} runs, ${timeout} could be as low as ${time} with the same result.`]
-    const wasJustNamed = changes.length === 1 && allChanges.length <= 2
-    if (wasJustNamed && id === 'delivery.timeout.ms')
-      return [`In ${runCount} runs, every record has at least ${time} to spare.`]
-    return [`In ${runCount} runs, ${timeout} has at least ${time} to spare.`]
+    if (spare) return [stateSpareTime(spare, timer, runs.samples.length, isNamed)]
   }
   return []
+}
+
+function stateSpareTime({ kind, ms }: SpareTime, timer: Timer, runCount: number, isNamed: boolean): string {
+  const time = formatResultDuration(ms)
+  const timeout = termWithArticle(timer)
+  if (kind === 'lowest' && isNamed) return `In ${runCount} runs, even ${time} gives the same result.`
+  if (kind === 'lowest') return `In ${runCount} runs, ${timeout} could be as low as ${time}.`
+  if (kind === 'estimated')
+    return `In the worst of ${runCount} runs, ${isNamed ? 'it' : timeout} has about ${time} to spare.`
+  if (isNamed && timer.input === 'delivery.timeout.ms')
+    return `In ${runCount} runs, every record has at least ${time} to spare.`
+  return `In ${runCount} runs, ${timeout} has at least ${time} to spare.`
 }
 
 function findTimer({ run, pair }: Comparison, inputId: string): Timer | undefined {

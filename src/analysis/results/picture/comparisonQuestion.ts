@@ -8,8 +8,9 @@ import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changesBetween } from '../comparison/changes.ts'
-import { findOwnComparison } from '../comparison/ownComparison.ts'
+import { findOwnComparison, type VariantPair } from '../comparison/ownComparison.ts'
 import { topicsOf } from '../headline/topics.ts'
+import { DIFFERENT_IN_KIND, formatMeasureAmount, gradeDifference, isBad, isInMillis } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { chooseQuestionAbout, withAddedTimers } from './pictureQuestion.ts'
@@ -29,9 +30,24 @@ export function questionForComparison(
   if (!pair || question.moments) return question
   const measure = topicsOf(run, pair)?.contrasted
   if (measure === undefined || measure === question.measure) return question
+  if (showsDifference(run, pair, measure)) return question
   // The user can have chosen the measure.
   if (!canAsk(run, { ...question, measure })) return question
   return withAddedTimers(chooseQuestionAbout(run, groups, pair, measure), question.added)
+}
+
+/**
+ * Returns whether the run's own measure has two amounts, and another one only differs in its amounts too. For example, a
+ * session timeout that is 1 s shorter turns 47 s into 46 s. It also moves a short rebalance, but only by chance.
+ */
+function showsDifference(run: AskedRun, [today, proposal]: VariantPair, otherId: string): boolean {
+  const { readings, question } = run
+  const { measure } = question
+  if (!isBad(readings[today][measure])) return false
+  if (gradeDifference(readings[today][otherId], readings[proposal][otherId]) === DIFFERENT_IN_KIND) return false
+  // Milliseconds differ after almost any change.
+  if (isInMillis(run, measure)) return false
+  return formatMeasureAmount(run, measure, today) !== formatMeasureAmount(run, measure, proposal)
 }
 
 /** Returns the question with which a link or a file opens. The run has the stored question, or else the default one. */
