@@ -20,7 +20,12 @@ function edited(link: string, values: object) {
 
 test.each([
   ['twice', 10_000, 30_000, /, but the record fails after 30\ss$/],
-  ['frozen', 2000, 3000, /^(In both variants, w|W)rites stop .*fails to send up to \d+\srecords/],
+  [
+    'frozen',
+    2000,
+    3000,
+    /^(In both variants, w|W)rites stop .*fails to send \d+\srecords with a crash, and \d+ with a freeze/,
+  ],
 ])('records that now fail enter the headline of %s', (link, request, delivery, expected) => {
   const run = edited(link, { 'request.timeout.ms': request, 'delivery.timeout.ms': delivery })
   expect(headlineText(headlineOf(run, [0, 1]))).toMatch(expected)

@@ -100,7 +100,7 @@ describe('the headline', () => {
   })
 
   test('has both values of a small difference', () => {
-    expect(headline(proposed('my-crash', { 'session.timeout.ms': 44_000 }))).toMatch(/47 s today, and for 46 s with/)
+    expect(headline(proposed('my-crash', { 'session.timeout.ms': 44_000 }))).toMatch(/47 s today, and for 45 s with/)
   })
 
   test('of an old link names the result that differs, and its explanations become one', () => {

@@ -1,11 +1,13 @@
 // What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
 
+import { findOwnComparison } from '../../../src/analysis/results/comparison/ownComparison.ts'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
 import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
+import { addsDifference } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { storyMeasureOf } from '../../../src/analysis/results/story/story.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
@@ -37,6 +39,9 @@ function measureChanges(before: Screen, after: Screen): string[] {
   const startedHealthy = isHealthy(after.was ?? before.run)
   const hasMeasure = drawnVariantsOf(after).every((variant) => after.run.readings[variant][measure])
   if (startedHealthy || !hasMeasure) return []
+  // A new difference between the user's own variants gets a measure that shows it (comparison.test.ts).
+  const { scenario } = after.run
+  if (findOwnComparison(scenario, after.compared) && addsDifference(before.run.scenario, scenario)) return []
   const shown = [after.run.question.measure, storyMeasureOf(after.run, after.compared)]
   return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
 }

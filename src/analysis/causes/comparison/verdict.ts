@@ -31,7 +31,7 @@ import { findIdleChanges, type IdleChanges } from './idleChanges.ts'
 import { ProposalRuns } from './proposalRuns.ts'
 import { findSpareTime, type SpareTime } from './spareTime.ts'
 
-export type Verdict = {
+export type ComparisonVerdict = {
   /** Whole sentences. It is empty if the headline says all. */
   readonly text: string
   /** The ids of the measures in which the variants really differ. */
@@ -55,7 +55,7 @@ export function* judgeComparison(
   run: Run,
   pair: VariantPair,
   tests: readonly (VariantTest | undefined)[],
-): Experiment<Verdict | undefined> {
+): Experiment<ComparisonVerdict | undefined> {
   const allChanges = changesBetween(run.scenario, pair)
   if (!canTestChanges(allChanges)) return undefined
   const [today, proposal] = pair.map((index) => tests[index])

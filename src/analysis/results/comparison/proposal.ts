@@ -81,7 +81,10 @@ function describeChange(scenario: Scenario, variant: number, change: VariantChan
   const value = formatValue(scenario, variant, input) ?? ''
   if (input.id === clientInputIds.producer) return `${value} for the producer`
   if (input.id === clientInputIds.consumers) return `${value} for the consumers`
-  return input.keyIn ? `${nameKey(scenario, variant, input)}=${value}` : value
+  if (!input.keyIn) return value
+  const setting = `${nameKey(scenario, variant, input)}=${value}`
+  // The producer has a setting with the same key.
+  return input.id.startsWith('consumer.') ? `${setting} for the consumers` : setting
 }
 
 /** Returns the key of a setting or a sysctl, as the user writes it for a variant. */

@@ -37,11 +37,11 @@ type Draft = { readonly headline: Headline; readonly isOneClause: boolean }
 export function headlineOf(run: Run, selected: Compared): Headline {
   const compared = withWorstVariant(run, selected)
   const { variants } = nameCompared(run.scenario, compared)
-  const { headline, isOneClause } = describeThisRun(run, compared, variants)
+  const { headline, isOneClause } = withNoFailure(run, describeThisRun(run, compared, variants), variants)
 
   // The odds say how often runs with other seeds end differently.
   const odds = findHeadlineOdds(run, variants)
-  if (!odds) return withNoFailure(run, headline, variants)
+  if (!odds) return headline
   const addition = describeOdds(run, odds, variants, isOneClause)
   return appendLinkedWords(headline, addition, toOtherRunAction(odds))
 }
@@ -107,14 +107,16 @@ function describeThisRun(run: Run, compared: Compared, variants: readonly NamedV
 }
 
 /** Returns the headline about a proposal with `No record fails or is lost`, if its waits could suggest otherwise. */
-function withNoFailure(run: Run, headline: Headline, variants: readonly NamedVariant[]): Headline {
+function withNoFailure(run: Run, draft: Draft, variants: readonly NamedVariant[]): Draft {
+  const { sentence, linkedWords } = draft.headline
   const mainId = chooseMainMeasure(run)
   const isWait = labOf(run.scenario).measures[mainId]?.unit === 'ms'
   const isLongWait = isWait && variants.some(({ index }) => isBad(run.readings[index][mainId]))
   const hasProposal = variants.some(({ index }) => isProposal(run.scenario, index))
-  if (!isLongWait || !hasProposal || headline.linkedWords) return headline
+  if (!isLongWait || !hasProposal || linkedWords) return draft
   const [text, otherText = text] = variants.map(({ index }) => describeNoFailure(run, index))
-  return text !== '' && text === otherText ? { sentence: [...headline.sentence, `. ${text}`] } : headline
+  if (text === '' || text !== otherText) return draft
+  return { headline: { sentence: [...sentence, `. ${text}`] }, isOneClause: false }
 }
 
 /** Returns the variants that have harm in another measure, or a problem that depends on the seed. */
