@@ -109,13 +109,8 @@ test('an entry becomes a variant, in place of one that is not compared', async (
   const names = variantNamesOf(currentScenario())
   await click('Compare')
   await act(() => vi.dynamicImportSettled())
-  expect(variantNamesOf(currentScenario())).toEqual([
-    names[0],
-    `${names[1]}, fetch timeout 1 s`,
-    `${names[1]}, fetch timeout 5 s`,
-    names[3],
-  ])
-  expect(shown().readings[2].elections.value).toBe(0)
+  expect(variantNamesOf(currentScenario())).toEqual([names[0], names[1], names[3], 'Proposal'])
+  expect(shown().readings[3].elections.value).toBe(0)
 })
 
 test('a cost opens as a run', async () => {

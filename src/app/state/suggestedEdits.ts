@@ -1,7 +1,8 @@
 // The edits that an analysis suggests.
 
 import { type Advice, inCase, type ShownCase } from '../../analysis/results/analysis.ts'
-import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
+import { removeVariant } from '../../base/scenario/edit/edit.ts'
+import { addProposal } from '../../base/scenario/edit/proposal.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from './edits.ts'
@@ -19,14 +20,15 @@ const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undef
 /** Makes a change in the variant itself. The seed and the faults stay, because the card does not list them. */
 export const applyAdvice = (variant: number, { apply }: Advice): void => edit((scenario) => apply(scenario, variant))
 
-/** Adds a copy of a variant with a change, and compares the two. Variants must be able to differ in it. */
+/** Proposes a change of a variant, and compares the two. Variants must be able to differ in it. */
 export function addChange(run: StoredRun, variant: number, { apply, example }: Advice): void {
   const withProblem = (scenario: Scenario): Scenario => (example ? inCase(scenario, example) : scenario)
   const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().view.chosen.compared)])
   const original = replaced !== undefined && replaced < variant ? variant - 1 : variant
+  const proposal = Math.min(run.scenario.variants.length, limits.variants - 1)
   edit((scenario) => {
-    const copied = copyVariant(replaced === undefined ? scenario : removeVariant(scenario, replaced), original)
-    return apply(withProblem(copied), original + 1)
+    const withRoom = replaced === undefined ? scenario : removeVariant(scenario, replaced)
+    return apply(withProblem(addProposal(withRoom, original)), proposal)
   })
-  changeView({ compared: [original, original + 1] })
+  changeView({ compared: [original, proposal] })
 }

@@ -21,7 +21,7 @@ const SEPARATOR = /, | with | without | and /
 
 /** Returns the edited scenario without the names that no longer fit. It is the same object if no name changes. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
-  if (before.variants.length !== after.variants.length) return after
+  if (!haveSameVariantCounts(before, after)) return after
   // A drag can pass the example's values, and come back to them.
   const example = sourcePresetOf(before)?.scenario
   const returnsToExample =
@@ -36,6 +36,12 @@ export function renameOutdatedVariants(before: Scenario, after: Scenario): Scena
   })
   const isUnchanged = variants.every((variant, index) => variant === after.variants[index])
   return isUnchanged ? after : { ...after, variants }
+}
+
+/** A proposal can also take the place of another variant, and the rest then have other indexes. */
+function haveSameVariantCounts(before: Scenario, after: Scenario): boolean {
+  if (before.variants.length !== after.variants.length) return false
+  return before.variants.filter(isProposal).length === after.variants.filter(isProposal).length
 }
 
 /** Returns whether the names of the `named` scenario fit the variants of another one as well. */
