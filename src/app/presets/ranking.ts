@@ -95,11 +95,11 @@ function nearest<Entry extends Searchable>(entries: readonly Entry[], all: reado
   })
 }
 
-/** Prefers the very title. For `key=value`, prefers a title with that value, then an entry that has the key as an input. */
-function queryFactor({ title, inputs }: Searchable, query: string): number {
+/** Prefers the very title. For `key=value`, prefers a title or keyword with that value, then an entry that has the key as an input. */
+function queryFactor({ title, keywords, inputs }: Searchable, query: string): number {
   if (title.toLowerCase() === query.toLowerCase()) return 2
   if (!query.includes('=')) return 1
-  if (title.includes(query)) return 2
+  if (title.includes(query) || keywords.includes(query)) return 3
   return inputs.includes(termsIn(query)[0]) ? 1.5 : 1
 }
 

@@ -121,7 +121,6 @@ const rows: readonly (readonly string[])[] = [
   'stale gxwi',
   'draft 4iy4',
   'draft tnx8',
-  'kernels wd3d',
   'reuse gdmr',
   'syn g8v5',
   'tick zfxc',

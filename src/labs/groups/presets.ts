@@ -191,7 +191,7 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'endless-rebalances',
     link: 'endless',
-    title: 'Two consumers start with a backlog',
+    title: 'Two consumers start with a backlog (rebalances)',
     question: 'With a backlog, every batch is full and takes too long to process. Which setting stops the rebalances?',
     measure: 'rebalances',
     picture: { measure: 'rebalances', timers: ['poll'] },

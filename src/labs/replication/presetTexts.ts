@@ -47,7 +47,7 @@ export const presetTexts: PresetTexts = {
   },
   'kafka-1555-case-2': {
     problem: LOST,
-    keywords: ['KAFKA-1555 case 2', 'KAFKA-1697', 'data loss'],
+    keywords: ['KAFKA-1555 case 2', 'KAFKA-1697', 'data loss', 'acks=2'],
     background:
       'With acks=2, the leader waits for one in-sync follower. The controller elects a member of the ISR without comparing their logs. Since Kafka 0.9, acks cannot be greater than 1 (KAFKA-1697).',
   },
@@ -71,7 +71,7 @@ export const presetTexts: PresetTexts = {
   },
   'kafka-1555-two-failures': {
     problem: LOST,
-    keywords: ['KAFKA-1555 two failures', 'NotEnoughReplicasException'],
+    keywords: ['KAFKA-1555 two failures', 'acks=all', 'NotEnoughReplicasException'],
     background:
       'acks=all waits only for the replicas in the ISR. KAFKA-1555 added min.insync.replicas, which rejects writes while the ISR is too small.',
   },
@@ -84,6 +84,7 @@ export const presetTexts: PresetTexts = {
   'min-isr-rejects': {
     problem: FAILING,
     keywords: [
+      'min.insync.replicas=2',
       'NotEnoughReplicasException',
       'NOT_ENOUGH_REPLICAS',
       'Messages are rejected since there are fewer in-sync replicas than required',

@@ -231,7 +231,7 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'min-isr-rejects',
-    title: 'Both followers crash before a write',
+    title: 'Both followers crash before a write (min.insync.replicas)',
     question:
       'Only one replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
     link: 'min-isr',

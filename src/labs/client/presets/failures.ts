@@ -77,7 +77,7 @@ export const failurePresets: readonly Preset[] = [
     id: 'old-kernel-new-kernel',
     link: 'kernels',
     revision: 2,
-    title: 'A broker is offline (Linux versions)',
+    title: 'The Linux version changes the connect timeout',
     question:
       'Kafka 2.6 runs on four versions of Linux. How long does the client wait for one offline bootstrap server?',
     picture: { measure: 'metadata', timers: ['syn-retries'] },

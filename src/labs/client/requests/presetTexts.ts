@@ -141,7 +141,7 @@ export const presetTexts: PresetTexts = {
   },
   'retries-add-up': {
     problem: RECORDS_TIME_OUT,
-    keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
+    keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91', 'records time out'],
     background:
       'Each attempt has its own request.timeout.ms, and the producer waits for retry.backoff.ms between attempts. Since Kafka 2.1, delivery.timeout.ms limits the total time (KIP-91).',
   },
