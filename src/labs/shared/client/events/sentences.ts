@@ -32,7 +32,7 @@ import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
 import { ruleTextIn } from './ruleTextIn.ts'
 
-export type EventDescriber = (trace: Trace, event: EventIndex) => string
+export type ClientEventDescriber = (trace: Trace, event: EventIndex) => string
 
 /** Describes an event, without its time. */
 export const describeClientEvent = (trace: Trace, event: EventIndex): string =>
@@ -180,7 +180,7 @@ export const purposeOfChoice = (trace: Trace, event: EventIndex): string =>
     ? 'a connection attempt'
     : 'a metadata request'
 
-const describeNodeChoice: EventDescriber = (trace, event) =>
+const describeNodeChoice: ClientEventDescriber = (trace, event) =>
   `The client chooses ${nodeName(trace, fieldOf(trace, event, 'node'))} for ${purposeOfChoice(trace, event)}${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
 
 const drawTexts: { readonly [what in Word]?: string } = {
@@ -202,7 +202,7 @@ function describeDraw(trace: Trace, event: EventIndex): string {
   return `The ${name ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
 }
 
-const describeThrow: EventDescriber = (trace, event) =>
+const describeThrow: ClientEventDescriber = (trace, event) =>
   `poll() throws ${wordAt(trace, event, 'class')}, and the client stops working. ${ruleTextIn(trace, ruleOf(trace, event)).description}`
 
 function describeStateChange(trace: Trace, event: EventIndex): string {
@@ -253,18 +253,18 @@ function describeSyn(trace: Trace, event: EventIndex): string {
   return `${what} to ${peerOf(trace, event)} is lost. ${next}.`
 }
 
-const describeConnected: EventDescriber = (trace, event) =>
+const describeConnected: ClientEventDescriber = (trace, event) =>
   `The TCP connection to ${peerOf(trace, event)} is established.`
-const describeStall: EventDescriber = (trace, event) =>
+const describeStall: ClientEventDescriber = (trace, event) =>
   `The TLS or SASL handshake with ${peerOf(trace, event)} stalls. This connection never becomes ready.`
-const describeChannelReady: EventDescriber = (trace, event) => `The handshake with ${peerOf(trace, event)} completes.`
-const describeKernelTimeout: EventDescriber = (trace, event) =>
+const describeChannelReady: ClientEventDescriber = (trace, event) => `The handshake with ${peerOf(trace, event)} completes.`
+const describeKernelTimeout: ClientEventDescriber = (trace, event) =>
   `The kernel gives up connecting to ${peerOf(trace, event)} (ETIMEDOUT).`
-const describeRefused: EventDescriber = (trace, event) =>
+const describeRefused: ClientEventDescriber = (trace, event) =>
   hasRule(trace, event, rule.ADVERTISED_REFUSED)
     ? `The advertised address of ${peerOf(trace, event)} refuses the connection (RST).`
     : `${capitalize(peerOf(trace, event))} refuses the connection (RST).`
-const describeUnreachable: EventDescriber = (trace, event) =>
+const describeUnreachable: ClientEventDescriber = (trace, event) =>
   hasRule(trace, event, rule.ARP_FAILED)
     ? `The ARP requests for ${peerOf(trace, event)} get no response (${wordAt(trace, event, 'error')}).`
     : `An ICMP error reports that ${peerOf(trace, event)} is unreachable (${wordAt(trace, event, 'error')}).`
@@ -284,7 +284,7 @@ function describeDropped(trace: Trace, event: EventIndex): string {
   if (hasRule(trace, event, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
   return `${capitalize(peerOf(trace, event))} resets the connection (RST).`
 }
-const describeAuthFailure: EventDescriber = (trace, event) =>
+const describeAuthFailure: ClientEventDescriber = (trace, event) =>
   `${capitalize(peerOf(trace, event))} rejects the handshake.`
 
 function describeClose(trace: Trace, event: EventIndex): string {
@@ -323,10 +323,10 @@ function requestBatchesText(trace: Trace, event: EventIndex): string {
   return batches.length === 1 ? ` with batch ${batches[0]}` : ` with batches ${formatList(batches.map(String))}`
 }
 
-const describeSend: EventDescriber = (trace, event) =>
+const describeSend: ClientEventDescriber = (trace, event) =>
   `The client sends ${requestName(trace, event)}${requestBatchesText(trace, event)} to ${peerOf(trace, event)}.`
 
-const describeQueuedRequest: EventDescriber = (trace, event) =>
+const describeQueuedRequest: ClientEventDescriber = (trace, event) =>
   `${capitalize(requestName(trace, event))} reaches ${peerOf(trace, event)} and waits for ${formatCount(fieldOf(trace, event, 'ahead'), 'earlier request')} on the connection.`
 
 function describeRequestArrival(trace: Trace, event: EventIndex): string {
@@ -345,7 +345,7 @@ function describeRequestArrival(trace: Trace, event: EventIndex): string {
   }
 }
 
-const describeLoss: EventDescriber = (trace, event) =>
+const describeLoss: ClientEventDescriber = (trace, event) =>
   wordAt(trace, event, 'what') === 'request'
     ? `${capitalize(requestName(trace, event))} to ${peerOf(trace, event)} is lost.`
     : `The response from ${peerOf(trace, event)} to ${requestName(trace, event)} is lost.`
@@ -373,7 +373,7 @@ function hasExpired(trace: Trace, received: number): boolean {
   return false
 }
 
-const describeExpiry: EventDescriber = (trace, event) =>
+const describeExpiry: ClientEventDescriber = (trace, event) =>
   `${capitalize(requestName(trace, event))} to ${peerOf(trace, event)} times out (request.timeout.ms). The connection stays open.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
@@ -390,7 +390,7 @@ function describeCompletion(trace: Trace, event: EventIndex): string {
   return `${whose} request ${fieldOf(trace, event, 'request')} to ${peerOf(trace, event)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
 }
 
-const describers = new Map<number, EventDescriber>([
+const describers = new Map<number, ClientEventDescriber>([
   [kind.RUN, () => 'The run starts.'],
   [kind.FAULT, describeFaultStart],
   [kind.HEALED, describeFaultEnd],

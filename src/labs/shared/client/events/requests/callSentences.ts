@@ -17,7 +17,7 @@ import * as callKind from '../../../../../simulation/client/trace/callEvents.ts'
 import * as callRule from '../../../../../simulation/client/trace/callRules.ts'
 import { BLOCKED } from '../../../../../simulation/client/trace/events.ts'
 import { nodeName } from '../peers.ts'
-import type { EventDescriber } from '../sentences.ts'
+import type { ClientEventDescriber } from '../sentences.ts'
 
 /** Whether a BLOCKED or UNBLOCKED event belongs to a consumer or admin client call rather than to send(). */
 export const isApiCallEvent = (trace: Trace, event: EventIndex): boolean => wordAt(trace, event, 'what') !== 'send()'
@@ -55,7 +55,7 @@ const attemptName = (trace: Trace, event: EventIndex): string => {
   return isMethod ? `Attempt ${attempt} of ${what}` : `Attempt ${attempt} (${what})`
 }
 
-const describeAttemptStart: EventDescriber = (trace, event) =>
+const describeAttemptStart: ClientEventDescriber = (trace, event) =>
   `${attemptName(trace, event)} goes to ${nodeName(trace, fieldOf(trace, event, 'node'))}${hasRule(trace, event, callRule.ATTEMPT_DIRECTED) ? '' : ', chosen by leastLoadedNode'}.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
@@ -76,7 +76,7 @@ function describeAttemptEnd(trace: Trace, event: EventIndex): string {
   return `${what}. The next attempt can start at ${formatMillis(retryAt)} (retry.backoff.ms).`
 }
 
-export const callDescribers: readonly (readonly [kind: number, describe: EventDescriber])[] = [
+export const callDescribers: readonly (readonly [kind: number, describe: ClientEventDescriber])[] = [
   [callKind.ATTEMPT, describeAttemptStart],
   [callKind.ATTEMPTED, describeAttemptEnd],
 ]

@@ -29,7 +29,7 @@ import { errorOf, sendEventOf } from '../../results/batchError.ts'
 import { findProducerIdEvents, isExpiryPostponed } from '../../results/producerId.ts'
 import { closingEventOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
-import type { EventDescriber } from '../sentences.ts'
+import type { ClientEventDescriber } from '../sentences.ts'
 
 function describeCall(trace: Trace, event: EventIndex): string {
   const what = wordAt(trace, event, 'what')
@@ -62,7 +62,7 @@ function describeMemoryWait(trace: Trace, event: EventIndex): string {
   return `send() of record ${fieldOf(trace, event, 'record')} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, and the buffer has ${formatNumber(left)} free.${line}${holder}`
 }
 
-const describeMemoryFreed: EventDescriber = (trace, event) =>
+const describeMemoryFreed: ClientEventDescriber = (trace, event) =>
   `Batch ${fieldOf(trace, event, 'batch')} frees ${formatCount(fieldOf(trace, event, 'bytes'), 'byte')} of ${keyFor(trace, 'buffer.memory')}.`
 
 function describePartitionsFor(trace: Trace, event: EventIndex): string {
@@ -104,7 +104,7 @@ function describeFlushEnd(trace: Trace, event: EventIndex): string {
   return `flush() returns after ${formatDuration(waited)}. Each batch that it waited for has succeeded or failed.`
 }
 
-const describeForcedClose: EventDescriber = () => 'The timeout of close() expires. All pending records will fail.'
+const describeForcedClose: ClientEventDescriber = () => 'The timeout of close() expires. All pending records will fail.'
 
 function describeCloseEnd(trace: Trace, event: EventIndex): string {
   let call = event
@@ -113,7 +113,7 @@ function describeCloseEnd(trace: Trace, event: EventIndex): string {
   return `close() returns ${waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'}. The ${termsOf(trace).sender} has stopped.`
 }
 
-const describeBatchAppend: EventDescriber = (trace, event) =>
+const describeBatchAppend: ClientEventDescriber = (trace, event) =>
   `Record ${fieldOf(trace, event, 'record')} is added to batch ${fieldOf(trace, event, 'batch')} of ${subjectAt(trace, event).name}.`
 
 function describeBatchChange(trace: Trace, event: EventIndex): string {
@@ -239,7 +239,7 @@ function describeLogAppend(trace: Trace, event: EventIndex): string {
   return `${what}${again}${hasBatchFailed(trace, number, event) ? '. The producer has already reported this batch as failed' : ''}.`
 }
 
-const describeDeduplication: EventDescriber = (trace, event) =>
+const describeDeduplication: ClientEventDescriber = (trace, event) =>
   `${capitalize(peerOf(trace, event))} acknowledges batch ${fieldOf(trace, event, 'batch')} without writing it again. The sequence number shows that the batch is already in partition ${fieldOf(trace, event, 'partition')}, offset ${fieldOf(trace, event, 'offset')}.`
 
 function describeProduceOutcome(trace: Trace, event: EventIndex): string {
@@ -280,7 +280,7 @@ export const describeProducerCompletion = (trace: Trace, event: EventIndex): str
   isProducerTrace(trace) ? describeProduceOutcome(trace, event) : undefined
 
 /** Keyed by event kind. */
-export const recordDescribers: readonly (readonly [kind: number, describe: EventDescriber])[] = [
+export const recordDescribers: readonly (readonly [kind: number, describe: ClientEventDescriber])[] = [
   [producerKind.ASKED, describeCall],
   [producerKind.AWAITS, describeMetadataWait],
   [producerKind.AWAITS_MEMORY, describeMemoryWait],
