@@ -5,7 +5,7 @@
 
 import type { ComponentType } from 'react'
 import { assert } from '../base/core/assert.ts'
-import type { Pair } from '../base/scenario/inputs/variantDifferences.ts'
+import type { VariantPair } from '../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario } from '../base/scenario/scenario.ts'
 
 /** What the search of Examples can offer to open in the check. */
@@ -26,7 +26,7 @@ export type PageTools = {
   /** Returns the system that "Review a system" opens. `onLab` is told the name of its lab before that is loaded. */
   chooseSystem(onLab?: (lab: string) => void): Promise<Scenario>
   /** Returns the system that tests the second variant of a pair as a proposal for the first. */
-  systemOfComparison(scenario: Scenario, pair: Pair): Promise<Scenario>
+  systemOfComparison(scenario: Scenario, pair: VariantPair): Promise<Scenario>
   /** Returns the ids of the inputs that Settings lists first in a review. The review's screen must be loaded. */
   listReviewInputs(system: Scenario): readonly string[] | undefined
 }

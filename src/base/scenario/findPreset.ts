@@ -145,7 +145,8 @@ export function resizedPreset({ scenario: original, inputs }: Preset, scenario: 
   const slider = labOf(scenario)
     .inputs(scenario)
     .find(({ id, isSize }) => isSize && inputs.includes(id))
-  if (!slider) return original
+  // Without any faulty node, it is another situation.
+  if (!slider || slider.get(scenario, 0) === 0) return original
   return slider.set(setNodeCount(original, scenario.world.nodes.length), [0], slider.get(scenario, 0))
 }
 

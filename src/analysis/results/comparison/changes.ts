@@ -7,12 +7,12 @@ import type { Value } from '../../../base/kafka/settings/types.ts'
 import { clientInput } from '../../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { changedInputsOf, inputsOf, releaseInput } from '../../../base/scenario/inputs/inputs.ts'
+import { type VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, SwitchName, Variant } from '../../../base/scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../../../base/scenario/switches.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
-import type { VariantPair } from './ownComparison.ts'
 
 export type VariantChange =
   /** A release, a client, a setting or a value of the world, such as the latency. */

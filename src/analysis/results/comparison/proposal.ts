@@ -7,8 +7,10 @@ import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { clientInputIds } from '../../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { type VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { PROPOSAL, TODAY } from '../../../base/scenario/proposalNames.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { switchValue } from '../../../base/scenario/switches.ts'
@@ -17,7 +19,6 @@ import { describeValue, variantName } from '../headline/variantNames.ts'
 import type { Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { changesBetween, type VariantChange } from './changes.ts'
-import { isProposal, type VariantPair } from './ownComparison.ts'
 
 /** Returns `today`, `with the proposal` or `with proposal 2`. Undefined for a variant with any other name. */
 export function findProposalPhrase(scenario: Scenario, variant: number): string | undefined {
@@ -25,7 +26,7 @@ export function findProposalPhrase(scenario: Scenario, variant: number): string 
   // A name that two variants share is shown with additions.
   if (variantName(scenario, variant) !== name) return undefined
   if (name === TODAY) return 'today'
-  return isProposal(scenario, variant) ? `with ${nameProposal(scenario, variant)}` : undefined
+  return isProposal(scenario.variants[variant]) ? `with ${nameProposal(scenario, variant)}` : undefined
 }
 
 function nameProposal(scenario: Scenario, variant: number): string {
@@ -40,11 +41,13 @@ export function describeComparison(results: Results, [first, second]: Compared):
   if (areIdentical(results, [first, second])) {
     return ['The two variants are identical, so there is nothing to compare yet.']
   }
-  const proposals = [first, second].filter((variant) => isProposal(scenario, variant))
+  const proposals = [first, second].filter((variant) => isProposal(scenario.variants[variant]))
   const sentences = proposals.map((proposal) => {
     const other = proposal === first ? second : first
     // Each of two proposals is a change of today's system, and not of the other one.
-    const today = isProposal(scenario, other) ? scenario.variants.findIndex(({ name }) => name === TODAY) : other
+    const today = isProposal(scenario.variants[other])
+      ? scenario.variants.findIndex(({ name }) => name === TODAY)
+      : other
     return describeProposal(scenario, [today < 0 ? other : today, proposal])
   })
   return sentences.filter((sentence) => sentence !== undefined)

@@ -22,10 +22,10 @@ import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import { compareVersions } from '../../../base/kafka/versions.ts'
 import { phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
+import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { isProposal } from '../comparison/ownComparison.ts'
 import { findProposalPhrase } from '../comparison/proposal.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { NO_FAULT } from './faultNames.ts'
@@ -64,7 +64,7 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   const indexes = compared.filter((variant) => variant !== undefined)
   const names = shortenNames(scenario, indexes)
   // Another sentence says all that a proposal changes (comparison/proposal.ts).
-  const hasProposal = indexes.some((index) => isProposal(scenario, index))
+  const hasProposal = indexes.some((index) => isProposal(scenario.variants[index]))
   const addsRelease = !hasProposal && mustAddRelease(names)
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
 

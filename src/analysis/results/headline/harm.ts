@@ -9,6 +9,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure, isBad, measuresBySeverity, rankSeriousness } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
@@ -93,7 +94,9 @@ function mustBeStated(run: Run, comparedVariants: readonly number[], variant: nu
   if (!question || isUnchangedPreset(scenario)) return isFailure && readsAsAllClear
   if (readsAsAllClear) return true
   if (isWorseThanBaseline(run, variant, measureId)) return true
-  return isFailure && isMainFineIn(variant)
+  // A proposal that ends one problem must not seem to end them all.
+  const isProposal = findOwnComparison(scenario, comparedVariants)?.[1] === variant
+  return (isFailure || isProposal) && isMainFineIn(variant)
 }
 
 /**

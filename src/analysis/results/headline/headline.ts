@@ -11,8 +11,8 @@
 // Any other second measure gets a sentence for the line below the headline.
 
 import { joinWords } from '../../../base/core/wording.ts'
+import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { isProposal } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure, isBad, type Results } from '../measures.ts'
 import { findHeadlineOdds, toOtherRunAction } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
@@ -112,7 +112,7 @@ function withNoFailure(run: Run, draft: Draft, variants: readonly NamedVariant[]
   const mainId = chooseMainMeasure(run)
   const isWait = labOf(run.scenario).measures[mainId]?.unit === 'ms'
   const isLongWait = isWait && variants.some(({ index }) => isBad(run.readings[index][mainId]))
-  const hasProposal = variants.some(({ index }) => isProposal(run.scenario, index))
+  const hasProposal = variants.some(({ index }) => isProposal(run.scenario.variants[index]))
   if (!isLongWait || !hasProposal || linkedWords) return draft
   const [text, otherText = text] = variants.map(({ index }) => describeNoFailure(run, index))
   if (text === '' || text !== otherText) return draft

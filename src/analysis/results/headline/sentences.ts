@@ -37,8 +37,12 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
   const topics = topicsOf(results, indexesOf(variants))
   if (!topics)
     return { id: chooseMainMeasure(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
-  const sentence = [label, ...capitalized(stateMain(results, topics, variants, period))]
-  return { id: topics.main, sentence, isOneClause: fitsOneClause(results, topics, variants) }
+  const isOneClause = fitsOneClause(results, topics, variants)
+  // The label has what only the compared variants share.
+  const isAboutOthersToo =
+    isOneClause && results.readings.length > 2 && describeAllVariants(results, topics, variants[0].index) !== undefined
+  const sentence = [isAboutOthersToo ? '' : label, ...capitalized(stateMain(results, topics, variants, period))]
+  return { id: topics.main, sentence, isOneClause }
 }
 
 /** Returns the variant that has the measure of the picture, if that does not apply to the other one. */

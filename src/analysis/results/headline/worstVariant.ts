@@ -6,6 +6,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { differsFromPreset, sameWorld, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
+import { hasAutomaticName } from '../../../base/scenario/variantClients.ts'
 import { compareReadings, thresholds } from '../compare.ts'
 import {
   chooseMainMeasure,
@@ -80,13 +81,16 @@ function isLeftOutOnPurpose(results: Results, preset: Preset, variant: number, p
   // The pair already shows the problem, or this variant lacks it. It stays out, unless the user has added or renamed
   // it.
   if (!isAloneWithProblem) {
-    const isFromPreset = presetVariants[variant]?.name === scenario.variants[variant].name
-    return presetVariants.length > 1 && isFromPreset
+    const hasPresetName = presetVariants[variant]?.name === scenario.variants[variant].name
+    // An edit can drop the preset's names.
+    const hasLostName =
+      presetVariants.length === scenario.variants.length && hasAutomaticName(scenario.variants[variant])
+    return presetVariants.length > 1 && (hasPresetName || hasLostName)
   }
   // Only this variant has the problem. It stays out only if it is as the preset has it, and the preset compares two
   // others.
-  const isUnedited =
-    sameWorld(preset.scenario, scenario) && isEqual(presetVariants[variant], scenario.variants[variant])
+  const hasPresetValues = isEqual({ ...presetVariants[variant], name: '' }, { ...scenario.variants[variant], name: '' })
+  const isUnedited = sameWorld(preset.scenario, scenario) && hasPresetValues
   const doesPresetCompareOthers = preset.compare !== undefined && !preset.compare.includes(variant)
   return isUnedited && doesPresetCompareOthers
 }

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react'
 import { ordinalWord } from '../../../base/core/text/grammar.ts'
-import type { Pair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
@@ -56,7 +56,7 @@ export default function ComparePanel() {
 }
 
 /** The further variant starts as a copy of the first drawn one, and is then drawn beside that. */
-function AddVariant({ scenario, pair }: { readonly scenario: Scenario; readonly pair: Pair }) {
+function AddVariant({ scenario, pair }: { readonly scenario: Scenario; readonly pair: VariantPair }) {
   const count = scenario.variants.length
   if (count >= limits.variants)
     return (
@@ -78,7 +78,7 @@ function AddVariant({ scenario, pair }: { readonly scenario: Scenario; readonly 
   )
 }
 
-async function reviewProposal(scenario: Scenario, pair: Pair): Promise<void> {
+async function reviewProposal(scenario: Scenario, pair: VariantPair): Promise<void> {
   keepScenario()
   const system = await pageTools().systemOfComparison(scenario, pair).catch(reportLoadError)
   if (system) await navigateToScenario(system)

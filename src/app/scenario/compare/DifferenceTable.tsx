@@ -2,7 +2,7 @@ import { useEffect, useId, useRef } from 'react'
 import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { releaseInput } from '../../../base/scenario/inputs/inputs.ts'
-import type { Pair, VariantDifference } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantDifference, VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
@@ -14,7 +14,7 @@ import { subtitleOf } from '../inputs/InputSlider.tsx'
 import { ReleasePicker } from '../VariantFields.tsx'
 import { keepRows, removeRow, useComparison } from './comparison.ts'
 
-type Props = { readonly scenario: Scenario; readonly pair: Pair; readonly rows: readonly VariantDifference[] }
+type Props = { readonly scenario: Scenario; readonly pair: VariantPair; readonly rows: readonly VariantDifference[] }
 
 /** Each difference between the two drawn variants, with a field for both values. */
 export function DifferenceTable({ scenario, pair, rows }: Props) {

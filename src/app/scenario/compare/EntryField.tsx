@@ -3,7 +3,7 @@ import { asHeading, variantName } from '../../../analysis/results/headline/varia
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
-import type { Pair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -15,12 +15,12 @@ import { closeCompare } from '../../state/panels.ts'
 import { drawerInputsOf, isSettingInput } from '../drawer/groups.ts'
 import { inputsWithKeys } from '../drawer/pictured.ts'
 import { subtitleOf } from '../inputs/InputSlider.tsx'
-import { prepare, type Target, usualTargetOf } from './comparison.ts'
+import { type EntryTarget, prepare, usualTargetOf } from './comparison.ts'
 import { applyEntry, chooseInput, type EntryOutcome, suggestInputs } from './entries.ts'
 
 type Props = {
   readonly scenario: Scenario
-  readonly pair: Pair | undefined
+  readonly pair: VariantPair | undefined
   readonly hasRows: boolean
 }
 
@@ -31,7 +31,7 @@ const MAX_EXAMPLES = 2
 export function EntryField({ scenario, pair, hasRows }: Props) {
   const [text, setText] = useState('')
   const [outcome, setOutcome] = useState<EntryOutcome>()
-  const [chosenTarget, setChosenTarget] = useState<Target>()
+  const [chosenTarget, setChosenTarget] = useState<EntryTarget>()
   const field = useRef<HTMLInputElement>(null)
   const id = useId()
   const hasProposal = pair !== undefined && isProposal(scenario.variants[pair[1]])
@@ -111,7 +111,7 @@ function focusAtFirst(box: HTMLElement | null): void {
   )
 }
 
-function writeQuestion(scenario: Scenario, { variant, isCopy }: Target, hasRows: boolean): string {
+function writeQuestion(scenario: Scenario, { variant, isCopy }: EntryTarget, hasRows: boolean): string {
   if (isCopy) return 'What is different in the proposal?'
   const name = variantName(scenario, variant)
   const subject = isProposal(scenario.variants[variant]) ? 'the proposal' : `“${name}”`
@@ -162,16 +162,16 @@ function Remarks({ outcome, scenario }: { readonly outcome: EntryOutcome; readon
 
 type TargetProps = {
   readonly scenario: Scenario
-  readonly pair: Pair
-  readonly target: Target
-  onChoose(target: Target): void
+  readonly pair: VariantPair
+  readonly target: EntryTarget
+  onChoose(target: EntryTarget): void
 }
 
 /** Where neither drawn variant is a proposal, an entry can go to either of them, or to a copy. */
 function TargetChoice({ scenario, pair, target, onChoose }: TargetProps) {
   const hasRoom = scenario.variants.length < limits.variants
   const copies = hasRoom ? pair.map((variant) => ({ variant, isCopy: true })) : []
-  const targets: Target[] = [...copies, ...pair.map((variant) => ({ variant, isCopy: false }))]
+  const targets: EntryTarget[] = [...copies, ...pair.map((variant) => ({ variant, isCopy: false }))]
   const selected = targets.findIndex(({ variant, isCopy }) => variant === target.variant && isCopy === target.isCopy)
   return (
     <label className="compare-target">

@@ -10,9 +10,9 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import {
   listVariantDifferences,
-  type Pair,
   toDifference,
   type VariantDifference,
+  type VariantPair,
 } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -27,7 +27,7 @@ type Comparison = {
   /** The ids of the inputs that have a row although their values may be equal, because the user has chosen or edited them. */
   readonly keptIds: readonly string[]
   /** The pair of the latest proposal. It stands in for the drawn pair until the run with that proposal has arrived. */
-  readonly addedPair: Pair | undefined
+  readonly addedPair: VariantPair | undefined
   /** The path of a field that gets the focus as soon as the panel shows it. */
   readonly focusedPath: string | undefined
 }
@@ -43,7 +43,7 @@ export function keepRows(ids: readonly string[]): void {
 }
 
 /** Returns the two variants in the picture, or undefined if the scenario has only one. */
-export function comparedPairIn({ draft, run, view }: AppState): Pair | undefined {
+export function comparedPairIn({ draft, run, view }: AppState): VariantPair | undefined {
   const count = draft.scenario.variants.length
   if (count === 1) return undefined
   if (count > 2 && run?.variants.length === count) {
@@ -55,10 +55,10 @@ export function comparedPairIn({ draft, run, view }: AppState): Pair | undefined
 }
 
 /** The variant that an entry changes. With `isCopy`, it changes a new copy of that variant instead. */
-export type Target = { readonly variant: number; readonly isCopy: boolean }
+export type EntryTarget = { readonly variant: number; readonly isCopy: boolean }
 
 /** Returns where an entry goes unless the user chooses otherwise. */
-export function usualTargetOf(scenario: Scenario, pair: Pair | undefined): Target {
+export function usualTargetOf(scenario: Scenario, pair: VariantPair | undefined): EntryTarget {
   if (!pair) return { variant: 0, isCopy: true }
   const [, variant] = pair
   const { variants } = scenario
@@ -67,9 +67,9 @@ export function usualTargetOf(scenario: Scenario, pair: Pair | undefined): Targe
 }
 
 /** The scenario with the variant of a target, and the index of that variant. */
-export type Prepared = { readonly scenario: Scenario; readonly variant: number; readonly target: Target }
+export type Prepared = { readonly scenario: Scenario; readonly variant: number; readonly target: EntryTarget }
 
-export function prepare(target: Target): Prepared {
+export function prepare(target: EntryTarget): Prepared {
   const { scenario } = appState().draft
   if (!target.isCopy) return { scenario, variant: target.variant, target }
   return { scenario: addProposal(scenario, target.variant), variant: scenario.variants.length, target }
@@ -100,7 +100,7 @@ export function compareInput(input: Input): void {
 }
 
 /** Returns the rows of the table. Those that the user has touched keep their order, so that none moves under the pointer. */
-export function listRows(scenario: Scenario, pair: Pair, keptIds: readonly string[]): VariantDifference[] {
+export function listRows(scenario: Scenario, pair: VariantPair, keptIds: readonly string[]): VariantDifference[] {
   const differences = listVariantDifferences(scenario, pair)
   const keptRows: VariantDifference[] = []
   for (const id of keptIds) {
@@ -112,7 +112,7 @@ export function listRows(scenario: Scenario, pair: Pair, keptIds: readonly strin
 }
 
 /** Ends one difference. A proposal goes with its last row. */
-export function removeRow(row: VariantDifference, pair: Pair): void {
+export function removeRow(row: VariantDifference, pair: VariantPair): void {
   const [, proposal] = pair
   const keptIds = useComparison.getState().keptIds.filter((id) => id !== row.id)
   useComparison.setState({ keptIds })

@@ -43,6 +43,9 @@ const RELEASE = /^(?:(?:apache )?kafka|release|version)?\s*[=:]?\s*(v?\d+(?:\.\d
 /** Matches `acks=1`, `linger: 5` and `delivery timeout 30 s`, and captures the name and the value. */
 const NAME_AND_VALUE = /^([a-z][^=:\n]*?)(?:\s*[=:]\s*|\s+(?=\d))(\S.*)$/i
 
+/** Matches `5 controllers`, and captures the name. */
+const COUNT_AND_NAME = /^\d+\s+([a-z].*)$/i
+
 /** The words that people use for a client. Confluent's libraries for these languages wrap librdkafka. */
 const CLIENT_WORDS: readonly (readonly [client: Client, words: readonly string[]])[] = [
   ['java', ['java', 'java client']],
@@ -52,10 +55,11 @@ const CLIENT_WORDS: readonly (readonly [client: Client, words: readonly string[]
   ],
 ]
 
+const readName = (text: string): string => (NAME_AND_VALUE.exec(text) ?? COUNT_AND_NAME.exec(text))?.[1] ?? text
+
 /** Returns the inputs whose names have the words of a text, the likeliest first. A value after the name is ignored. */
 export function suggestInputs(text: string, scenario: Scenario): Input[] {
-  const name = NAME_AND_VALUE.exec(text.trim())?.[1] ?? text
-  const inputs = findInputs(name, drawerInputsOf(scenario), scenario, mainInputsOf(scenario))
+  const inputs = findInputs(readName(text.trim()), drawerInputsOf(scenario), scenario, mainInputsOf(scenario))
   return inputs.filter((input) => !input.id.startsWith('fault.'))
 }
 
@@ -67,7 +71,8 @@ export function applyEntry(typed: string, prepared: Prepared): EntryOutcome {
   const [client] = CLIENT_WORDS.find(([, words]) => matchWord(text, words)) ?? []
   if (client) return applyClient(client, prepared)
 
-  const [, name = text, valueText] = NAME_AND_VALUE.exec(text) ?? []
+  const name = readName(text)
+  const valueText = NAME_AND_VALUE.exec(text)?.[2]
   const suggested = suggestInputs(text, prepared.scenario)
   const isNamed =
     suggested.length === 1 || (suggested.length > 0 && hasExactName(name, suggested[0], prepared.scenario))

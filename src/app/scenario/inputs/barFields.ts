@@ -35,7 +35,7 @@ const MARGINS = 32
 const MIN_FIELD_WIDTH = 152
 const LABEL_FONT_SIZE = 12
 /** The typed value beside the label. */
-const VALUE_WIDTH = { usual: 88, long: 108 }
+const VALUE_WIDTH = { count: 68, withUnit: 88, long: 108 }
 /** One character of the key below the slider. */
 const KEY_CHARACTER_WIDTH = 7.1
 /** The buttons beside the sliders. */
@@ -157,9 +157,10 @@ function estimateFieldWidth(input: Input, scenario: Scenario, variants: readonly
 }
 
 /** The width does not depend on the value, which changes under the pointer. `retries` is 2,147,483,647 by default. */
-function estimateValueWidth({ id, bounds }: Input): number {
+function estimateValueWidth({ id, bounds, total }: Input): number {
   if (!bounds) return 0
-  return id === 'retries' ? VALUE_WIDTH.long : VALUE_WIDTH.usual
+  if (id === 'retries') return VALUE_WIDTH.long
+  return bounds.unit === '' && total === undefined ? VALUE_WIDTH.count : VALUE_WIDTH.withUnit
 }
 
 /** Returns the fields that get a place beside those of the latency. `fields` has the most important first. */

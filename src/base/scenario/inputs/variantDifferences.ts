@@ -20,7 +20,7 @@ import { changedInputsOf, releaseInput } from './inputs.ts'
 import { settingInput } from './settings.ts'
 
 /** The indexes of two variants. The second is the one that changes something. */
-export type Pair = readonly [first: number, second: number]
+export type VariantPair = readonly [today: number, proposal: number]
 
 export type VariantDifference = {
   readonly id: string
@@ -30,7 +30,7 @@ export type VariantDifference = {
 } & ({ readonly input: Input } | { readonly input?: undefined; readonly texts: readonly string[] })
 
 /** Returns the differences in this order: the release, the clients, the inputs, the switches and the faults. */
-export function listVariantDifferences(scenario: Scenario, pair: Pair): VariantDifference[] {
+export function listVariantDifferences(scenario: Scenario, pair: VariantPair): VariantDifference[] {
   const choices = [releaseInput, ...clientRolesOf(scenario).map(clientInput)]
   // A renamed setting is listed under its present name.
   const presentIds = changedInputsOf(scenario).filter(({ id }) => !Object.values(formerNames).includes(id))
@@ -39,7 +39,7 @@ export function listVariantDifferences(scenario: Scenario, pair: Pair): VariantD
   return [...inputs.map((input) => toDifference(input, pair)), ...switches, ...listFaultDifferences(scenario, pair)]
 }
 
-function differsIn(input: Input, scenario: Scenario, pair: Pair): boolean {
+function differsIn(input: Input, scenario: Scenario, pair: VariantPair): boolean {
   if (input.isShared) return false
   const [first, second] = pair.map((variant) => input.get(scenario, variant))
   if (!settingKeys.includes(input.id)) return first !== second && first !== undefined && second !== undefined
@@ -58,7 +58,7 @@ function isSet(input: Input, scenario: Scenario, variant: number): boolean {
 }
 
 /** Returns the difference in an input, even if both variants have the same value at the moment. */
-export function toDifference(input: Input, [first, second]: Pair): VariantDifference {
+export function toDifference(input: Input, [first, second]: VariantPair): VariantDifference {
   const remove = (scenario: Scenario): Scenario => {
     const value = input.get(scenario, first)
     if (!settingKeys.includes(input.id)) return input.set(scenario, [second], value)
@@ -70,7 +70,7 @@ export function toDifference(input: Input, [first, second]: Pair): VariantDiffer
   return { id: input.id, label: input.label, input, remove }
 }
 
-function listSwitchDifferences({ variants }: Scenario, [first, second]: Pair): VariantDifference[] {
+function listSwitchDifferences({ variants }: Scenario, [first, second]: VariantPair): VariantDifference[] {
   const names = new Set([...changedSwitches(variants[first]), ...changedSwitches(variants[second])])
   const differences: VariantDifference[] = []
   for (const name of names) {
@@ -87,7 +87,7 @@ function listSwitchDifferences({ variants }: Scenario, [first, second]: Pair): V
 }
 
 /** The faults are one difference, whose texts name those that only one of the two variants has. */
-function listFaultDifferences(scenario: Scenario, pair: Pair): VariantDifference[] {
+function listFaultDifferences(scenario: Scenario, pair: VariantPair): VariantDifference[] {
   const { world, lab } = scenario
   const [ofFirst, ofSecond] = pair.map((variant) => worldOf(scenario, variant).faults)
   const indexes = [...ofFirst.keys()].filter((index) => ofFirst[index].on !== ofSecond[index].on)

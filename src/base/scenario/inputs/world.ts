@@ -36,6 +36,7 @@ const nodeCount = (host: string, max: number): Input =>
       max,
       range: [1, max],
       ...(host === 'consumer' && { isFactor: true }),
+      ...(host === 'voter' && { keywords: 'controllers' }),
     }),
     {
       id: 'nodes',

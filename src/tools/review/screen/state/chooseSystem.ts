@@ -10,7 +10,7 @@ import { settingKeys } from '../../../../base/kafka/settings/form.ts'
 import { setTitle, setView } from '../../../../base/scenario/edit/edit.ts'
 import { removeProposal } from '../../../../base/scenario/edit/proposal.ts'
 import { differsFromPreset, relatedPresets, sourcePresetOf } from '../../../../base/scenario/findPreset.ts'
-import { listVariantDifferences, type Pair } from '../../../../base/scenario/inputs/variantDifferences.ts'
+import { listVariantDifferences, type VariantPair } from '../../../../base/scenario/inputs/variantDifferences.ts'
 import { allOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -66,7 +66,7 @@ function takeNewSystem(): Scenario | undefined {
  * Returns the first variant of a pair as a system, with the values of the second as its proposal. A proposal can only set
  * values. So if the two differ in anything else, such as their release, the system has both variants.
  */
-export function systemOfComparison(scenario: Scenario, pair: Pair): Scenario {
+export function systemOfComparison(scenario: Scenario, pair: VariantPair): Scenario {
   const [today, proposed] = pair
   const differences = listVariantDifferences(scenario, pair)
   const proposal = differences.flatMap(({ id, input }) => {
