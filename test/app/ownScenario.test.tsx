@@ -4,7 +4,6 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
-import { unitOfTyped } from '../../src/app/controls/values.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { currentScenario, shown } from '../support/page.ts'
 import { testedReason } from '../support/results.ts'
@@ -74,24 +73,13 @@ test('neither a half-typed nor a rejected value is simulated', async () => {
   expect(shown().scenario).toEqual(before)
 })
 
-test('a bare number after seconds keeps the unit', async () => {
+test('a bare number has the unit that stands beside its field', async () => {
   await openPage()
   await userEvent.click(field('Setup timeout'))
-  fireEvent.change(field('Setup timeout'), { target: { value: '5' } })
-  expect(field('Setup timeout').nextElementSibling).toHaveTextContent(/^s$/)
+  fireEvent.change(field('Setup timeout'), { target: { value: '500' } })
+  expect(field('Setup timeout').nextElementSibling).toHaveTextContent(/^ms$/)
   await userEvent.keyboard('{Enter}')
-  await waitFor(() => expect(location.hash).toContain('setup.timeout.ms=5000'))
-})
-
-test.each([
-  ['500', 2000, 'ms'],
-  ['100', 1000, 'ms'],
-  ['120', 2000, 's'],
-  ['500', 30_000, 's'],
-  ['1.5', 1000, 's'],
-  ['3000', 300_000, 'ms'],
-])('%s in place of %i ms is in %s', (text, replaced, unit) => {
-  expect(unitOfTyped(text, 's', replaced)).toBe(unit)
+  await waitFor(() => expect(location.hash).toMatch(/setup\.timeout\.ms=500\b/))
 })
 
 test('a setting that is chosen in Compare gets a row, in which its second value is entered', async () => {

@@ -35,6 +35,7 @@ test.each([
   ['memory', 'buffer.memory'],
   ['twice', 'enable.idempotence=false'],
   ['min-isr', 'min.insync.replicas=3'],
+  ['min-isr', 'min.insync.replicas=2'],
   ['k1555-r2', 'acks=all'],
   ['k1555-2', 'acks=2'],
   ['syn', 'net.ipv4.tcp_syn_retries=3'],

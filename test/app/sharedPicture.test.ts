@@ -136,7 +136,9 @@ test.each(examples)('each slider of %s makes 1 change', (name) => {
   for (const input of sourcePresetOf(scenario).inputs.map((id) => inputOf(scenario, id))) {
     if (!input?.bounds) continue
     const last = scenario.variants.length - 1
-    const edited = applyChange(scenario, () => setInput(scenario, input, [last], 2 * input.get(scenario, last) || 1))
+    // A count above its total would also add brokers.
+    const value = Math.min(2 * input.get(scenario, last) || 1, input.total ?? Infinity)
+    const edited = applyChange(scenario, () => setInput(scenario, input, [last], value))
     expect
       .soft(
         changedValuesOf(edited, scenario)

@@ -8,7 +8,7 @@ import { openLab } from '../support/page.ts'
 
 test('the first press on a field selects its value, and only the second places the caret', () => {
   openLab()
-  render(<Field label="Timeout" path="timeout" shown="10 s" plain="10000" onText={vi.fn()} />)
+  render(<Field label="Timeout" path="timeout" value={1000} unit="ms" onText={vi.fn()} />)
   const field = screen.getByRole('textbox')
   // fireEvent returns false if the default action is prevented.
   const placesCaret = () => fireEvent.mouseDown(field)

@@ -34,7 +34,7 @@ test('two numbers give a range and a line to paste, and the keyboard reaches the
   }, GROUP)
   await type(page, 'Length of the delay', '8')
   await type(page, 'Limit of the wait', '30')
-  await expect(page.getByRole('textbox', { name: 'Limit of the wait' })).toHaveValue(/^30\ss$/)
+  await expect(page.getByRole('textbox', { name: 'Limit of the wait' })).toHaveValue('30')
   await expect(headline(page)).toHaveText('Testing values of the session timeout…')
   await expect(page.getByRole('tab')).toHaveCount(0)
   const parts = [page.locator('.sides-band'), button(page, 'More options')]

@@ -118,7 +118,7 @@ test('an edit of a variant below the window does not scroll the page', async ({ 
   await openSettings(page)
   await settingRow(page, 'acks').locator('[data-paths^="variants.3."] select').selectOption('1')
   await pictured(page)
-  await expect(page.locator('.steps-band .band-name').last()).toHaveText('Kafka 0.8.1, acks=1 (4)')
+  await expect(page.locator('.steps-band .band-name').last()).toHaveText('acks=1 (4)')
   await framesLater(page)
   expect(await page.evaluate(() => scrollY)).toBe(0)
 })

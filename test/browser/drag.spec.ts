@@ -87,9 +87,7 @@ for (const [link, key, variant, pixels, value] of [
 test('a cap is named at the grip, and a click raises it', async ({ page }) => {
   await openLab(page, LINK)
   await drag(page, gripOf(page, SETUP, NEW), 130)
-  await expect(page.locator('.timeline-timer-note')).toContainText(
-    'socket.connection.setup.timeout.max.ms caps it at 30 s',
-  )
+  await expect(page.locator('.timeline-timer-note')).toContainText('The producer caps this at 30000 ms.')
   await page.getByText('Raise the cap').click()
   await expect(headline(page)).toContainText(/[45]\d\ss with Kafka.4\.4/)
 })

@@ -58,7 +58,7 @@ test('the keys move a grip and the end of the fault, whose length is that of bot
   await expect(picture(page).locator('.fault-label')).toContainText('for 3 s')
   await expect(results(page)).toHaveText([/^\d(\.\d)? s/, /^\d(\.\d)? s/])
   await picture(page).locator('.fault-label').press('ArrowRight')
-  await expect(length).toHaveValue('3.05 s')
+  await expect(length).toHaveValue('3.05')
   await dragBy(page, picture(page).locator('.fault-grip.end'), 2000)
   await expect(length).toHaveValue('')
 })

@@ -65,7 +65,7 @@ for (const link of sampledInputs(TIMED_LINKS)) {
     const shownStart = await menu(page).getByRole('textbox', { name: 'Starts at' }).inputValue()
     await choose(page, /^Freeze it/)
     await expect.poll(() => faultsOf(page).length).toBe(original.length + 1)
-    expect(`${faultsOf(page).at(-1).at / 1000} s`).toBe(shownStart)
+    expect(String(faultsOf(page).at(-1).at / 1000)).toBe(shownStart)
     expect(await page.evaluate(() => scrollY)).toBe(0)
     await labels(page).last().press('Delete')
     await expect(labels(page)).toHaveCount(count)

@@ -41,10 +41,10 @@ test('the keyboard steps through events, searches and changes a setting', async 
   await field.focus()
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown')
   await pictured(page)
-  await expect(field).toHaveValue(/^9\.5\ss$/)
+  await expect(field).toHaveValue('9500')
   await expect(figure(page, NEW)).toHaveText(/^9\.6/)
   await page.keyboard.press('Control+z')
-  await expect(field).toHaveValue(/^10\ss$/)
+  await expect(field).toHaveValue('10000')
 })
 
 test('Enter searches for text that was typed just before it', async ({ page }) => {
@@ -152,12 +152,12 @@ test('the first Tab reaches the skip link, Enter follows a link in the results, 
   await slider.focus()
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
-  await expect(setting(page, SETUP)).toHaveValue('11 s')
+  await expect(setting(page, SETUP)).toHaveValue('11000')
   await page.keyboard.press('PageDown')
   await page.keyboard.press('ArrowLeft')
   await expect(slider).not.toHaveAttribute('aria-valuetext', /11/)
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(setting(page, SETUP)).toHaveValue('10 s')
+  await expect(setting(page, SETUP)).toHaveValue('10000')
   await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
 })
 

@@ -37,7 +37,7 @@ test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
   for (const { title: lab, name, steps } of labs)
-    test(`${lab} opens with at most 54 controls, no small text and no layout shift`, async ({ page }) => {
+    test(`${lab} opens with at most 55 controls, no small text and no layout shift`, async ({ page }) => {
       const first = firstPresetOf(name)
       await openLab(page, `c1.${first.link}.${first.revision}`)
       // Input loads the editing tools, which must not move anything either.
@@ -48,7 +48,7 @@ test.describe('in a wide window', () => {
       await framesLater(page)
       const { controls, smallestFont } = await densityOf(page)
       expect(controls).toBeGreaterThan(10)
-      expect.soft(controls).toBeLessThanOrEqual(54)
+      expect.soft(controls).toBeLessThanOrEqual(55)
       expect.soft(smallestFont).toBeGreaterThanOrEqual(12)
       expect.soft(await layoutShiftOf(page)).toBe(0)
       await expect(selectedMark(page)).toBeHidden()

@@ -65,7 +65,7 @@ test('a task is judged while the learner types, also on a phone', async ({ page 
   await expect(checks).toContainText('Solved.')
   await expect(checks.getByText('Solved.')).toBeInViewport({ ratio: 1 })
   await page.getByRole('slider', { name: 'Setup timeout', exact: true }).press('End')
-  await expect(field).toHaveValue(/^120\ss$/)
+  await expect(field).toHaveValue('120000')
   await expect(checks).toContainText('Not yet')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await expectAccessible(page)

@@ -37,7 +37,7 @@ test('a shared link restores the scenario and the view', { tag: '@sample' }, asy
   await expect(figure(other, NEW)).toHaveText(shown ?? '')
   await expect(other.locator('.clock')).toHaveText(playhead ?? '')
   await expect((await openViewMenu(other)).getByLabel('Compress idle time')).toBeChecked()
-  await expect(setupTimeout(other)).toHaveValue('4 s')
+  await expect(setupTimeout(other)).toHaveValue('4000')
 })
 
 test('the address bar follows an edit, and Back and Forward switch scenarios', async ({ page }) => {
@@ -46,14 +46,14 @@ test('the address bar follows an edit, and Back and Forward switch scenarios', a
   await expect(page).toHaveURL(/setup\.timeout\.ms=4000/)
   await openExamples(page)
   await page.getByRole('searchbox').fill('long reconnect backoff')
-  await page.getByRole('button', { name: /A long reconnect backoff delays/ }).click()
+  await page.getByRole('button', { name: /reconnect backoff and setup timeout/ }).click()
   await expect(page).toHaveURL(/#c1\.e\.tick\.2&.*setup\.timeout\.ms=4000/)
   await expect(page.locator('.notice.carried')).toContainText('Your values are kept')
   await expect(figure(page, 'Kafka 2.7, 3 s backoff')).toBeVisible()
   await page.goBack()
   await expect(page.getByRole('main', { name: 'Examples' })).toBeVisible()
   await page.goBack()
-  await expect(setupTimeout(page)).toHaveValue('4 s')
+  await expect(setupTimeout(page)).toHaveValue('4000')
   await page.goForward()
   await page.goForward()
   await expect(figure(page, 'Kafka 2.7, 3 s backoff')).toBeVisible()
@@ -80,7 +80,7 @@ test('the gallery has its address, and leaving it adds no step for Back', async 
   }
   await page.goBack()
   await expect(gallery).toBeHidden()
-  await expect(setupTimeout(page)).toHaveValue('10 s')
+  await expect(setupTimeout(page)).toHaveValue('10000')
 })
 
 test('two tabs have independent scenarios', async ({ page, context }) => {

@@ -106,7 +106,7 @@ test('a new version waits for consent in each tab', async ({ page, context }) =>
 
   // The other tab keeps its version, and can load a script that the new one lacks.
   await (await context.newCDPSession(other)).send('Network.clearBrowserCache')
-  await expect(await openViewMenu(other)).toContainText('lanes')
+  await expect(await openViewMenu(other)).toContainText('Minimap')
   await other.keyboard.press('Escape')
   await expect(other.locator('body')).toHaveId('')
   await updateButton(other).click()

@@ -1,6 +1,7 @@
 // The question of a design review, from the first screen. Filling in a field counts as one action.
 
 import { expect, type Locator, type Page } from '@playwright/test'
+import { linkedScenario } from './gestures.ts'
 import { headline, holdTrials, openLab, pictured, reopen, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -87,17 +88,17 @@ for (const handsOf of [pointer, keyboard])
 
     await expect(field('Delivery timeout in Today')).toHaveValue('120000')
     await expect(field('Delivery timeout in Proposal')).toHaveValue('30000')
-    for (const part of [
-      'nodes=5',
-      'zones=3',
-      'zoneLatency=40',
-      'black-hole,1,10000-130000',
-      'v1.kafka=3.6',
-      'v1.request.timeout.ms=10000',
+    await expect.poll(() => linkedScenario(page).variants.length).toBe(2)
+    const today = { 'request.timeout.ms': 10_000 }
+    const { world, variants, view } = linkedScenario(page)
+    expect(world.nodes).toHaveLength(5)
+    expect(world.workload).toMatchObject({ zones: 3, zoneLatency: 40 })
+    expect(world.faults).toEqual([{ kind: 'black hole', node: 0, at: 10_000, until: 130_000, on: true }])
+    expect(variants).toEqual([
+      { name: 'Today', kafka: '3.6', config: { cluster: today } },
+      { name: 'Proposal', kafka: '3.6', config: { cluster: { ...today, 'delivery.timeout.ms': 30_000 } } },
     ])
-      await expect.poll(() => page.url()).toContain(part)
-    await expect.poll(() => page.url()).toContain('v2.delivery.timeout.ms=30000')
-    expect(page.url()).not.toMatch(/v1\.delivery|was=/)
+    expect(view?.was).toBeUndefined()
     await pictured(page)
     const answer = await headline(page).textContent()
     expect(answer).toMatch(/writes stop for 1\d\ss/i)

@@ -79,7 +79,7 @@ test('the settings are searched, edited and pasted with the keyboard alone', asy
   await page.keyboard.type('setup timeout')
   await page.keyboard.press('Enter')
   await expect(setting(page, SETUP)).toBeFocused()
-  await page.keyboard.type('3')
+  await page.keyboard.type('3000')
   await page.keyboard.press('Enter')
   await expect(figure(page, NEW)).toHaveText('3.1 s')
   await search.fill(`${SETUP}=15000`)
@@ -143,7 +143,7 @@ test('a run that reaches the event limit stops with a notice', async ({ page }) 
   await openSettings(page)
   await settingSlider(page, 'reconnect.backoff.ms')
   await setting(page, 'reconnect.backoff.ms').fill('1')
-  await page.getByRole('dialog').getByRole('textbox', { name: 'Run length' }).fill('86400000')
+  await page.getByRole('dialog').getByRole('textbox', { name: 'Run length' }).fill('86400')
   await expect(page.getByText(/Kafka 2\.6.*: the run was stopped at .* limit of 1.000.000 events/)).toBeVisible({
     timeout: 60_000,
   })

@@ -97,5 +97,5 @@ test('a reload keeps the answer to a prediction, and the values of a task', asyn
   await openLab(page, 'learn/connecting/12')
   await page.getByRole('textbox').fill('2 s')
   await page.reload()
-  await expect(page.getByRole('textbox')).toHaveValue(/^2\ss$/)
+  await expect(page.getByRole('textbox')).toHaveValue('2000')
 })

@@ -61,7 +61,7 @@ test('the sentences and Settings edit the system, its requirements and its varia
   const settings = page.getByRole('dialog', { name: 'Settings' })
   await settings.getByRole('textbox', { name: 'Title' }).fill('Orders')
   await settings.locator('summary', { hasText: 'Requirements' }).click()
-  await expect(settings.getByLabel('Limit of requirement 3')).toHaveValue('<= 20 s')
+  await expect(settings.getByLabel('Limit of requirement 3')).toHaveValue('<= 20')
   await settings.locator('summary', { hasText: 'Variants' }).click()
   await button(page, 'Compare another release').click()
   await button(page, 'Kafka 3.9').click()

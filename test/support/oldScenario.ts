@@ -24,12 +24,12 @@ export function expectSameScenario(opened: object, stored: Scenario, message: st
     const index = preset?.old.variants.findIndex(({ name }) => name === variant.name) ?? -1
     if (!preset || index < 0 || variant.name === releaseName(variant.kafka)) return variant
     const { name, kafka } = preset.current.variants[index]
-    // Old links also change the release and the latency, which a name can state.
+    // Old links also change the release and the latency, which a name can state. Such a name gives way to the release.
     const latency = variant.world?.latency ?? stored.world.latency
-    return {
-      ...variant,
-      name: name.replace(releaseName(kafka), releaseName(variant.kafka)).replace(/\d+(?= ms latency)/, String(latency)),
-    }
+    const trueName = name
+      .replace(releaseName(kafka), releaseName(variant.kafka))
+      .replace(/\d+(?= ms latency)/, String(latency))
+    return { ...variant, name: trueName === name ? name : releaseName(variant.kafka) }
   })
   expect(opened, message).toEqual({ scenario: { ...stored, title, variants } })
 }

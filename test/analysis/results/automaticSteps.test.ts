@@ -74,8 +74,8 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
   }
 })
 
-test.each(['twice', 'acks1', 'retries'])('the title of %s has the answer, so its situation leaves it out', (link) =>
-  expect(JSON.stringify(presented(scenarioOf(link)).steps[0])).not.toContain(scenarioOf(link).title),
+test.each(['twice', 'acks1', 'retries'])('the title of %s has no answer, so it opens the situation', (link) =>
+  expect(presented(scenarioOf(link)).steps[0].caption).toContain(scenarioOf(link).title),
 )
 
 test('a healthy system to break only runs', () =>

@@ -163,14 +163,14 @@ const IDLE = 'connections.max.idle.ms'
 
 // biome-ignore format: a case is one line.
 test.each<[id: string, words: RegExp, edits: Edit[]]>([
-  ['killed-or-frozen', /with a crash, and do not stop without a fault$/, [(scenario) => removeFault(scenario, 1)]],
+  ['killed-or-frozen', /with a killed broker, and do not stop without a fault$/, [(scenario) => removeFault(scenario, 1)]],
   ['duplicates', /with idempotence off, .* with idempotence on$/, [set('fault.1.length', 19_000), set('request.timeout.ms', 5000)]],
-  ['idle-connection', /with a short idle timeout$/, [set(IDLE, 200_000, [1])]],
-  ['idle-connection', /with a short idle timeout$/, [set(IDLE, 600_000, [1]), set(IDLE, 200_000, [1])]],
-  ['idle-connection', /with idle timeout 200 s, .* with idle timeout 300 s$/, [set(IDLE, 200_000, [0]), set(IDLE, 300_000, [1])]],
-  ['idle-connection', /with idle timeout 540 s, .* with a short idle timeout$/, [set('request.timeout.ms', 5000)]],
+  ['idle-connection', /with a 540 s idle timeout, .* with a 200 s idle timeout$/, [set(IDLE, 200_000, [1])]],
+  ['idle-connection', /with a 540 s idle timeout, .* with a 200 s idle timeout$/, [set(IDLE, 600_000, [1]), set(IDLE, 200_000, [1])]],
+  ['idle-connection', /with a 200 s idle timeout, .* with a 300 s idle timeout$/, [set(IDLE, 200_000, [0]), set(IDLE, 300_000, [1])]],
+  ['idle-connection', /with the default idle timeout, .* with a short idle timeout$/, [set('request.timeout.ms', 5000)]],
   ['zookeeper-or-kraft', /with ZooKeeper.* with KRaft/, [set('request.timeout.ms', 10_000)]],
-])('a name of %s stays while it is true: %s', (id, words, edits) => expect(headline(example(id, ...edits))).toMatch(words))
+])('a name of %s says what differs: %s', (id, words, edits) => expect(headline(example(id, ...edits))).toMatch(words))
 
 test('a wait that fails has the color of what ends it', () => {
   const { sentence } = headlineOf(example('unanswered-request'), [0, 1])

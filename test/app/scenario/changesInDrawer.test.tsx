@@ -30,8 +30,8 @@ test('the drawer opens with the drawn timers and closed groups', async () => {
   await click('Settings')
   const fields = within(await screen.findByRole('region', { name: 'In this picture' })).getAllByRole('textbox')
   expect(fields.map((field) => `${field.getAttribute('aria-label')} ${field.value}`)).toEqual([
-    'Broker session 9 s',
-    'Request timeout 30 s',
+    'Broker session 9000',
+    'Request timeout 30000',
   ])
   expect(document.querySelector('.setting-group[open]')).toBeNull()
 })
@@ -42,6 +42,7 @@ test('pasted lines are 1 step of undo, and their timers keep lanes over edits an
   const first = timers()
   const text = 'delivery.timeout.ms=60000\nmax.block.ms=5000\nlinger.mss=1'
   fireEvent.paste(form.getByRole('searchbox'), { clipboardData: { getData: () => text } })
+  await click('Both')
   await form.findByText('Applied 2 values')
   expect(form.getByText(/Did you mean linger\.ms/)).toBeVisible()
   expect(appState().past).toHaveLength(1)

@@ -188,7 +188,7 @@ describe('the choice of a client', () => {
 
   test('gives the own settings of a review their native names', () => {
     const { scenario } = withPastedSettings(withClient(frozen, 'librdkafka'), 'request.timeout.ms=8000')
-    const { container } = render(<OwnSettings system={scenario} />)
+    const { container } = render(<OwnSettings system={scenario} described={[0]} />)
     fireEvent.click(within(container).getByRole('button'))
     expect([...container.querySelectorAll('code')].map((each) => each.textContent)).toContain('request.timeout.ms=8000')
   })

@@ -101,7 +101,6 @@ test.each([
   ['linger: 100', { config: { cluster: { 'linger.ms': 100 } } }],
   ['Kafka 3.9.1', { kafka: '3.9.1' }],
   ['3.6', { kafka: '3.6' }],
-  ['librdkafka', { clients: { producer: 'librdkafka' } }],
   ['latency=40', { world: { latency: 40 } }],
 ])('"%s" is one step of Undo, and one row', (text, proposal) => {
   openCompare(offlineLeader)
@@ -112,11 +111,19 @@ test.each([
   expect(currentScenario()).toEqual(offlineLeader)
 })
 
+test('a client is proposed for the producer and for the consumers, with a row for each', () => {
+  openCompare(offlineLeader)
+  propose('librdkafka')
+  expect(currentScenario().variants[1].clients).toEqual({ producer: 'librdkafka', consumers: 'librdkafka' })
+  expect(removeButtons()).toHaveLength(2)
+})
+
 test.each([
   ['timeout', /^Several settings have that in their names/],
   ['colour', /^No setting of this scenario has the name “colour”/],
   ['compression.type=lz4', /^compression\.type: Not simulated/],
-  ['Kafka 9.9', /^Kafka 9\.9 is not known/],
+  ['Kafka 0.5', /^Kafka 0\.5 is not known/],
+  ['5 brokers', /They share the value of “brokers”/],
   ['replicas=2', /They share the value of “replicas”/],
 ])('"%s" adds no variant, stays in the field, and gets a sentence', (text, sentence) => {
   openCompare(offlineLeader)
@@ -135,18 +142,19 @@ test('a value that Kafka rejects gets its row, whose remedy changes only the pro
 
 test('in an example, an entry changes a copy, unless the user chooses a variant itself', () => {
   const { scenario } = presetOf('killed-or-frozen')
+  const ofExample = scenario.variants[0].config.cluster
   openCompare(scenario, { runs: true })
   propose('request.timeout.ms=8000')
   propose('linger.ms=50')
   expect(variantNamesOf(currentScenario())).toEqual(['a crash', 'a freeze', 'Proposal'])
-  expect(configs()).toEqual([{}, {}, { 'request.timeout.ms': 8000, 'linger.ms': 50 }])
+  expect(configs()).toEqual([ofExample, ofExample, { ...ofExample, 'request.timeout.ms': 8000, 'linger.ms': 50 }])
   expect(appState().view.chosen.compared).toEqual([1, 2])
   cleanup()
 
   openCompare(scenario, { runs: true })
   fireEvent.change(screen.getByLabelText('It goes to'), { target: { value: '2' } })
   propose('request.timeout.ms=8000')
-  expect(configs()).toEqual([{ 'request.timeout.ms': 8000 }, {}])
+  expect(configs()).toEqual([{ ...ofExample, 'request.timeout.ms': 8000 }, ofExample])
 })
 
 test('Settings asks which variants get a pasted line', async () => {

@@ -70,7 +70,7 @@ test('a half-typed value survives a reload of the same scenario only', async () 
   await userEvent.click(field('Latency'))
   await userEvent.keyboard('{Escape}')
   load('two-dead')
-  expect(field('Latency')).toHaveValue('1 ms')
+  expect(field('Latency')).toHaveValue('1')
 })
 
 test('damaged or blocked storage is harmless', async () => {

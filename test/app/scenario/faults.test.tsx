@@ -51,8 +51,8 @@ test('a new fault is on the first healthy broker, and its form edits it', async 
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'cut link')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Direction' }), 'to broker')
   await user.clear(screen.getByRole('textbox', { name: 'From' }))
-  await user.type(screen.getByRole('textbox', { name: 'From' }), '3000{Enter}')
-  await user.type(screen.getByRole('textbox', { name: 'Until' }), '9000{Enter}')
+  await user.type(screen.getByRole('textbox', { name: 'From' }), '3{Enter}')
+  await user.type(screen.getByRole('textbox', { name: 'Until' }), '9{Enter}')
   expect(faults()[2]).toEqual({ at: 3000, until: 9000, kind: 'cut link', way: 'to broker', node: 2, on: true })
   expect(screen.getByRole('button', { name: 'Broker 3 has a cut link (inbound) from 3 s to 9 s' })).toBeVisible()
 })
@@ -98,10 +98,10 @@ test('removing a fault discards its invalid text', async () => {
 test('a new start keeps the length', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
-  await user.type(screen.getByRole('textbox', { name: 'Until' }), '5000{Enter}')
+  await user.type(screen.getByRole('textbox', { name: 'Until' }), '5{Enter}')
   const from = screen.getByRole('textbox', { name: 'From' })
   await user.clear(from)
-  await user.type(from, '7000{Enter}')
+  await user.type(from, '7{Enter}')
   expect(faults()[0]).toMatchObject({ at: 7000, until: 12_000 })
 })
 

@@ -60,21 +60,15 @@ test.each([
   ['1.1 s', 1100],
   ['2 min', 120_000],
   ['1,000,000 ms', 1_000_000],
-])('reads "%s" and leaves it as typed', async (text, ms) => {
+])('reads "%s", and shows it in the unit of the field', async (text, ms) => {
   open(preset('two-dead'))
-  expect(field('Setup timeout')).toHaveValue('10 s')
+  expect(field('Setup timeout')).toHaveValue('10000')
   await retype('Setup timeout', text)
-  expect(field('Setup timeout')).toHaveValue(text)
+  expect(field('Setup timeout')).toHaveValue(String(ms))
   expect(currentScenario().variants.map(({ config }) => config.producer)).toEqual([
     undefined,
     { 'socket.connection.setup.timeout.ms': ms },
   ])
-})
-
-test('a number that is taken as seconds shows that unit after Enter', async () => {
-  open(preset('two-dead'))
-  await retype('Setup timeout', '500')
-  expect(field('Setup timeout')).toHaveValue('500 s')
 })
 
 test.each([
@@ -100,7 +94,7 @@ test('compared values keep separate fields and true names, even while they are e
   expect(currentScenario().variants.map((_, index) => worldOf(currentScenario(), index).latency)).toEqual([
     100, 249, 100, 249,
   ])
-  expect(currentScenario().variants[0].name).toBe('Kafka 3.9.1, 100 ms latency')
+  expect(variantName(currentScenario(), 0)).toBe('Kafka 3.9.1, 100 ms latency')
 })
 
 test('acks also edits request.required.acks', () => {
@@ -122,7 +116,7 @@ test('shows the rejection that an input causes in another setting', async () => 
 })
 
 test('a custom scenario also lists its changed values, each with a reset', async () => {
-  open(labOf({ lab: 'client' }).blank)
+  open({ ...labOf({ lab: 'client' }).blank, title: 'From a file' })
   act(() => edit((scenario) => setSetting(scenario, 0, 'reconnect.backoff.ms', 7000)))
   render(<ChangeList />)
   expect(labels()).toEqual(['Brokers', 'Latency', 'Setup timeout', 'Max block time'])

@@ -1,3 +1,4 @@
+import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -111,7 +112,7 @@ test('the selection stays in its variant after an edit of another', async () => 
 })
 
 describe('a variant name from a preset', () => {
-  const names = () => currentScenario().variants.map(({ name }) => name)
+  const names = () => variantNamesOf(currentScenario())
   const given = [
     'Kafka 3.9.1, nothing lost',
     'Kafka 3.9.1, 1 response lost',
@@ -126,7 +127,12 @@ describe('a variant name from a preset', () => {
 
   test('follows the release, and undo restores it', () => {
     act(() => edit((scenario) => setKafkaRelease(scenario, 1, '4.1')))
-    expect(names()).toEqual(given.with(1, 'Kafka 4.1, 1 response lost'))
+    expect(names()).toEqual([
+      'Kafka 3.9.1, no fault',
+      'Kafka 4.1, a message loss',
+      'Kafka 4.4, no fault',
+      'Kafka 4.4, a message loss',
+    ])
     act(() => undo())
     expect(names()).toEqual(given)
   })
@@ -135,7 +141,7 @@ describe('a variant name from a preset', () => {
     act(() => edit((scenario) => updateFault(scenario, 0, { at: 5 })))
     expect(names()).toEqual(given)
     act(() => edit((scenario) => removeFault(scenario, 0)))
-    expect(names()).toEqual(given.with(1, 'Kafka 3.9.1').with(3, 'Kafka 4.4'))
+    expect(names()).toEqual(['Kafka 3.9.1 (1)', 'Kafka 3.9.1 (2)', 'Kafka 4.4 (3)', 'Kafka 4.4 (4)'])
   })
 
   test('stays if it does not describe a fault', () => {

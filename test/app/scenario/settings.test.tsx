@@ -40,9 +40,9 @@ test('the details name the releases that lack a setting', () => {
 
 test('one field with the name and unit of the slider edits all variants', async () => {
   const field = screen.getByRole('textbox', { name: 'Max block time' })
-  expect(field).toHaveValue('60 s')
+  expect(field).toHaveValue('60000')
   expect(settingRow('max.block.ms')).toHaveTextContent('Max block time max.block.ms')
-  await retype(field, '7')
+  await retype(field, '7 s')
   expect([producer(0), producer(1)]).toEqual([{ 'max.block.ms': 7000 }, { 'max.block.ms': 7000 }])
 })
 
@@ -65,7 +65,7 @@ test('sets a value in all variants in one undo step', async () => {
   const user = userEvent.setup()
   const field = settingField('max.block.ms', 0)
   await retype(field, '7000')
-  await user.click(screen.getByRole('button', { name: /^Set 7 s in all/ }))
+  await user.click(openDetails('max.block.ms').getByRole('button', { name: /^Set 7 s in all/ }))
   expect([producer(0), producer(1)]).toEqual([{ 'max.block.ms': 7000 }, { 'max.block.ms': 7000 }])
   expect(screen.queryByRole('button', { name: /^Set .* in all/ })).toBeNull()
   expect(field).toHaveFocus()

@@ -51,7 +51,7 @@ test('invalid text stays after blur until it is discarded', async () => {
   await user.tab()
   expect(latency()).toHaveValue('soon')
   await user.click(screen.getByRole('button', { name: 'Restore the last valid value' }))
-  expect(latency()).toHaveValue('1 ms')
+  expect(latency()).toHaveValue('1')
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
@@ -61,7 +61,7 @@ test('typing a value is one undo step', async () => {
   await user.tab()
   act(undo)
   expect(currentScenario().world.latency).toBe(1)
-  expect(latency()).toHaveValue('1 ms')
+  expect(latency()).toHaveValue('1')
   act(redo)
   expect(currentScenario().world.latency).toBe(250)
 })

@@ -1,5 +1,7 @@
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
+import { nameCompared } from '../../../src/analysis/results/headline/comparedNames.ts'
+import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { FNV_START, fnvText, hex32 } from '../../../src/base/core/fnv.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
@@ -59,16 +61,20 @@ describe('for every preset', () => {
 // biome-ignore format: a case is one line.
 test.each([
   ['an unrelated edit keeps the name', 'retries.1&seed=9', 'Kafka 2.7, retries=0'],
-  ['a former name is replaced', 'retries.1&v1.name=One+retry&v1.retries=1', 'Kafka 2.7, retries=1'],
-  ['a name does not state a changed value', 'retries.1&v1.retries=5', 'Kafka 2.7, retries=5'],
-  ['a replaced name does not state a changed value', 'retries.1&v1.name=One+retry&v1.retries=5', 'Kafka 2.7, retries=5'],
+  ['a former name is replaced', 'retries.1&v1.name=One+retry&v1.retries=1', 'Kafka 2.7, retries=1 (1)'],
+  ['a name does not state a changed value', 'retries.1&v1.retries=5', 'retries=5'],
+  ['a replaced name does not state a changed value', 'retries.1&v1.name=One+retry&v1.retries=5', 'retries=5'],
   ['a name does not state a changed release', 'retries.1&v1.kafka=2.8', 'Kafka 2.8, retries=0'],
-  ['a name does not state a changed duration', 'block.1&v1.metadata.fetch.timeout.ms=7000', 'Kafka 0.8.2'],
+  ['a name does not state a changed duration', 'block.1&v1.metadata.fetch.timeout.ms=7000', 'Kafka 0.8.2, short timeout'],
   ['a name does not state a changed latency', 'edge.1&v1.latency=5', 'Kafka 3.9.1, 5 ms latency'],
-  ['a changed release does not hide a changed value', 'kip1236.1&v1.kafka=4.3&v1.controller.quorum.fetch.timeout.ms=1234', '1234 ms fetch timeout'],
   ['the former name of another preset stays', 'retries.1&v1.name=Stopped', 'Stopped'],
 ])('in an old readable link, %s', (_, link, name) =>
-  expect(scenarioIn(decode(withChecksum(`c1.e.${link}`))).variants[0].name).toBe(name))
+  expect(variantName(scenarioIn(decode(withChecksum(`c1.e.${link}`))), 0)).toBe(name))
+
+test('in an old readable link, a changed release does not hide a changed value', () => {
+  const link = withChecksum('c1.e.kip1236.1&v1.kafka=4.3&v1.controller.quorum.fetch.timeout.ms=1234')
+  expect(nameCompared(scenarioIn(decode(link)), [0, 1]).differences).toMatch(/differ in .*fetch.timeout/)
+})
 
 test('the recovered part of a truncated link gets the current wording', () =>
   expect(decode('c1.e.retries.1&v1.name=One+retry&v1.retries=1&se')).toHaveProperty(

@@ -45,14 +45,14 @@ describe('settings', () => {
     expect(edit.setKafkaRelease(older, 1, '2.7')).toEqual(edit.setVariantName(typed, 1, 'Kafka 2.7'))
   })
 
-  test('a custom name follows the release only if it starts with it', () => {
+  test('a typed name stays with another release, and an automatic one follows it', () => {
     const named = (name: string) => {
       const before = edit.setVariantName(start, 1, name)
       return renameOutdatedVariants(before, edit.setKafkaRelease(before, 1, '3.9')).variants[1]?.name
     }
     expect(named('mine, once Kafka 2.7')).toBe('mine, once Kafka 2.7')
     expect(named('Kafka 2.7.1, mine')).toBe('Kafka 2.7.1, mine')
-    expect(named('Kafka 2.7, mine')).toBe('Kafka 3.9, mine')
+    expect(named('Kafka 2.7, mine')).toBe('Kafka 2.7, mine')
     const added = edit.addVariant(start, '2.7')
     expect(edit.setKafkaRelease(added, 2, '3.9').variants[2]?.name).toBe('Kafka 3.9')
   })

@@ -47,7 +47,7 @@ test.each<readonly [id: string, variant: number, names: string, edits: Edit[]]>(
   ['killed-or-frozen', 0, 'no fault / a frozen broker', [(scenario) => removeFault(scenario, 0)]],
   ['idle-connection', 0, '0 ms idle timeout / 180 s idle timeout', [setting('connections.max.idle.ms', 0)]],
   ['idle-connection', 0, 'the default idle timeout / a short idle timeout', [inAll(setting('request.timeout.ms', 5000))]],
-  ['before-and-after-min-isr', 1, 'Kafka 0.8.1 / Kafka 0.8.2, min ISR 3', [setting('min.insync.replicas', 3)]],
+  ['before-and-after-min-isr', 1, 'Kafka 0.8.1, acks=all / Kafka 0.8.2, min ISR 3', [setting('min.insync.replicas', 3)]],
   ['java-or-librdkafka', 0, 'Java 4.4, request timeout 5 s / librdkafka', [setting('request.timeout.ms', 5000)]],
   ['leader-crash', 0, 'Prod, acks=1 / acks=all', [(scenario) => setVariantName(scenario, 0, 'Prod, acks=1'), setting('acks', '0')]],
 ])('in %s, edits of variant %i give the names "%s"', (id, variant, names, edits) => {

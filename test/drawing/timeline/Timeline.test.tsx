@@ -156,7 +156,7 @@ test('a click on a mark selects its event and keeps its tooltip until Escape', a
   expect(onSelect).toHaveBeenCalledWith(0, 7)
   live.set({ selected: { group: 0, event: 7 } })
   await frame()
-  expect(screen.getByRole('tooltip')).toHaveTextContent('variant 0row 7')
+  expect(screen.getByRole('tooltip')).toHaveTextContent('variant 0event 7')
   fireEvent.keyDown(root, { key: 'Escape' })
   await frame()
   expect(screen.queryByRole('tooltip')).toBeNull()

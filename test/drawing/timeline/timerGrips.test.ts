@@ -4,8 +4,9 @@ import { expect, test } from 'vitest'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
-import { createGripActions } from '../../../src/app/picture/grips.ts'
 import { acceptedValue } from '../../../src/app/controls/acceptedValue.ts'
+import { roundedValue } from '../../../src/app/controls/values.ts'
+import { createGripActions } from '../../../src/app/picture/grips.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../../src/base/scenario/inputs/settings.ts'
@@ -76,5 +77,6 @@ test.each([
   [-500, { value: 31_000, refusal: expect.stringContaining('request.timeout.ms') }],
 ])('a delivery timeout that is dragged to %i ms gets a round value that Kafka accepts', (wanted, expected) => {
   const scenario = presetOf('zone-fails')
-  expect(acceptedValue(scenario, [0], settingInput(scenario, 'delivery.timeout.ms'), wanted)).toEqual(expected)
+  const input = settingInput(scenario, 'delivery.timeout.ms')
+  expect(acceptedValue(scenario, [0], input, wanted, roundedValue)).toEqual(expected)
 })

@@ -94,7 +94,9 @@ describe('run', () => {
 
   test('counts steps in the replication lab, and sets acks under its former name', async () => {
     const rows = csvParse(await output('run k1555-1 --set acks=all --events --format csv'))
-    expect(rows[1]).toMatchObject({ variant: expect.stringMatching(/acks=(-1|all)/), step: '1' })
+    expect(rows[1]).toMatchObject({ step: '1' })
+    const { variants } = JSON.parse(await output('scenario k1555-1 --set acks=all'))
+    expect(variants[0].config.topic).toMatchObject({ 'request.required.acks': -1 })
   })
 
   test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {

@@ -125,8 +125,8 @@ describe('edited scenarios', () => {
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
-      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): The run stops at 0 ms, before there is a result',
-      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): There is no result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, 2 more differences: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
+      'Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): The run stops at 0 ms, before there is a result',
+      'Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): There is no result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

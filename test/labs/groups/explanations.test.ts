@@ -1,11 +1,13 @@
 // The written explanations that the gallery's edits do not reach, and the story of a result that several faults make up.
 
 import { expect, test } from 'vitest'
+import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
+import { setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { editedPreset, latestScenario, runOf, withLanes } from '../../support/run.ts'
+import { latestScenario, runOf, withLanes } from '../../support/run.ts'
 
 function explain(scenario, measure: string): string | undefined {
   const { model, traces, readings } = runOf(scenario)
@@ -83,7 +85,7 @@ test('the story of a count goes on to its last event', () => {
 })
 
 test('the name of a variant follows its poll interval', () => {
-  const edited = editedPreset('endless-rebalances', { 'max.poll.interval.ms': 1_200_000 })
-  const { variants } = renameOutdatedVariants(latestScenario('endless-rebalances'), edited)
-  expect(variants[2].name).toBe('1200 s poll interval')
+  const example = latestScenario('endless-rebalances')
+  const renamed = renameOutdatedVariants(example, setSetting(example, 2, 'max.poll.interval.ms', 1_200_000))
+  expect(variantName(renamed, 2)).toContain('1200 s poll interval')
 })

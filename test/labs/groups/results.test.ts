@@ -64,7 +64,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, reading stops for 4 s on 1 partition/],
   ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In all 3 variants, the group has 1 rebalance/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with max.poll.records=429/],
-  ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances in “Consumer protocol/],
+  ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
   ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up with auto-commit every 5 s/s],
   ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /Auto-commit every 2 s: /],
   ['slow-batch', 'no fault', changeFault({ on: false }), /the group keeps up\n/],

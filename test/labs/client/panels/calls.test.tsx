@@ -54,7 +54,7 @@ test('an open call keeps its position until it is closed', async () => {
   await user.click(line(/^at 0 s: send/))
   const at = screen.getByRole('textbox', { name: 'Start' })
   await user.clear(at)
-  await user.type(at, '2000{Enter}')
+  await user.type(at, '2{Enter}')
   expect(calls()[1]?.at).toBe(2000)
   expect(screen.getAllByRole('button', { expanded: true })[0]).toBe(
     within(screen.getByRole('list')).getAllByRole('button')[0],

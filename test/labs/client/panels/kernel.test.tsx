@@ -58,8 +58,8 @@ test.each<[string, string, string, Partial<Extract<Kernel, { release: string }>>
   ['tcp_rto_max_ms', '4000', '120000', { rtoMax: 4000 }],
   ['tcp_retries2', '8', '15', { dataRetries: 8 }],
   ['TCP_USER_TIMEOUT', '30000', '0', { userTimeout: 30_000 }],
-  ['tcp_keepalive_time', '60000', '7200000', { keepalive: { idle: 60_000, interval: 75_000, probes: 9 } }],
-  ['tcp_keepalive_intvl', '5000', '75000', { keepalive: { idle: 7_200_000, interval: 5000, probes: 9 } }],
+  ['tcp_keepalive_time', '60', '7200', { keepalive: { idle: 60_000, interval: 75_000, probes: 9 } }],
+  ['tcp_keepalive_intvl', '5', '75', { keepalive: { idle: 7_200_000, interval: 5000, probes: 9 } }],
   ['tcp_keepalive_probes', '3', '9', { keepalive: { idle: 7_200_000, interval: 75_000, probes: 3 } }],
 ])('sets, marks and resets %s', async (name, text, usual, changed) => {
   await choose('Linux 6.15 and later')

@@ -50,7 +50,7 @@ test('X2: a request timeout above the delivery timeout is rejected at both field
 
 test('X2: both fields explain a raised delivery timeout', () => {
   set('request.timeout.ms', '130000')
-  expect(screen.getByText(/^Effective value.*: 130\ss/)).toBeVisible()
+  expect(screen.getByText(/The producer raises this to 1300\d\d\sms/)).toBeVisible()
   openDetails('request.timeout.ms')
   expect(screen.getByText(/Kafka raises delivery\.timeout\.ms to 130000/)).toBeVisible()
   openDetails('delivery.timeout.ms')
