@@ -7,7 +7,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { InputField } from '../../controls/InputField.tsx'
-import { DottedName } from '../../controls/RichTextView.tsx'
+import { DottedName, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 import { InputMessages } from '../drawer/InputMessages.tsx'
 import { drawTimersOf } from '../drawer/pictured.ts'
 import { subtitleOf } from '../inputs/InputSlider.tsx'
@@ -40,7 +40,7 @@ export function DifferenceTable({ scenario, pair, rows }: Props) {
         <tr>
           {pair.map((variant) => (
             <th key={variant} scope="col">
-              {asHeading(variantName(scenario, variant))}
+              {withNonBreakingSpaces(asHeading(variantName(scenario, variant)))}
             </th>
           ))}
           <td />
