@@ -4,7 +4,7 @@
 
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
-import { type VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Compared } from '../result.ts'
 

@@ -5,7 +5,7 @@
 // a comparison or adds a difference. Another value of the same setting keeps it, like any other edit.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { type VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changesBetween } from '../comparison/changes.ts'
