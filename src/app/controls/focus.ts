@@ -80,11 +80,6 @@ export function focusRequestedField(): void {
   requestedPath = undefined
 }
 
-/** Focuses the field of an input once it is rendered: in the input bar, or else in the drawer. */
-export function showField(path: string): void {
-  requestAnimationFrame(() => focusField(path))
-}
-
 /**
  * Handles the mouse press on a field that selects its text when it gets the focus. WebKit would place the caret after
  * that, so typing 3 over 6 would give 36. A second click places the caret as usual.

@@ -172,7 +172,7 @@ export const enabledFaultsOf = ({ world, variants }: Scenario): Fault[] =>
   world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
 
 /** Whether a kind of fault of the original is gone, and another has come. */
-export function replacesFaults(original: Scenario, scenario: Scenario): boolean {
+function replacesFaults(original: Scenario, scenario: Scenario): boolean {
   const kinds = enabledFaultsOf(scenario).map(({ kind }) => kind)
   const hasNewKind = kinds.some((kind) => original.world.faults.every((fault) => fault.kind !== kind))
   const lacksOldKind = enabledFaultsOf(original).some(({ kind }) => !kinds.includes(kind))

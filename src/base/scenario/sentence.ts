@@ -2,7 +2,6 @@
 // place, in a review and in a scenario from New.
 
 import { type ClientRole, usesLibrdkafka } from '../kafka/clients.ts'
-import { inputOf } from './inputs/inputs.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A number of a system. */
@@ -41,11 +40,4 @@ export function clientsOf({ variants }: Scenario, roles: readonly ClientRole[]):
     variants.map((variant) => (usesLibrdkafka(variant, role) ? 'librdkafka' : 'Java')),
   )
   return { kind: 'clients', name: [...new Set(libraries)].join(' and ') }
-}
-
-/** Returns `3 zones that are 40 ms apart`, or `1 zone`. */
-export function zonesOf(scenario: Scenario): SentencePart[] {
-  const hasSeveral = Number(inputOf(scenario, zones.id)?.get(scenario, 0)) > 1
-  if (!hasSeveral) return [zones]
-  return [zones, ' that are ', { ...durationOf('zoneLatency'), fallbackId: 'latency' }, ' apart']
 }

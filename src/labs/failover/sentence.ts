@@ -1,17 +1,9 @@
 // The system of this lab as a sentence.
 
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import {
-  clientsOf,
-  counted,
-  partitions,
-  recordRate,
-  release,
-  type SentencePart,
-  zonesOf,
-} from '../../base/scenario/sentence.ts'
+import { clientsOf, counted, partitions, recordRate, release, type SentencePart } from '../../base/scenario/sentence.ts'
 import { hasZoneLatency, producerIndexOf } from '../../simulation/network/zones.ts'
-import { zoneNetworkOf, zoneOf } from '../shared/zones.ts'
+import { zoneNetworkOf, zoneOf, zonesOf } from '../shared/zones.ts'
 
 export const brokers = counted('nodes', 'broker')
 export const replicas = counted('replicas', 'replica')

@@ -2,8 +2,8 @@
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { counted, release, type SentencePart, zonesOf } from '../../base/scenario/sentence.ts'
-import { zoneNames, zoneNetworkOf, zoneOf } from '../shared/zones.ts'
+import { counted, release, type SentencePart } from '../../base/scenario/sentence.ts'
+import { zoneNames, zoneNetworkOf, zoneOf, zonesOf } from '../shared/zones.ts'
 
 export function sentenceOf(scenario: Scenario): SentencePart[] {
   return [release, ' on ', counted('nodes', 'controller'), ' in ', ...zonesOf(scenario), `.${describePlaces(scenario)}`]

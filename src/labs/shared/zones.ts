@@ -1,10 +1,11 @@
-// What Broker failover and KRaft quorum share about zones: their names, the two fields of the workload, and the network
-// that follows from those.
+// What Broker failover and KRaft quorum share about zones: their names, the two fields of the workload, the network
+// that follows from those, and their place in a sentence.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { count, duration } from '../../base/scenario/fields/scalars.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { World } from '../../base/scenario/scenario.ts'
+import type { Scenario, World } from '../../base/scenario/scenario.ts'
+import { durationOf, type SentencePart, zones as zonesInSentence } from '../../base/scenario/sentence.ts'
 import type { ZoneNetwork } from '../../simulation/network/zones.ts'
 
 export const zoneNames = ['A', 'B', 'C'] as const
@@ -52,4 +53,10 @@ export function describeUnusedZoneLatency(world: World): string | undefined {
   const { zones, latency, zoneLatency } = zoneNetworkOf(world)
   if (zones > 1 || zoneLatency === latency) return undefined
   return `There is only one zone, so the latency of ${formatMillis(zoneLatency)} between zones has no effect.`
+}
+
+/** Returns the parts of a system's sentence that read `3 zones that are 40 ms apart`, or `1 zone`. */
+export function zonesOf({ world }: Scenario): SentencePart[] {
+  if (zoneNetworkOf(world).zones === 1) return [zonesInSentence]
+  return [zonesInSentence, ' that are ', { ...durationOf('zoneLatency'), fallbackId: 'latency' }, ' apart']
 }

@@ -85,14 +85,14 @@ export function listSliders() {
   return chooseBarFields(shown, scenario, drawnVariants(), WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
 }
 
-const valueOf = ({ input, variants }): number =>
+const presentValueOf = ({ input, variants }): number =>
   Number(input.get(appState().draft.scenario, variants[0]) ?? sliderRangeOf(input)[1])
 
 /** Returns the edit that drags a slider toward `target`, or undefined if it cannot move that way. */
 export function moveSlider(slider, target: number): UserEdit | undefined {
   const { input, variants, isSplit } = slider
   const [least, most] = sliderRangeOf(input)
-  const now = valueOf(slider)
+  const now = presentValueOf(slider)
   const { value } = acceptedValue(appState().draft.scenario, variants, input, Math.min(Math.max(target, least), most))
   if (value === now) return undefined
   const where = isSplit ? ` in variant ${variants.map((variant) => variant + 1).join(' and ')}` : ''
@@ -107,7 +107,7 @@ export function moveSlider(slider, target: number): UserEdit | undefined {
 
 function movedSliders(): UserEdit[] {
   return listSliders().flatMap((slider) => {
-    const now = valueOf(slider)
+    const now = presentValueOf(slider)
     return [now / 10, now === 0 ? 1 : now * 10].flatMap((target) => moveSlider(slider, target) ?? [])
   })
 }

@@ -1,7 +1,7 @@
-import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { Dialogs } from '../../../src/app/frame/Dialogs.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'

@@ -7,13 +7,14 @@ import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { navigateToScenario } from '../../state/addressBar.ts'
+import { resetComparePanel, useComparePanel } from '../../state/comparePanel.ts'
 import { keepScenario } from '../../state/goToReview.ts'
 import { reportLoadError } from '../../state/loadError.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { pageTools } from '../../tools.ts'
 import { ProtocolNotice } from '../inputs/ProtocolNotice.tsx'
 import { BeforeAndAfter } from './BeforeAndAfter.tsx'
-import { commit, comparedPairIn, forgetComparison, listRows, prepare, useComparison } from './comparison.ts'
+import { commit, comparedPairIn, listRows, prepare } from './comparison.ts'
 import { DifferenceTable } from './DifferenceTable.tsx'
 import { EntryField } from './EntryField.tsx'
 import './compare.css'
@@ -23,11 +24,11 @@ const REVIEWED_LAB = 'failover'
 
 export default function ComparePanel() {
   const { scenario, invalidInputs } = useAppState((state) => state.draft)
-  const keptIds = useComparison((state) => state.keptIds)
+  const keptIds = useComparePanel((state) => state.keptIds)
   // A selector must return the same value for the same state, which a new array is not.
   useAppState((state) => comparedPairIn(state)?.join())
   const pair = comparedPairIn(appState())
-  useEffect(() => forgetComparison, [])
+  useEffect(() => resetComparePanel, [])
 
   const rows = pair ? listRows(scenario, pair, keptIds) : []
   const rowPaths = rows.flatMap(({ input }) => pair?.map((variant) => input?.path(scenario, variant)) ?? [])

@@ -8,11 +8,12 @@ import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { InputField } from '../../controls/InputField.tsx'
 import { DottedName, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
+import { keepRows, useComparePanel } from '../../state/comparePanel.ts'
 import { InputMessages } from '../drawer/InputMessages.tsx'
 import { drawTimersOf } from '../drawer/pictured.ts'
 import { subtitleOf } from '../inputs/InputSlider.tsx'
 import { ReleasePicker } from '../VariantFields.tsx'
-import { keepRows, removeRow, useComparison } from './comparison.ts'
+import { removeRow } from './comparison.ts'
 
 type Props = { readonly scenario: Scenario; readonly pair: VariantPair; readonly rows: readonly VariantDifference[] }
 
@@ -20,11 +21,11 @@ type Props = { readonly scenario: Scenario; readonly pair: VariantPair; readonly
 export function DifferenceTable({ scenario, pair, rows }: Props) {
   const table = useRef<HTMLTableElement>(null)
   const goToNext = useFocusAfterRemoval(table, '.remove-row')
-  const focusedPath = useComparison((state) => state.focusedPath)
+  const focusedPath = useComparePanel((state) => state.focusedPath)
   useEffect(() => {
     if (focusedPath === undefined) return
     focusField(focusedPath)
-    useComparison.setState({ focusedPath: undefined })
+    useComparePanel.setState({ focusedPath: undefined })
   }, [focusedPath])
   const remove = (row: VariantDifference, index: number): void => {
     // The table goes with its last row.

@@ -3,7 +3,6 @@
 // An entry changes only the second of the two. If that is one of an example's own variants, or if there is only one variant,
 // the entry first adds a copy called "Proposal". So the user never loses what they compare with.
 
-import { create } from 'zustand'
 import { addProposal, isProposal, removeProposal } from '../../../base/scenario/edit/proposal.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -16,31 +15,13 @@ import {
 } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { keepRows, useComparePanel } from '../../state/comparePanel.ts'
 import { discardInvalidInput, edit } from '../../state/edits.ts'
 import { openCompare } from '../../state/panels.ts'
 import { comparedIn } from '../../state/results.ts'
 import { type AppState, appState } from '../../state/state.ts'
 import { keepInPicture } from '../../state/view/compared.ts'
 import { joinInput, splitInput } from '../inputs/shownInputs.ts'
-
-type Comparison = {
-  /** The ids of the inputs that have a row although their values may be equal, because the user has chosen or edited them. */
-  readonly keptIds: readonly string[]
-  /** The pair of the latest proposal. It stands in for the drawn pair until the run with that proposal has arrived. */
-  readonly addedPair: VariantPair | undefined
-  /** The path of a field that gets the focus as soon as the panel shows it. */
-  readonly focusedPath: string | undefined
-}
-
-const NO_COMPARISON: Comparison = { keptIds: [], addedPair: undefined, focusedPath: undefined }
-
-export const useComparison = create<Comparison>()(() => NO_COMPARISON)
-
-export const forgetComparison = (): void => useComparison.setState(NO_COMPARISON)
-
-export function keepRows(ids: readonly string[]): void {
-  useComparison.setState(({ keptIds }) => ({ keptIds: [...new Set([...keptIds, ...ids])] }))
-}
 
 /** Returns the two variants in the picture, or undefined if the scenario has only one. */
 export function comparedPairIn({ draft, run, view }: AppState): VariantPair | undefined {
@@ -50,7 +31,7 @@ export function comparedPairIn({ draft, run, view }: AppState): VariantPair | un
     const [first, second = 1] = comparedIn(run, view.chosen.compared)
     return [first, second]
   }
-  const { addedPair } = useComparison.getState()
+  const { addedPair } = useComparePanel.getState()
   return addedPair && addedPair[1] < count ? addedPair : [0, 1]
 }
 
@@ -79,7 +60,7 @@ export function prepare(target: EntryTarget): Prepared {
 export function commit({ target, variant }: Prepared, changed: Scenario): void {
   if (target.isCopy) {
     keepInPicture(target.variant)
-    useComparison.setState({ addedPair: [target.variant, variant], keptIds: [] })
+    useComparePanel.setState({ addedPair: [target.variant, variant], keptIds: [] })
   }
   edit(() => changed)
 }
@@ -89,7 +70,7 @@ export function addRow(prepared: Prepared, input: Input): void {
   commit(prepared, prepared.scenario)
   keepRows([input.id])
   splitInput(input)
-  useComparison.setState({ focusedPath: input.path(prepared.scenario, prepared.variant) })
+  useComparePanel.setState({ focusedPath: input.path(prepared.scenario, prepared.variant) })
 }
 
 /** Opens the panel with a row for an input. */
@@ -114,8 +95,8 @@ export function listRows(scenario: Scenario, pair: VariantPair, keptIds: readonl
 /** Ends one difference. A proposal goes with its last row. */
 export function removeRow(row: VariantDifference, pair: VariantPair): void {
   const [, proposal] = pair
-  const keptIds = useComparison.getState().keptIds.filter((id) => id !== row.id)
-  useComparison.setState({ keptIds })
+  const keptIds = useComparePanel.getState().keptIds.filter((id) => id !== row.id)
+  useComparePanel.setState({ keptIds })
   if (row.input) discardInvalidInput(row.input.path(appState().draft.scenario, proposal))
   edit((before) => {
     const after = row.remove(before)

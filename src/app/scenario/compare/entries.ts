@@ -18,6 +18,7 @@ import { parseKafkaVersion } from '../../../base/scenario/parse/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { readFieldText, unitOfInput } from '../../controls/fieldUnits.ts'
+import { keepRows } from '../../state/comparePanel.ts'
 import { endGesture } from '../../state/edits.ts'
 import { applyNamedInput, parseInVariants } from '../../state/typing.ts'
 import { drawerInputsOf } from '../drawer/groups.ts'
@@ -25,7 +26,7 @@ import { withPastedSettings } from '../drawer/pastedSettings.ts'
 import { drawTimersOf } from '../drawer/pictured.ts'
 import { findInputs, hasExactName } from '../drawer/search.ts'
 import { isConfiguration } from '../drawer/typedLines.ts'
-import { addRow, commit, keepRows, type Prepared } from './comparison.ts'
+import { addRow, commit, type Prepared } from './comparison.ts'
 
 export type EntryOutcome = {
   /** Whether the text has done its work, so that the field can be cleared. */

@@ -1,5 +1,5 @@
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
-import { type Input } from '../../../base/scenario/inputs/input.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { focusField } from '../../controls/focus.ts'

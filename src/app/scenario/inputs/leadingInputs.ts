@@ -34,11 +34,7 @@ export function useLeadingInputs(scenario: Scenario, drawn: readonly number[], i
 }
 
 /** `run` can be that of the scenario before the latest edit. */
-export function chooseLeadingInputs(
-  scenario: Scenario,
-  run: StoredRun | undefined,
-  drawn: readonly number[],
-): LeadingInputs {
+function chooseLeadingInputs(scenario: Scenario, run: StoredRun | undefined, drawn: readonly number[]): LeadingInputs {
   // An example has chosen its sliders itself.
   if (isUnchangedPreset(scenario)) return { compared: [], deciding: [] }
   const inputs = panelInputsOf(scenario, [])

@@ -46,12 +46,6 @@ export function withVariantCompared(state: AppState, addedVariant: number): View
   return { ...change, range, opens: range }
 }
 
-/** Returns the variant that stays in the picture when another one is compared. Undefined if there is no run. */
-export function keptVariantIn(state: AppState): number | undefined {
-  if (!state.run) return undefined
-  return chooseVariantToKeep(state, comparedIn(state.run, state.view.chosen.compared))
-}
-
 /** Returns the variant of the pair that was chosen last. Until the user chooses one, it is that of the selected event. */
 function chooseVariantToKeep(state: AppState, pair: Compared): number {
   const { chosen, fitted } = state.view

@@ -257,7 +257,8 @@ const describeConnected: ClientEventDescriber = (trace, event) =>
   `The TCP connection to ${peerOf(trace, event)} is established.`
 const describeStall: ClientEventDescriber = (trace, event) =>
   `The TLS or SASL handshake with ${peerOf(trace, event)} stalls. This connection never becomes ready.`
-const describeChannelReady: ClientEventDescriber = (trace, event) => `The handshake with ${peerOf(trace, event)} completes.`
+const describeChannelReady: ClientEventDescriber = (trace, event) =>
+  `The handshake with ${peerOf(trace, event)} completes.`
 const describeKernelTimeout: ClientEventDescriber = (trace, event) =>
   `The kernel gives up connecting to ${peerOf(trace, event)} (ETIMEDOUT).`
 const describeRefused: ClientEventDescriber = (trace, event) =>
