@@ -88,7 +88,7 @@ test('a cap is named at the grip, and a click raises it', async ({ page }) => {
   await openLab(page, LINK)
   await drag(page, gripOf(page, SETUP, NEW), 130)
   await expect(page.locator('.timeline-timer-note')).toContainText('The producer caps this at 30000 ms.')
-  await page.getByText('Raise the cap').click()
+  await page.getByText('Raise the cap (Enter)').click()
   await expect(headline(page)).toContainText(/[45]\d\ss with Kafka.4\.4/)
 })
 
