@@ -71,7 +71,7 @@ export function* testTable(
   onPart?.(table)
   const verdict = yield* judgeComparison(run, pair, tests)
   // A gap counts as chance if a few seeds reverse it, and must not contradict a verdict that has weighed them all.
-  const isGapReal = gap?.holds === 'chance' && verdict?.differingMeasures.includes(gap.measure)
+  const isGapReal = gap?.holds === 'chance' && verdict?.confirmedMeasure === gap.measure
   const difference = isGapReal ? undefined : table.difference
   return { table: { ...table, difference, verdict: verdict?.text }, variants: testedVariants }
 }

@@ -89,7 +89,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 is offline. The same happens to broker 2. Kafka 3.9: The producer has to ask a broker for its producer ID, and waits for an unreachable broker until socket.connection.setup.timeout.ms=10000 expires. The simulation finds a long wait in 40 of 100 runs with different random timing. Kafka 2.8: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. The simulation finds a long wait in 72 of 100 runs with different random timing. The difference between the variants is due to chance.",
+      "Broker 1 is offline. The same happens to broker 2. Kafka 3.9: The producer has to ask a broker for its producer ID, and waits for an unreachable broker until socket.connection.setup.timeout.ms=10000 expires. The simulation finds a long wait in 40 of 100 runs with different random timing. Kafka 2.8: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. The simulation finds a long wait in 72 of 100 runs with different random timing.",
       "producer ID after 10 s",
       "send() succeeded",
       "The client waits 6 ms for metadata. send() succeeds after 6 ms. The client waits 10 s for its producer ID. | brokers: 2 | 2 open | lost SYNs: 1",

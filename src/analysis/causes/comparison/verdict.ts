@@ -34,8 +34,8 @@ import { findSpareTime, type SpareTime } from './spareTime.ts'
 export type ComparisonVerdict = {
   /** Whole sentences. It is empty if the headline says all. */
   readonly text: string
-  /** The ids of the measures in which the variants really differ. */
-  readonly differingMeasures: readonly string[]
+  /** The id of the headline's measure, if the variants really differ in it as they do in the drawn run. */
+  readonly confirmedMeasure?: string | undefined
 }
 
 type Comparison = {
@@ -60,7 +60,7 @@ export function* judgeComparison(
   if (!canTestChanges(allChanges)) return undefined
   const [today, proposal] = pair.map((index) => tests[index])
   const cannotRun = pair.some((index) => rejectedClientOf(run.scenario, index) || untestedIn(run, index).premise)
-  if (!today || !proposal || cannotRun) return { text: NOT_TESTED, differingMeasures: [] }
+  if (!today || !proposal || cannotRun) return { text: NOT_TESTED }
 
   const changes = allChanges.filter(({ kind }) => kind !== 'unused')
   const samplePairs = pairsOf(today.samples, proposal.samples)
@@ -75,7 +75,9 @@ export function* judgeComparison(
   else if (changes.length > 0) sentences.push(...(yield* describeNoEffect(comparison)))
   const unusedKeys = allChanges.filter(({ kind }) => kind === 'unused').map(({ id }) => documentedKeyOf(id))
   if (unusedKeys.length > 0) sentences.push(`These runs do not use ${formatList(unusedKeys)}, so that is not tested.`)
-  return { text: sentences.join(' '), differingMeasures: effects.map(({ id }) => id) }
+  const mainEffect = effects.find(({ id }) => id === chooseMainMeasure(run))
+  const confirmsHeadline = mainEffect?.direction === findDrawnDirection(comparison)
+  return { text: sentences.join(' '), confirmedMeasure: confirmsHeadline ? mainEffect.id : undefined }
 }
 
 /** Returns why the runs cannot show that a change does nothing, or undefined if they can. */
