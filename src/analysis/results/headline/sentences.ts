@@ -9,6 +9,7 @@
 // comparedNames.ts says how they refer to the variants.
 
 import { joinWords } from '../../../base/core/wording.ts'
+import { releaseName } from '../../../base/kafka/releases.ts'
 import { isFailure } from '../compare.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure, formatMeasureAmount, gradeDifference, type Results, rankSeverity } from '../measures.ts'
@@ -38,10 +39,14 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
   if (!topics)
     return { id: chooseMainMeasure(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
   const isOneClause = fitsOneClause(results, topics, variants)
-  // The label has what only the compared variants share.
+  // The label has what the compared variants share. Only an old release can be that of the others too.
+  const isLabelOfAll = results.scenario.variants.every(({ kafka }) => releaseName(kafka) === context)
   const isAboutOthersToo =
     isOneClause && results.readings.length > 2 && describeAllVariants(results, topics, variants[0].index) !== undefined
-  const sentence = [isAboutOthersToo ? '' : label, ...capitalized(stateMain(results, topics, variants, period))]
+  const sentence = [
+    isAboutOthersToo && !isLabelOfAll ? '' : label,
+    ...capitalized(stateMain(results, topics, variants, period)),
+  ]
   return { id: topics.main, sentence, isOneClause }
 }
 
