@@ -84,7 +84,12 @@ test('the settings are searched, edited and pasted with the keyboard alone', asy
   await expect(figure(page, NEW)).toHaveText('3.1 s')
   await search.fill(`${SETUP}=15000`)
   await search.press('Enter')
-  await expect(page.getByRole('group', { name: /^Which variants get/ }).getByRole('button').first()).toBeFocused()
+  await expect(
+    page
+      .getByRole('group', { name: /^Which variants get/ })
+      .getByRole('button')
+      .first(),
+  ).toBeFocused()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await expect(figure(page, NEW)).toHaveText('15 s')
