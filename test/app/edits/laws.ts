@@ -130,6 +130,7 @@ function brokenTexts({ title, headline, explanations, why }: Screen): string[] {
   const problems = broken.map((text) => `A value is missing: ${text}`)
   if (sentences.length === 0 || !sentences.every((text) => /\S\.$/.test(text)))
     problems.push(`An explanation is no sentence: ${sentences}`)
-  if (headline.includes('“')) problems.push(`A variant has a quoted name: ${headline}`)
+  // A note in the headline can quote a fault.
+  if (/(?<!the fault )“/.test(headline)) problems.push(`A variant has a quoted name: ${headline}`)
   return problems
 }

@@ -4,6 +4,7 @@ import { variantName } from '../../../src/analysis/results/headline/variantNames
 import { isEqual } from '../../../src/base/core/isEqual.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
 import { releaseName } from '../../../src/base/kafka/releases.ts'
+import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
 import { findExamplePhrase } from '../../../src/base/scenario/edit/nameParts.ts'
 import { faultKindOf, nameFaultSubject } from '../../../src/base/scenario/faultFields.ts'
 import { nameFault } from '../../../src/base/scenario/faultTexts.ts'
@@ -18,7 +19,9 @@ const faultsIn = (scenario, variant: number) => worldOf(scenario, variant).fault
 /** The example's title needs the example's faults and steps. Any other title names only faults and nodes that occur. */
 export function untrueTitle({ title, run: { scenario } }: Screen): string[] {
   const example = sourcePresetOf(scenario).scenario
-  const situationOf = (of) => [of.world.workload.schedule, of.variants.map((_, variant) => faultsIn(of, variant))]
+  // A fault of a node that the user has removed is no part of the run, and a note says so.
+  const faultsOfRun = (of, variant) => faultsIn(of, variant).filter(({ node }) => node < of.world.nodes.length)
+  const situationOf = (of) => [of.world.workload.schedule, of.variants.map((_, variant) => faultsOfRun(of, variant))]
   // "The topic does not exist" is also the name of that example's fault.
   const faultNames = scenario.world.faults.map((fault) =>
     capitalize(nameFault(fault, scenario.world.nodes, scenario.lab)),
@@ -60,7 +63,9 @@ function listDifferences(scenario, pair: number[]) {
   const variants = pair.map((variant) => scenario.variants[variant])
   const isSet = (input): boolean =>
     !input.keyIn ||
-    variants.some(({ config, world }) => world?.kernel || JSON.stringify(config).includes(`${input.id}"`))
+    variants.some(({ config, world }) =>
+      settingKeys.includes(input.id) ? JSON.stringify(config).includes(`${input.id}"`) : world?.kernel,
+    )
   const values = inputsOf(scenario)
     // The examples set a maximum only to keep its timeout constant.
     .filter((input) => !input.isShared && isSet(input) && !input.id.endsWith('.max.ms'))

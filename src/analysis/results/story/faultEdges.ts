@@ -78,7 +78,7 @@ function buildEdge(scenario: Scenario, faults: readonly Fault[], events: readonl
   const faultCount = new Set(events.map((entry) => entry.faultIndex)).size
   if (faultCount === 2) return { ...edge, text: 'Both faults end.' }
   if (faultCount > 2) return { ...edge, text: `All ${faultCount} faults end.` }
-  const { noun, wording } = faultKindOf(scenario, fault.kind)
+  const { noun = 'fault', wording } = faultKindOf(scenario, fault.kind)
   const endsForWholeCluster = wording?.target === 'cluster' && at === fault.until
   return endsForWholeCluster ? { ...edge, text: `The ${noun} ends.` } : edge
 }
