@@ -17,7 +17,7 @@ import { toPlainText } from '../../src/base/core/text/richText.ts'
 import type { EventIndex, Trace } from '../../src/base/core/trace/trace.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
+import { reasonsIn } from './reasons.ts'
 import { engineFor, modelOf, runOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>
@@ -82,9 +82,9 @@ export function expectCompleteTexts(given: Run): void {
   for (const measure of [undefined, ...measuresBySeverity(given)]) {
     const run = { ...given, scenario: { ...given.scenario, measure } }
     expect(bandsLine(run)).not.toMatch(broken)
-    for (const [variant, trace] of measure === undefined ? [] : run.traces.entries())
-      for (const { text } of run.model.statements(trace, variantAlone(run.scenario, variant), measure))
-        expect(toPlainText(text)).not.toMatch(/undefined|NaN|Infinity|object|\bever\b/)
+    for (const variant of measure === undefined ? [] : run.traces.keys())
+      for (const { text } of reasonsIn(run, measure, variant))
+        expect(text).not.toMatch(/undefined|NaN|Infinity|object|\bever\b/)
     for (const pair of pairs) {
       const headline = headlineOf(run, pair)
       expect(`${headlineText(headline)}.`).toMatch(/^\S.+[^. ]\.$/)

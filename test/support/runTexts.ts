@@ -12,9 +12,9 @@ import { waitSentenceOf, waitSummaryOf } from '../../src/analysis/results/waits/
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { type EventIndex, kindOf, ruleOf, timeOf } from '../../src/base/core/trace/trace.ts'
 import { writeHelpOfTimer } from '../../src/base/scenario/helpOfTimer.ts'
-import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import { toSvg } from '../../src/drawing/image/svg.ts'
+import { reasonsIn } from './reasons.ts'
 import { withLanes } from './run.ts'
 
 export type RunText = { readonly output: string; readonly text: string }
@@ -77,9 +77,7 @@ export function textsOfVariant(given: Run, variant: number): RunText[] {
       waits: waitsIn(run, variant).map(({ parts }) => parts.map(({ label, error }) => [label, error])),
       wait: measures.map((id) => toPlainText(waitSentenceOf(waitSummaryOf(run, variant, id)))),
       details: detailsOf(run, variant).map(toPlainText),
-      statements: measures.map((id) =>
-        model.statements(trace, variantAlone(scenario, variant), id).map(({ text }) => toPlainText(text)),
-      ),
+      reasons: measures.map((id) => reasonsIn(run, id, variant).map(({ text }) => text)),
       story: measures.map((id) => storyOf(run, variant, id).steps.map(({ text, repeats }) => [text, repeats])),
       notes: notesOf(run, [variant]).map(({ variants, text }) => variants.includes(variant) && toPlainText(text)),
       machines: model.machines(trace, scenario, variant),

@@ -18,7 +18,7 @@ import {
 } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Statement } from '../results/analysis.ts'
+import { listReasons, type Reason } from '../results/explanations/reasons.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Share, Wait, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
@@ -40,7 +40,7 @@ export type Candidates = {
     readonly fraction: number
   }
   /**
-   * The settings and choices that the lab's statements name, and any other input that they name before those. Then come the timeouts
+   * The settings and choices that the lab's explanations name, and any other input that they name before those. Then come the timeouts
    * that expire within a large part of the wait.
    */
   readonly suspects: readonly Input[]
@@ -50,9 +50,9 @@ export type Candidates = {
   readonly unexpired: readonly Input[]
   /** For a wait that fails: the timeouts that are below Kafka's default, and that expire before the measure's event. */
   readonly lowered: readonly Input[]
-  /** The other inputs that a statement names, and the latency or the response time if it makes up the largest part. */
+  /** The other inputs that an explanation names, and the latency or the response time if it makes up the largest part. */
   readonly conditions: readonly Input[]
-  /** If a statement describes a race between 2 timers: the change that reverses it. */
+  /** If an explanation describes a race between 2 timers: the change that reverses it. */
   readonly race: { readonly input: Input; readonly value: number } | undefined
   /** If the result is a wait that fails at a limit. */
   readonly failure: FailedWait | undefined
@@ -117,8 +117,8 @@ export function findCauseCandidates(
   const event = base.readings[measure]?.event ?? NO_EVENT
   const observed: ObservedWait = { scenario, trace, context, value, event, isTime, shares, findInputs }
 
-  const statements = model.statements(trace, scenario, measure)
-  const namedInputs = findInputs(statements.flatMap((statement) => statement.suspects))
+  const reasons = listReasons(model, { trace, scenario, measure, readings: base.readings })
+  const namedInputs = findInputs(reasons.flatMap((reason) => reason.suspects))
   const expiringInputs = findExpiringTimeouts(observed)
   const suspects = [...new Set([...selectSuspects(namedInputs), ...expiringInputs])]
   const actingInputs = findInputs([...listEndingKeys(shares), ...listKeysBehindEvent(trace, event)])
@@ -130,7 +130,7 @@ export function findCauseCandidates(
     timers: findInputs(listEndingKeys(listLargeShares(observed))),
     longBackoffs: findLongBackoffs(parts, observed),
     largestPart: describeLargestShare(observed),
-    race: findRace(statements, observed),
+    race: findRace(reasons, observed),
     suspects,
     acting: suspects.filter((input) => actingInputs.includes(input)),
     unexpired: findUnexpiredTimeouts(suspects, expiringInputs, observed),
@@ -255,10 +255,10 @@ function findConditionOfLargestShare({ shares, findInputs }: ObservedWait): Inpu
 }
 
 /**
- * Returns the change with which the other timer wins a race: the first suspect of a statement, set to its `reversedAt`.
+ * Returns the change with which the other timer wins a race: the first suspect of an explanation, set to its `reversedAt`.
  */
-function findRace(statements: readonly Statement[], { findInputs }: ObservedWait): Candidates['race'] {
-  for (const { suspects, reversedAt } of statements) {
+function findRace(reasons: readonly Reason[], { findInputs }: ObservedWait): Candidates['race'] {
+  for (const { suspects, reversedAt } of reasons) {
     if (reversedAt === undefined) continue
     const [input] = findInputs(suspects.slice(0, 1))
     if (input) return { input, value: reversedAt }

@@ -1,12 +1,12 @@
 // Puts a tested cause into words. It decides nothing itself.
 //
-// The first sentence is the lab's statement about the cause. Without one, it describes the faults or names the input.
+// The first sentence is the lab's explanation about the cause. Without one, it describes the faults or names the input.
 // Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes
 // a batch for 20 s. The result depends on max.poll.records=500. This happens only in a longer run."
 
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
-import { asSentence, joinRichText, joinWithAnd, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { asSentence, joinRichText, joinWithAnd, type RichText } from '../../base/core/text/richText.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
@@ -15,9 +15,10 @@ import type { Fault } from '../../base/scenario/faults.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
-import { switchesOf, switchNamed } from '../../base/scenario/switches.ts'
-import { type DecidingInput, type Explanation, nameOf, type Statement } from '../results/analysis.ts'
+import { switchNamed } from '../../base/scenario/switches.ts'
+import { type DecidingInput, type Explanation, nameOf } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
+import { explainResult, listReasons, type Reason } from '../results/explanations/reasons.ts'
 import { stateReading } from '../results/headline/readingWords.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { formatMeasureAmount, isBad, isExactIn } from '../results/measures.ts'
@@ -25,7 +26,7 @@ import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import { type Factor, idInForce } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
-import type { CauseSubject } from './subject.ts'
+import { type CauseSubject, drawnRunOfSubject } from './subject.ts'
 
 type Sentences = readonly RichText[]
 
@@ -39,32 +40,33 @@ const MAX_NAMED_HOSTS = 3
 
 /** Returns the explanation of a result. `finding` has the inputs, the faults or the behavior of a release that trials confirm. */
 export function writeCauseExplanation(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
-  const { scenario, trace, measure, base } = subject
+  const { scenario, measure, base } = subject
   const { cause, faults, behavior, limit } = finding
-  const statements = model.statements(trace, scenario, measure)
-  if (cause.kind === 'none' && !behavior) return explainWithoutCause(subject, finding, statements)
+  if (cause.kind === 'none' && !behavior) return explainWithoutCause(model, subject, finding)
+  const reasons = listReasons(model, drawnRunOfSubject(subject))
 
   // The wait was still going on at the end of the run (`atLeast`), and the lab states that no timeout limits it
   // (`unbounded`).
   const isStillWaiting = base.readings[measure]?.atLeast === true
-  const lacksTimeout = isStillWaiting && statements.some(({ about }) => about?.includes('unbounded'))
+  const lacksTimeout = isStillWaiting && reasons.some(({ about }) => about?.includes('unbounded'))
   const decidingInputs = listDecidingInputs(scenario, finding, lacksTimeout)
-  const statement = findStatement(scenario, statements, listTopics(finding))
+  const reason = findReason(scenario, reasons, listTopics(finding))
   const namesInput = !behavior && finding.factors.length > 0
-  const describesFaults = !statement && !namesInput && faults.length > 0
+  const describesFaults = !reason && !namesInput && faults.length > 0
 
   const causeSentences = describesFaults
     ? describeFaultsAsCause(scenario, finding)
-    : describeInputsAsCause(scenario, decidingInputs, statement)
-  const limitSentences = limit ? describeLimit(scenario, limit, statement) : []
+    : describeInputsAsCause(scenario, decidingInputs, reason)
+  const limitSentences = limit ? describeLimit(scenario, limit, reason) : []
   // The needed faults get a sentence of their own, unless the main sentence already names them.
-  const needsFaultSentence = faults.length > 0 && !describesFaults && !statement?.namesFault
+  const needsFaultSentence = faults.length > 0 && !describesFaults && !reason?.namesFault
   return {
     cause,
     decidingInputs,
     limit: limit && toDecidingInput(scenario, limit),
     fault: needsFaultSentence ? writeFaultSentence(scenario, faults) : undefined,
     sentence: joinSentences(subject, [...causeSentences, ...limitSentences]),
+    writtenText: reason?.text,
     describedFaults: describesFaults ? faults : [],
     conclusion: finding.rule && !lacksTimeout ? writeConclusion(scenario, faults) : undefined,
   }
@@ -85,56 +87,52 @@ function listDecidingInputs(scenario: Scenario, finding: CauseFinding, lacksTime
   return decidingInputs
 }
 
-/** Returns what a statement must be about to explain a finding: a switch, the ids of inputs, or `faults`. */
+/** Returns what an explanation must be about to explain a finding: a switch, the ids of inputs, or `faults`. */
 function listTopics({ behavior, factors }: CauseFinding): string[] {
   if (behavior) return [behavior]
   if (factors.length === 0) return ['faults']
   return factors.map(({ id }) => (id.startsWith('fault.') ? 'faults' : id))
 }
 
-/** Returns the first statement that is about all these topics, or else about the first of them. */
-function findStatement(
-  scenario: Scenario,
-  statements: readonly Statement[],
-  topics: readonly string[],
-): Statement | undefined {
-  function isAbout({ suspects, about = [] }: Statement, topic: string): boolean {
+/** Returns the first explanation that is about all these topics, or else about the first of them. */
+function findReason(scenario: Scenario, reasons: readonly Reason[], topics: readonly string[]): Reason | undefined {
+  function isAbout({ suspects, about = [] }: Reason, topic: string): boolean {
     const suspectKeys = suspects.map((id) => idInForce(scenario, id))
     return [...suspectKeys, ...about].includes(topic)
   }
-  const aboutAllTopics = statements.find((statement) => topics.every((topic) => isAbout(statement, topic)))
-  return aboutAllTopics ?? statements.find((statement) => isAbout(statement, topics[0]))
+  const aboutAllTopics = reasons.find((reason) => topics.every((topic) => isAbout(reason, topic)))
+  return aboutAllTopics ?? reasons.find((reason) => isAbout(reason, topics[0]))
 }
 
-/** Returns the lab's statement and the settings that it leaves out. Without a statement, it only names the inputs. */
+/** Returns the lab's explanation and the settings that it leaves out. Without an explanation, it only names the inputs. */
 function describeInputsAsCause(
   scenario: Scenario,
   decidingInputs: readonly DecidingInput[],
-  statement: Statement | undefined,
+  reason: Reason | undefined,
 ): Sentences {
   const inputs = decidingInputs.map((input) => withKeyOfClient(scenario, input))
-  if (!statement) return [asSentence(['the result depends on ', ...joinWithAnd(inputs.map(nameOf))])]
+  if (!reason) return [asSentence(['the result depends on ', ...joinWithAnd(inputs.map(nameOf))])]
 
-  const sentences = [asSentence(statement.text)]
-  const unmentioned = inputs.filter(({ key }) => key && !mentionsKey(statement, key))
+  const sentences: RichText[] = [[reason.text]]
+  const unmentioned = inputs.filter(({ key }) => key && !mentionsKey(reason, key))
   if (unmentioned.length > 0)
     sentences.push(asSentence(['the result depends on ', ...joinWithAnd(unmentioned.map(nameOf))]))
   return sentences
 }
 
-/** Returns the sentence that names the limit at which a wait fails, unless the statement already does. */
-function describeLimit(scenario: Scenario, limit: Factor, statement: Statement | undefined): Sentences {
+/** Returns the sentence that names the limit at which a wait fails, unless the explanation already does. */
+function describeLimit(scenario: Scenario, limit: Factor, reason: Reason | undefined): Sentences {
   const input = withKeyOfClient(scenario, toDecidingInput(scenario, limit))
-  if (statement) {
-    // The timeout argument of a call has no key. A statement about it has it as its first suspect.
-    const isAboutArgument = !input.key && statement.suspects[0] === limit.id
-    if (isAboutArgument || mentionsKey(statement, input.key ?? limit.id)) return []
+  if (reason) {
+    // The timeout argument of a call has no key. An explanation about it has it as its first suspect.
+    const isAboutArgument = !input.key && reason.suspects[0] === limit.id
+    if (isAboutArgument || mentionsKey(reason, input.key ?? limit.id)) return []
   }
   return [asSentence(['the limit is ', ...nameOf(input)])]
 }
 
-function mentionsKey({ text }: Statement, key: string): boolean {
-  return toPlainText(text).includes(withoutPrefix(key))
+function mentionsKey({ text }: Reason, key: string): boolean {
+  return text.includes(withoutPrefix(key))
 }
 
 /** Returns a setting of librdkafka with the key that its user writes. Other inputs stay as they are. */
@@ -170,11 +168,7 @@ function writeConclusion(scenario: Scenario, neededFaults: readonly number[]): s
 }
 
 /** Returns the explanation of a result that is no problem, or of a problem that no tested change explains. */
-function explainWithoutCause(
-  subject: CauseSubject,
-  finding: CauseFinding,
-  statements: readonly Statement[],
-): Explanation {
+function explainWithoutCause(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, base, measure } = subject
   const reading = base.readings[measure]
   const toExplanation = (sentences: Sentences, faults: readonly number[]): Explanation => ({
@@ -193,25 +187,13 @@ function explainWithoutCause(
     return toExplanation(sentences, [])
   }
 
-  // What is left is no problem, or comes from a schedule of steps. A statement that blames nothing fits it best. If the
-  // result does occur, as a count above 0 does, it still gets its reason, so a statement with suspects may be used too.
+  // What is left is no problem, or comes from a schedule of steps. The trace alone explains it.
+  const written = explainResult(model, drawnRunOfSubject(subject))
   const occurs = reading !== undefined && reading.value > 0 && reading.severity !== 'none'
-  let statement = statements.find(namesNoCause)
-  if (occurs) statement ??= statements.find((candidate) => !isOnlyAboutSwitch(scenario, candidate))
-  const mentionsFaults = occurs && statements.at(0)?.about?.includes('faults')
-  const sentence = asSentence(statement?.text ?? describeResult(subject))
+  const mentionsFaults = occurs && written?.about?.includes('faults')
+  const sentence = written ? [written.text] : asSentence(describeResult(subject))
   const explanation = toExplanation([sentence], mentionsFaults ? faultsOf(scenario) : [])
-  return { ...explanation, isRestatement: !statement && !reading?.value }
-}
-
-function namesNoCause({ suspects, about = [] }: Statement): boolean {
-  return suspects.length === 0 && about.length === 0
-}
-
-/** Returns whether a statement only says what a release does. It takes a comparison to show that this matters here. */
-function isOnlyAboutSwitch(scenario: Scenario, { suspects, about }: Statement): boolean {
-  const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
-  return !about && switches.includes(suspects[0])
+  return { ...explanation, writtenText: written?.text, isRestatement: !written && !reading?.value }
 }
 
 function describeResult({ base, measure, scenario }: CauseSubject): RichText {

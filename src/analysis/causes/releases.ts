@@ -4,7 +4,7 @@
 // If a single release has a problem, `findFixedBehavior` tests whether one behavior of the latest release removes it.
 // A switch is such a behavior.
 
-import { code, countWords, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { releasesWith } from '../../base/kafka/settings/settings.ts'
@@ -14,6 +14,7 @@ import { componentOf, labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName, Variant } from '../../base/scenario/scenario.ts'
 import { releaseSwitchValue, setSwitch, switchesOf, switchValue } from '../../base/scenario/switches.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
+import { listReasons } from '../results/explanations/reasons.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { isBad } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
@@ -22,10 +23,8 @@ import type { Tester } from '../trials/tester.ts'
 import { gainOf } from './gain.ts'
 import type { GapDifference } from './gap.ts'
 import { FULL_GAIN } from './search.ts'
-import type { CauseSubject } from './subject.ts'
+import { type CauseSubject, drawnRunOfSubject } from './subject.ts'
 
-/** A longer statement does not fit into a row. */
-const MAX_STATEMENT_WORDS = 10
 const MAX_NOTED_DIFFERENCES = 2
 
 /**
@@ -68,19 +67,17 @@ export function releaseNoteOf(
   })
 }
 
-/** Returns the lab's statement about a switch if it is short, or else names the fixes in `references`, or else the switch. */
+/** Returns the lab's few words about a switch, or else names the fixes in `references`, or else the switch. */
 function describeNewBehavior(
   model: LabModel,
   subject: CauseSubject,
   { id, label }: GapDifference,
   references: string,
 ): RichText {
-  const statements = model.statements(subject.trace, subject.scenario, subject.measure)
-  const statement = statements.find(({ suspects, about }) => suspects.includes(id) && !about?.includes('faults'))
-  if (statement && countWords(statement.text) <= MAX_STATEMENT_WORDS) {
-    const lacksReferences = references !== '' && !toPlainText(statement.text).includes(references)
-    return [...statement.text, lacksReferences ? ` (${references})` : '']
-  }
+  const clause = listReasons(model, drawnRunOfSubject(subject)).find(
+    ({ suspects, gist }) => gist && suspects.includes(id),
+  )?.gist
+  if (clause) return [references ? `${clause} (${references})` : clause]
   return [references ? `this behavior was changed by ${references}` : `this release changes the behavior "${label}"`]
 }
 
@@ -95,13 +92,11 @@ export function latestReleaseOf({ world }: Scenario): string {
   return releases.findLast(({ id }) => /^\d/.test(id))?.id ?? ''
 }
 
-/** Returns a switch that the lab's first statement about a problem names, if the problem is gone with its latest value. */
-export function* findFixedBehavior(
-  { scenario, trace, measure, base }: CauseSubject,
-  tester: Tester,
-): Experiment<SwitchName | undefined> {
+/** Returns a switch that the explanation of a problem names, if the problem is gone with its latest value. */
+export function* findFixedBehavior(subject: CauseSubject, tester: Tester): Experiment<SwitchName | undefined> {
+  const { scenario, measure, base } = subject
   if (!isBad(base.readings[measure])) return undefined
-  const suspects = tester.model.statements(trace, scenario, measure).at(0)?.suspects ?? []
+  const suspects = listReasons(tester.model, drawnRunOfSubject(subject)).at(0)?.suspects ?? []
   const [variant] = scenario.variants
   const suspectedSwitches = switchesOf(scenario, variant.kafka).filter((name) => suspects.includes(name))
   for (const name of suspectedSwitches) {

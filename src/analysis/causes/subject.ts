@@ -15,6 +15,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { inCase, type ShownCase } from '../results/analysis.ts'
+import type { DrawnRun } from '../results/explanations/table.ts'
 import type { LabModel } from '../results/labModel.ts'
 import {
   chooseMainMeasure,
@@ -236,4 +237,9 @@ export function missesRequirement(scenario: Scenario, { base, measure }: CauseSu
     if (requirement.id === measure && !holds(requirement, base.readings[measure])) return true
   }
   return false
+}
+
+/** Returns the run of a subject in the form that a lab's table of explanations takes. */
+export function drawnRunOfSubject({ trace, scenario, measure, base }: CauseSubject): DrawnRun {
+  return { trace, scenario, measure, readings: base.readings }
 }

@@ -76,6 +76,8 @@ export type Explanation = {
   /** A sentence about the faults that the result needs, unless `sentence` is about them. */
   readonly fault: string | undefined
   readonly sentence: RichText
+  /** The lab's written explanation that `sentence` starts with, if it does. */
+  readonly writtenText?: string | undefined
   /** The indexes of the faults that `sentence` describes, with their times. */
   readonly describedFaults: readonly number[]
   /** `sentence` only says that the result does not occur, which a headline already does. */
@@ -151,27 +153,4 @@ export type Analysis = {
     readonly worst: ShownCase | undefined
   }
   readonly advice?: readonly (readonly Advice[])[]
-}
-
-/** What a lab can say about a run, as its trace shows it. An explanation uses it only if trials confirm what it is about. */
-export type Statement = {
-  /**
-   * The ids of the inputs and the names of the switches that act in what it describes, in the order to test. The timer
-   * that ends the wait or causes the event is first. A setting that only limits another one, such as
-   * group.min.session.timeout.ms, is no suspect. Neither is one that would only help by accident.
-   */
-  readonly suspects: readonly string[]
-  /**
-   * What else it describes: the faults, or a wait without a timeout. Without suspects and without
-   * this, it says what happens and names no cause.
-   */
-  readonly about?: readonly ('faults' | 'unbounded')[]
-  /** If it describes a race between 2 timers: the value of its first suspect with which the other timer wins. */
-  readonly reversedAt?: number
-  /** What the cluster lacks, whichever fault takes it away: `the controllers’ majority`. */
-  readonly lacking?: string
-  /** It starts with the fault, so that needs no sentence of its own. */
-  readonly namesFault?: boolean
-  /** A clause without a period. */
-  readonly text: RichText
 }

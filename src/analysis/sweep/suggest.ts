@@ -11,6 +11,8 @@ import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone } from '../../base/scenario/variantWorld.ts'
+import { listReasons } from '../results/explanations/reasons.ts'
+import { drawnRunOf } from '../results/explanations/written.ts'
 import { chooseMainMeasure, isBad } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { formatRequirement, usualRequirementOf } from '../trials/requirement.ts'
@@ -78,9 +80,8 @@ function chooseMeasureToLimit(run: Run, headlineMeasureId: string): string {
 function chooseSettingToVary(run: Run, variant: number, measureId: string): Input {
   const settings = likelyInputsOf(run.scenario).filter(isSetting)
   const variantScenario = variantAlone(run.scenario, variant)
-  // A statement is a sentence of the lab about the trace, and its suspects are the ids of the inputs that it blames.
-  const statements = run.model.statements(run.traces[variant], variantScenario, measureId)
-  for (const suspectId of statements.flatMap(({ suspects }) => suspects)) {
+  const reasons = listReasons(run.model, drawnRunOf(run, variant, measureId))
+  for (const suspectId of reasons.flatMap(({ suspects }) => suspects)) {
     const setting = settings.find((input) => input.id === suspectId && input.get(variantScenario, 0) !== undefined)
     if (setting) return setting
   }

@@ -16,6 +16,8 @@ export type NoEffect = {
   readonly change: string
   /** What to say in place of `has no effect`, if a part of it does happen: `cannot finish`. */
   readonly partly?: string | undefined
+  /** Its first steps do have an effect, as those of a rolling restart that cannot finish. */
+  readonly isIncomplete?: true
   /** The fault starts after all that the run measures. */
   readonly isLate?: true
 }

@@ -15,11 +15,11 @@ import { groupTimers } from '../shared/group/timers.ts'
 import { remedies } from './advice/remedies.ts'
 import { answers } from './answers.ts'
 import { events } from './events/events.ts'
-import { explain } from './explanations/table.ts'
+import { explanations } from './explanations/table.ts'
 import { nodeStatesOf } from './lanes/members.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
-import { keyEvent, statements } from './results/reason.ts'
+import { keyEvent } from './results/keyEvent.ts'
 import { notes } from './results/remarks.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
@@ -48,8 +48,7 @@ export const model: LabModel = {
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
-  explain,
-  statements,
+  explanations,
   answers,
   notes,
   verification(scenario) {

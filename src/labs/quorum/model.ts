@@ -25,15 +25,15 @@ import { fullText, sentence } from './events/sentences.ts'
 import { snapText } from './events/snapText.ts'
 import { topicOf, topics } from './events/topics.ts'
 import { causes, decided } from './events/why.ts'
-import { explain } from './explanations/table.ts'
+import { explanations } from './explanations/table.ts'
 import { nodeStatesOf } from './lanes/state.ts'
 import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
 import { quorumExchangeOf } from './results/exchange.ts'
 import { leadershipsOf, quorumHistory } from './results/history.ts'
+import { notes } from './results/notes.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
-import { notes, statements } from './results/statements.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
 import { quorumWorldOf } from './results/variantWorlds.ts'
 import { waitsOf } from './results/waits.ts'
@@ -91,8 +91,7 @@ export const model: LabModel = {
   unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
-  explain,
-  statements,
+  explanations,
   answers,
   notes,
   leaderAt(trace, _, at) {
@@ -111,7 +110,8 @@ export const model: LabModel = {
     measure === 'elections' || measure === 'leaderless'
       ? openingViewOf(trace, quorumWorldOf(scenario, variant)).event
       : undefined,
-  outlineOf: (trace, scenario, variant, measure) => outlineOf(trace, quorumWorldOf(scenario, variant), measure),
+  outlineOf: ({ trace, scenario, measure }, explained) =>
+    outlineOf(trace, quorumWorldOf(scenario, 0), measure, explained),
   nodeStates: (trace, scenario, variant) => nodeStatesOf(trace, quorumWorldOf(scenario, variant)),
   events,
 }

@@ -12,8 +12,7 @@ import { ELECTED, STAYS_OUT } from '../../simulation/replication/trace/events.ts
 import { partitionRuleText } from '../../simulation/replication/trace/rules.ts'
 import { markCappedMinIsr } from '../shared/cappedMinIsr.ts'
 import { answers } from './answers.ts'
-import { explain } from './explanations/table.ts'
-import { statements } from './headline/statements.ts'
+import { explanations } from './explanations/table.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule, lastEventOfKind } from './results/history.ts'
@@ -74,8 +73,7 @@ export const model: LabModel = {
   unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
-  explain,
-  statements,
+  explanations,
   answers,
   notes,
   machines: replicaMachines,

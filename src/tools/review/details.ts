@@ -9,9 +9,10 @@
 import { findCauseCandidates } from '../../analysis/causes/candidates.ts'
 import { findCause } from '../../analysis/causes/cause.ts'
 import { writeCauseExplanation } from '../../analysis/causes/explanation.ts'
-import { type CauseSubject, subjectOfTrial } from '../../analysis/causes/subject.ts'
+import { type CauseSubject, drawnRunOfSubject, subjectOfTrial } from '../../analysis/causes/subject.ts'
 import type { DecidingInput, Explanation, NearMiss } from '../../analysis/results/analysis.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
+import { listReasons } from '../../analysis/results/explanations/reasons.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { asNotes, type LabNote } from '../../analysis/results/notes/note.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
@@ -23,7 +24,7 @@ import { nearMissesOf } from '../../analysis/trials/nearMiss.ts'
 import { Tester } from '../../analysis/trials/tester.ts'
 import type { Reading } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -227,18 +228,17 @@ function findSettingOfFailedRule(test: FailureTest): DecidingInput | undefined {
  * budget can end before the faults are confirmed as the cause.
  */
 function findWhatClusterLacks(model: LabModel, run: CauseSubject, { cause }: Explanation): DecidingInput | undefined {
-  const { trace, scenario, measure, base } = run
+  const { measure, base } = run
   const isEndlessAfterFault = cause.kind === 'fault' && base.readings[measure]?.atLeast
   if (cause.kind !== 'none' && !isEndlessAfterFault) return undefined
-  const text = model.statements(trace, scenario, measure).at(0)?.lacking
+  const text = listReasons(model, drawnRunOfSubject(run)).at(0)?.lacking
   return text ? { text } : undefined
 }
 
 /** Returns the sentence about a cause. If the trials found none, it says what the trace shows. */
 function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: Explanation): string {
   if (cause.kind !== 'none') return toPlainText(sentence)
-  const [observation] = model.statements(run.trace, run.scenario, run.measure)
-  return toPlainText(observation ? asSentence(observation.text) : sentence)
+  return listReasons(model, drawnRunOfSubject(run)).at(0)?.text ?? toPlainText(sentence)
 }
 
 /**

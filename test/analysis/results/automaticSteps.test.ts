@@ -13,6 +13,7 @@ import { allOf } from '../../../src/base/scenario/labs.ts'
 import { drawPicture } from '../../support/drawnPicture.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { expectPictureLaws, pictureIn } from '../../support/pictureLaws.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { linkFailuresTo } from '../../support/reproduction.ts'
 import { sampledInputs, sampledRuns } from '../../support/sample.ts'
 
@@ -128,8 +129,8 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
   expect(steps.map(({ text }) => text).join(' ')).toMatch(
     /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*starts again.*becomes the leader/,
   )
-  const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
-  expect(text[0]).toMatch(/^At 18 s, the quorum loses its leader for 12 s.*only one is running/)
+  const [{ text }] = reasonsIn(run, 'leaderless')
+  expect(text).toMatch(/^A leader needs 2 of the 3 voters/)
 })
 
 test('the slide of an election shows the new leader, in the close-up that the example opens with', () => {

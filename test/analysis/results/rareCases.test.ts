@@ -16,6 +16,7 @@ import { worstCaseOf } from '../../../src/labs/client/requests/results/worstCase
 import { unmetFaults } from '../../../src/labs/failover/results/unmetFaults.ts'
 import { sysctlInForce } from '../../../src/labs/shared/client/events/sysctlValue.ts'
 import { command } from '../../support/command.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { modelOf, run, runInputOf, runOf } from '../../support/run.ts'
 
 function scenarioOf(file) {
@@ -122,8 +123,7 @@ test('a member that needs several batches to join again misses the rebalance tim
     world,
     variants: [{ kafka: '4.0', config: { 'group.protocol': 'consumer', 'max.poll.interval.ms': 60_000 } }],
   })
-  const { model, traces } = runOf(scenario)
-  expect(JSON.stringify(model.statements(traces[0], scenario, 'removals'))).toContain('misses the rebalance timeout')
+  expect(JSON.stringify(reasonsIn(runOf(scenario), 'removals'))).toContain('misses the rebalance timeout')
 })
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'

@@ -1,21 +1,27 @@
 // What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
 
 import { findOwnComparison } from '../../../src/analysis/results/comparison/ownComparison.ts'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { chooseExplainedMeasure } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
 import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
 import { addsDifference } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
+import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { storyMeasureOf } from '../../../src/analysis/results/story/story.ts'
+import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
+import { isEqual } from '../../../src/base/core/isEqual.ts'
+import { joinRanges, totalLengthOf } from '../../../src/base/core/range.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
+import { fieldOf } from '../../../src/base/core/trace/trace.ts'
 import { isUnchangedPreset } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
-import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
+import { variantAlone, worldOf } from '../../../src/base/scenario/variantWorld.ts'
 import { hiddenDifferences, untrueTitle } from './nameLaws.ts'
 import type { Screen } from './screen.ts'
 
@@ -25,6 +31,8 @@ export const brokenLawsOf = (before: Screen, after: Screen): string[] => [
   ...misleadingHeadline(after),
   ...missingLanes(after),
   ...settingsWithoutEffect(after),
+  ...explainsTooLittle(after),
+  ...endsOfLastingStates(after),
   ...stepsOutOfOrder(after),
   ...brokenTexts(after),
   ...untrueTitle(after),
@@ -110,6 +118,36 @@ function changesWait(run, variant: number, measure: string, id: string): boolean
     if (!('scenario' in parsed)) return false
     const [readings] = runScenario(parsed.scenario, { extend: false }).readings
     return readings[measure]?.value !== run.readings[variant][measure]?.value
+  })
+}
+
+/** The episodes behind an explanation are at least half of the result, as its reading and the picture's wait have it. */
+function explainsTooLittle({ run, compared }: Screen): string[] {
+  return headlineVariantsOf(run, compared).flatMap(({ index }) => {
+    const measure = chooseExplainedMeasure(run, compared, index)
+    const { portions = [], text } = writtenExplanationOf(run, index, measure) ?? {}
+    const episodes = portions.flatMap((portion) => portion.episodes).sort((a, b) => a.from - b.from)
+    if (episodes.length === 0 || episodes.some(({ isEndless }) => isEndless)) return []
+    const isCount = episodes[0].count !== undefined
+    const covered = isCount ? episodes.reduce((sum, { count }) => sum + count, 0) : totalLengthOf(joinRanges(episodes))
+    const whole = isCount ? run.readings[index][measure].value : totalLengthOf(partsOf(waitsIn(run, index), measure))
+    return 2 * covered >= whole ? [] : [`Only ${covered} of ${whole} (${measure}) are explained: ${text}`]
+  })
+}
+
+/** Why tells the end of a fault only if no fault of the same kind goes on at the same place. */
+function endsOfLastingStates({ run, why }: Screen): string[] {
+  return why.stories.flatMap(({ variant, steps }) => {
+    const { faults } = worldOf(run.scenario, variant)
+    const placeOf = ({ at: _at, until: _until, ...place }) => place
+    const untrue = steps.filter(({ role, event, at }) => {
+      const fault = role === 'repair' && faults[fieldOf(run.traces[variant], event, 'fault')]
+      if (!fault || fault.until !== at) return false
+      return faults.some(
+        (other) => other.at < at && at < (other.until ?? Infinity) && isEqual(placeOf(other), placeOf(fault)),
+      )
+    })
+    return untrue.map(({ text }) => `Why ends a state that lasts: ${text}`)
   })
 }
 

@@ -1,7 +1,7 @@
 // The entries of the two clients' tables of explanations that no first edit of an example reaches.
 
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'

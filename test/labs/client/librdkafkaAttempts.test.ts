@@ -5,7 +5,6 @@ import { expect, test } from 'vitest'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { eventsOfKind, fieldOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { listConnectionPhases } from '../../../src/labs/client/lanes/connectionPhases.ts'
@@ -13,6 +12,7 @@ import { stateLane } from '../../../src/labs/client/lanes/state.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
 import { integer, scenarioWith, seeds } from '../../support/client/librdkafkaCases.ts'
 import { writeLabel } from '../../support/lanes.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { runInputOf, runOf, traceOf, withLanes } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -71,8 +71,8 @@ test('a record without metadata fails after message.timeout.ms, and no measure s
     expect(read.filter(([id, { label, column }]) => /block|send\(\)/.test(`${id} ${label} ${column}`))).toEqual([])
     const [[id]] = read.filter(([each]) => run.readings[0][each].fails)
     expect(Math.abs(run.readings[0][id].value - limit)).toBeLessThanOrEqual(1000)
-    const [{ text }] = run.model.statements(run.traces[0], run.scenario, id)
-    expect(toPlainText(text)).toContain(`until message.timeout.ms=${limit} expires, and then fails`)
+    const [{ text }] = reasonsIn(run, id)
+    expect(text).toContain(`until message.timeout.ms=${limit} expires, and then fails`)
   }))
 
 test('the lane of state shows the healthy broker as ready, however many spare attempts go on', () =>
@@ -95,9 +95,8 @@ test('the story, the cause and the parts of the wait say so if, and only if, an 
     const run = withLanes(runOf(scenario))
     const [trace, { value }] = [run.traces[0], run.readings[0].metadata]
     const overtakes = eventsOfKind(trace, CONNECT).filter((event) => timeOf(trace, event) < value).length > 1
-    const statements = run.model.statements(trace, scenario, 'metadata')
-    const cause = statements.find(({ suspects }) => suspects.includes('reconnect.backoff.ms'))
-    expect(toPlainText(cause?.text ?? []).includes('does not wait for a broker')).toBe(overtakes)
+    const cause = reasonsIn(run, 'metadata').find(({ suspects }) => suspects.includes('reconnect.backoff.ms'))
+    expect((cause?.text ?? '').includes('does not wait for a broker')).toBe(overtakes)
     expect(JSON.stringify(storyOf(run, 0, 'metadata').steps).includes('without waiting')).toBe(overtakes)
     // With an interval of 1 s, the client always wants the next attempt before it may start it.
     const { parts } = waitsIn(run, 0).find(({ measure }) => measure === 'metadata')

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { armedByOf, eventsOfKind, hasRule, timeOf } from '../../../src/base/core/trace/trace.ts'
 import * as library from '../../../src/entry/library/index.ts'
-import { model } from '../../../src/labs/failover/model.ts'
 import { HEARTBEAT_EXPIRED, PROCESS } from '../../../src/simulation/cluster/trace/events.ts'
 import { SHUTDOWN_TIMEOUT } from '../../../src/simulation/cluster/trace/rules.ts'
+import { reasonsOfTrace } from '../../support/reasons.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { expectTimerLaws } from '../../support/timerLaws.ts'
 import { dice, seeds } from './random.ts'
@@ -47,8 +47,8 @@ test.each([
 })
 
 test.each(['expired', 'outage'])('the cause of "%s" is the session of the brokers', (measure) => {
-  const { trace, scenario } = run({ kafka: '4.0.0', config: { broker: { [SESSION]: 50_000 } }, faults: [cut] })
-  expect(model.statements(trace, scenario, measure)[0].suspects).toContain(`broker.${SESSION}`)
+  const result = run({ kafka: '4.0.0', config: { broker: { [SESSION]: 50_000 } }, faults: [cut] })
+  expect(reasonsOfTrace(result, measure)[0].suspects).toContain(`broker.${SESSION}`)
 })
 
 test.each([

@@ -10,6 +10,7 @@ import { model } from '../../../src/labs/failover/model.ts'
 import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts'
 import { DELIVERED } from '../../../src/simulation/cluster/trace/consumerEvents.ts'
 import { HIGH_WATERMARK } from '../../../src/simulation/cluster/trace/events.ts'
+import { reasonsOfTrace } from '../../support/reasons.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { randomSetupWithConsumers, seeds } from './random.ts'
 import { run } from './run.ts'
@@ -48,7 +49,7 @@ test.each(seeds(Number(process.env.CONSUMER_CASES ?? sampledRuns(60))))('scenari
       .filter((event) => subjectAt(trace, event).kind === 'node')
       .map((event) => model.events.sentence(trace, event) || 'undefined'),
     ...Object.entries(readings).map(([id, { event }]) => [
-      model.statements(trace, scenario, id),
+      reasonsOfTrace({ trace, scenario, readings }, id).map(({ text }) => text),
       event > 0 && model.events.causes(trace, event, scenario, 0),
     ]),
     [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)].map(

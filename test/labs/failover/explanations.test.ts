@@ -1,7 +1,7 @@
 // The entries of the table of written explanations that the first edits of the gallery's examples do not reach.
 
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { editedPreset, runOf, withLanes } from '../../support/run.ts'

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { runOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/propertySeed.ts'
@@ -22,7 +22,7 @@ test('a killed broker fails the records that it leads, and those whose leader wa
       const world = { workload: { partitions }, faults: [{ kind: 'kill', node: 0, at: 5000 }] }
       const variants = [{ client, config: { producer } }]
       const run = runOf(parse({ lab: 'failover', seed, until: 20_000, world, variants }, { onWarning() {} }))
-      const text = toPlainText(run.model.statements(run.traces[0], run.scenario, 'failed')[0].text)
+      const text = reasonsIn(run, 'failed')[0].text
       // The killed broker leads a third of several partitions, and follows the others.
       const ofSeveral =
         /(?=.*still the leader of its partitions)(?=.*leader still waits)|(?=.*leader still waits)(?=.*producer still waits)/

@@ -1,7 +1,7 @@
 // The texts about duplicates that idempotence does not prevent name the event that makes them.
 
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { runOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'

@@ -9,6 +9,7 @@ import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts
 import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
+import { reasonsOfTrace } from '../../support/reasons.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, seeds } from './random.ts'
 import { fault, run } from './run.ts'
@@ -119,7 +120,10 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
     }
     for (const measure of Object.keys(readings))
       expect(
-        JSON.stringify([model.statements(trace, scenario, measure), model.resultOf(trace, scenario, 0)]),
+        JSON.stringify([
+          reasonsOfTrace({ trace, scenario, readings }, measure).map(({ text }) => text),
+          model.resultOf(trace, scenario, 0),
+        ]),
       ).not.toMatch(/undefined|NaN/)
   })
 })

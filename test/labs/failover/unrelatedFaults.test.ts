@@ -4,11 +4,12 @@ import { expect, test } from 'vitest'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { model } from '../../../src/labs/failover/model.ts'
+import { reasonsOfTrace } from '../../support/reasons.ts'
 import { runOf } from '../../support/run.ts'
 import { fault, run } from './run.ts'
 
-const explained = ({ trace, scenario }, measure) => JSON.stringify(model.statements(trace, scenario, measure))
+const explained = (result, measure) =>
+  JSON.stringify(reasonsOfTrace(result, measure).map(({ text, suspects }) => [text, suspects]))
 
 test('with acks=0, a slow link loses no record', () =>
   expect(run({ config: { acks: 0 }, faults: [{ ...fault('slow link', 0, 5000), slower: 1000 }] }).values.lost).toBe(0))

@@ -1,6 +1,7 @@
 // The written explanations that the gallery's edits do not reach, and the story of a result that several faults make up.
 
 import { expect, test } from 'vitest'
+import { explainResult } from '../../../src/analysis/results/explanations/reasons.ts'
 import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { setSetting } from '../../../src/base/scenario/edit/edit.ts'
@@ -11,7 +12,7 @@ import { latestScenario, runOf, withLanes } from '../../support/run.ts'
 
 function explain(scenario, measure: string): string | undefined {
   const { model, traces, readings } = runOf(scenario)
-  return model.explain({ trace: traces[0], scenario, measure, readings: readings[0] })?.text
+  return explainResult(model, { trace: traces[0], scenario, measure, readings: readings[0] })?.text
 }
 
 const groupWith = (faults, variant = {}, world = {}, until = 120_000) =>

@@ -1,6 +1,7 @@
 // librdkafka's commits, in both labs that have consumers.
 
 import { effectOfSetting } from '../../../src/base/kafka/settings/effects.ts'
+import { reasonsOfTrace } from '../../support/reasons.ts'
 import '../../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -111,7 +112,9 @@ test.each(seeds(sampledRuns(120)))('group %i recovers, and its texts name nothin
       model.events.sentence(trace, event),
       model.events.causes(trace, event, scenario, 0),
     ]),
-    Object.keys(readings[0]).map((id) => model.statements(trace, scenario, id).map(({ text }) => text)),
+    Object.keys(readings[0]).map((id) =>
+      reasonsOfTrace({ trace, scenario, readings: readings[0] }, id).map(({ text }) => text),
+    ),
     model.timers(scenario, 0).map(({ absence }) => absence),
     (await command('run - --quick', JSON.stringify(file))).stdout,
   ])

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'

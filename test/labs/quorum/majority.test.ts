@@ -1,7 +1,7 @@
 // The explanations of a quorum that ends without a majority.
 
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { runOf } from '../../support/run.ts'
 

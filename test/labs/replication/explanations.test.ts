@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { explainResult } from '../../../src/analysis/results/explanations/reasons.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { partitionMeasures } from '../../../src/labs/replication/measures.ts'
 import { withSchedule } from '../../../src/labs/replication/presets.ts'
@@ -10,7 +11,7 @@ import { sampledRuns } from '../../support/sample.ts'
 
 function explain(scenario, measure: string): string | undefined {
   const { model, traces, readings } = runOf(scenario)
-  return model.explain({ trace: traces[0], scenario, measure, readings: readings[0] })?.text
+  return explainResult(model, { trace: traces[0], scenario, measure, readings: readings[0] })?.text
 }
 
 const scenarioOf = (variant, schedule: string, order?) => ({

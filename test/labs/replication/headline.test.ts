@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { expectCompleteTexts, firstEventOf, headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -53,8 +53,7 @@ test.each([
 ])('with min.insync.replicas=4, Kafka %s rejects writes with the reason "%s"', (kafka, reason) => {
   const variants = [{ name: kafka, kafka, config: { topic: { 'min.insync.replicas': 4 } } }]
   const scenario = setReplication({ ...first, variants }, { schedule: 'c C; d C; p; r C; f C' })
-  const { model, traces } = runOf(scenario)
-  expect(toPlainText(model.statements(traces[0], scenario, 'rejected')[0].text)).toContain(reason)
+  expect(reasonsIn(runOf(scenario), 'rejected')[0].text).toContain(reason)
 })
 
 test('a run that stops at its event limit claims no result', () => {

@@ -6,27 +6,29 @@
 // The text comes from the first of three sources that has one:
 //
 //   1. The answer of the preset, if the run still bears it out (presetAnswer.ts). It is one line for all variants.
-//   2. A written explanation, which is an entry of the lab's table that fits the variant's run (table.ts).
+//   2. A written explanation, in which the lab's table describes most of the variant's result (reasons.ts).
 //   3. A fallback that is put together from the events of the run, as in the example (fallback.ts).
 //
 // With the last two, each compared variant has its own line, unless their texts are equal. In the user's own comparison,
 // that includes texts which differ only in the value of a compared time.
 
-import { memoize } from '../../../base/core/memoize.ts'
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
-import { variantAlone } from '../../../base/scenario/variantWorld.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { changesBetween } from '../comparison/changes.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
+import { findHarm } from '../headline/harm.ts'
 import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
-import { rejectedClientOf } from '../notes/rejectedClient.ts'
+import { isProblem, measuresBySeverity } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
-import { isStopped, type Run } from '../run.ts'
+import type { Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
 import type { ShownRun } from '../view.ts'
 import { fallbackExplanationOf } from './fallback.ts'
 import { answerOf, answerWithQuestionOf } from './presetAnswer.ts'
+import type { ResultExplanation } from './reasons.ts'
 import type { WrittenExplanation } from './table.ts'
+import { writtenExplanationOf } from './written.ts'
 
 export type ExplanationLine = WrittenExplanation & {
   /** The variant that the line is about. Undefined if it is about all compared variants. */
@@ -35,25 +37,15 @@ export type ExplanationLine = WrittenExplanation & {
   readonly isFallback?: boolean
 }
 
-/** A note below the lines has Kafka's own reason. */
-const REJECTED_SETTINGS: WrittenExplanation = {
-  text: 'Kafka rejects these settings, so a real client would fail before anything in the picture could happen.',
-}
-
-/** Returns the known explanations of one variant's run, by measure. The lanes, the page and its images all ask for them. */
-const getCache = memoize((_: Run['readings'][number]) => new Map<string, WrittenExplanation | undefined>())
-
 /** Returns the lines for the page and its images. There is always at least one. */
 export function explanationLinesOf(run: ShownRun, compared: Compared): ExplanationLine[] {
   const answer = answerWithQuestionOf(run, compared)
   if (answer) return [{ text: answer }]
 
-  // The lines explain the measure that the headline starts with.
-  const measureId = storyMeasureOf(run, compared)
-  const shared = findSharedExplanation(run, compared, measureId)
+  const shared = findSharedExplanation(run, compared)
   if (shared) return [shared]
   const lines = headlineVariantsOf(run, compared).map((variant): ExplanationLine => {
-    const written = writtenExplanationOf(run, variant.index, measureId)
+    const written = explainHeadlineIn(run, compared, variant.index)
     if (written) return { ...written, variant }
     const fallback = fallbackExplanationOf(run, compared, variant.index)
     return { ...fallback, variant, isFallback: true }
@@ -69,11 +61,10 @@ export function writtenTextsOf(run: Run, compared: Compared): string[] {
   const answer = answerOf(run, compared)
   if (answer) return [answer]
 
-  const measureId = storyMeasureOf(run, compared)
-  const shared = findSharedExplanation(run, compared, measureId)
+  const shared = findSharedExplanation(run, compared)
   if (shared) return [shared.text]
   const lines = headlineVariantsOf(run, compared).map((variant) => {
-    const text = writtenExplanationOf(run, variant.index, measureId)?.text ?? ''
+    const text = explainHeadlineIn(run, compared, variant.index)?.text ?? ''
     return { text, variant }
   })
   // Empty lines are dropped last, so that a text about only one of two variants keeps that variant's name.
@@ -81,8 +72,15 @@ export function writtenTextsOf(run: Run, compared: Compared): string[] {
   return linesWithText.map((line) => toPlainText(formatExplanationLine(line)))
 }
 
+/** Returns the lab's explanations that those lines consist of, so that the rest of a report need not repeat them. */
+export function listToldExplanations(run: Run, compared: Compared): string[] {
+  if (answerOf(run, compared)) return []
+  const texts = headlineVariantsOf(run, compared).map(({ index }) => explainHeadlineIn(run, compared, index)?.text)
+  return texts.filter((text) => text !== undefined)
+}
+
 /** Returns the explanation that both of the user's variants get if the lab leaves out the values of the compared times. */
-function findSharedExplanation(run: Run, compared: Compared, measureId: string): WrittenExplanation | undefined {
+function findSharedExplanation(run: Run, compared: Compared): WrittenExplanation | undefined {
   const pair = findOwnComparison(run.scenario, withWorstVariant(run, compared))
   if (!pair) return undefined
   const comparedKeys: string[] = []
@@ -91,35 +89,31 @@ function findSharedExplanation(run: Run, compared: Compared, measureId: string):
     comparedKeys.push(change.id, change.input.keyIn?.(run.scenario, pair[1]) ?? change.id)
   }
   if (comparedKeys.length === 0) return undefined
-  const [first, second] = pair.map((variant) => writtenExplanationOf(run, variant, measureId, comparedKeys))
+  const [first, second] = pair.map((variant) => explainHeadlineIn(run, compared, variant, comparedKeys))
   return first?.text === second?.text ? first : undefined
 }
 
-/** Returns the entry of the lab's table that explains a measure in one variant, or undefined if none fits. */
-export function writtenExplanationOf(
+/** Returns the explanation of what the headline says about one variant, or undefined if the lab's table has none. */
+export function explainHeadlineIn(
   run: Run,
+  compared: Compared,
   variant: number,
-  measureId: string,
   comparedKeys: readonly string[] = [],
-): WrittenExplanation | undefined {
-  if (rejectedClientOf(run.scenario, variant)) return REJECTED_SETTINGS
-  // A run that has stopped early has no result to explain.
-  if (isStopped(run, variant)) return undefined
+): ResultExplanation | undefined {
+  return writtenExplanationOf(run, variant, chooseExplainedMeasure(run, compared, variant), comparedKeys)
+}
 
-  const readings = run.readings[variant]
-  const cache = getCache(readings)
-  const cacheKey = [measureId, ...comparedKeys].join()
-  if (cache.has(cacheKey)) return cache.get(cacheKey)
-  const scenario = variantAlone(run.scenario, variant)
-  const explanation = run.model.explain?.({
-    trace: run.traces[variant],
-    scenario,
-    measure: measureId,
-    readings,
-    comparedKeys,
-  })
-  cache.set(cacheKey, explanation)
-  return explanation
+/**
+ * Returns the measure that the headline starts with, unless that is fine and the headline goes on with a problem. In "The
+ * group has no rebalances, but reading never resumes", the second half needs the explanation.
+ */
+export function chooseExplainedMeasure(run: Run, compared: Compared, variant: number): string {
+  const measureId = storyMeasureOf(run, compared)
+  const reading = run.readings[variant][measureId]
+  if (!reading) return measuresBySeverity(run, [variant]).at(0) ?? measureId
+  if (reading.hasNothingToCount || isProblem(labOf(run.scenario).measures[measureId], reading)) return measureId
+  const harm = findHarm(run, withWorstVariant(run, compared))
+  return harm?.variants.includes(variant) ? harm.id : measureId
 }
 
 /** Returns a line's text, after the name of its variant in bold. */

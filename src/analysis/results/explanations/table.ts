@@ -8,11 +8,15 @@
 //   }
 //
 // The conditions read the trace, and need no trials. So the page draws the explanation together with the picture.
+//
+// An entry does not choose what to explain. It gets the largest portion of the result (makeup.ts), and takes its numbers and
+// its fault from that. It also names the inputs to suspect, which the search for a cause then tests.
 
 import type { Readings } from '../../../base/core/measure.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Episode, Portion } from './makeup.ts'
 
 /**
  * The keys of the times in which two compared variants differ. An entry then names these settings without their values, so
@@ -30,7 +34,7 @@ export type DrawnRun = ComparedKeys & {
   readonly trace: Trace
   /** It has only this variant, whose index is therefore 0. */
   readonly scenario: Scenario
-  /** The id of the measure that the headline starts with. */
+  /** The id of the measure to explain. */
   readonly measure: string
   readonly readings: Readings
 }
@@ -42,6 +46,39 @@ export type WrittenExplanation = {
   readonly timers?: readonly string[]
   /** The id of an input, if the text says that this setting ended the measured wait. A test changes it and expects another wait. */
   readonly endedBy?: string | undefined
+  /** The mechanisms of further portions that the text describes, which then need no sentence of their own. */
+  readonly alsoCovers?: readonly string[]
+  /**
+   * The ids of the inputs and the names of the switches that act in what it describes, in the order to test. By default,
+   * they are the settings of `timers`. A setting that only limits another one, such as group.min.session.timeout.ms, is no
+   * suspect. Neither is one that would only help by accident.
+   */
+  readonly suspects?: readonly string[]
+  /** What else it describes: the faults, or a wait without a timeout. */
+  readonly about?: readonly ('faults' | 'unbounded')[] | undefined
+  /** If it describes a race between 2 timers: the value of its first suspect with which the other timer wins. */
+  readonly reversedAt?: number
+  /** What the cluster lacks, whichever fault takes it away: `the controllers’ majority`. */
+  readonly lacking?: string
+  /** If it suspects a switch: a clause of a few words that says what the newer behavior does. */
+  readonly gist?: string
+  /** It starts with the fault, so that needs no sentence of its own. */
+  readonly namesFault?: boolean
+}
+
+/** How a lab explains its results. `Facts` is what it has read from a `DrawnRun`, and `Own` is its kind of episode. */
+export type ExplanationTable<Facts = unknown, Own extends Episode = Episode> = {
+  factsOf(drawn: DrawnRun): Facts
+  /** The episodes of the measure, which together cover its value. Empty if that is 0, or cannot be divided. */
+  episodesOf(facts: Facts): readonly Own[]
+  /** Puts one portion of the result into words. Undefined if no entry fits. */
+  explainPortion(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
+  /** A short sentence about a portion that is not the first. It follows the explanation of the first. */
+  mention(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
+  /** Explains a result without episodes, which usually means to say why it does not occur. */
+  explainWhole(facts: Facts): WrittenExplanation | undefined
+  /** What else can take part in the result. Such a text is shown only if trials confirm one of its suspects. */
+  listSideReasons(facts: Facts): readonly (WrittenExplanation | undefined)[]
 }
 
 /** Returns undefined if the entry does not fit the run. `Facts` is what the lab has read from a `DrawnRun`. */

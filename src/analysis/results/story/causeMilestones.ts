@@ -8,14 +8,13 @@ import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import { type EventIndex, fieldOf, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { isIdleIn } from '../notes/untested.ts'
+import { untestedIn } from '../notes/untested.ts'
+import type { Run } from '../run.ts'
 import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { eventAt, type Milestone } from './milestones.ts'
 import { isBefore, type StorySubject } from './storySubject.ts'
 
-/** The causes of this many of the longest parts of a wait are followed. */
-const MAX_FOLLOWED_PARTS = 4
 /** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
 const MIN_INTERVAL_SHARE = 0.3
 /** A result that links to no event is explained by the first milestones of the run, up to this many. */
@@ -23,22 +22,23 @@ const MAX_FIRST_MILESTONES = 12
 
 /** Returns the milestones behind the outcome and behind the parts of its wait. They are unsorted, and can repeat. */
 export function findMilestonesLeadingTo(subject: StorySubject, outcome: Milestone | undefined): Milestone[] {
-  const { run, variant, measureId, trace, parts } = subject
+  const { run, variant, measureId, trace, parts, explainedEvents } = subject
   // Event 0 is only the start of the run.
   const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.eventCount
   // A reading links to the event that shows it, such as the first failed record.
   const readingEvent = run.readings[variant][measureId]?.event ?? NO_EVENT
   if (!isRealEvent(readingEvent) && parts.length === 0) return listFirstMilestones(subject)
 
-  const longestParts = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_FOLLOWED_PARTS)
-  const intervalEnds = longestParts
+  const minIntervalMs = MIN_INTERVAL_SHARE * totalLengthOf(parts)
+  const intervalEnds = parts
+    .filter((part) => lengthOf(part) >= minIntervalMs)
     .filter((part) => isRealEvent(part.event))
     .map((part) => markEndOfInterval(subject, part))
     .filter((milestone) => milestone !== undefined)
 
-  // Follow the chains of the outcome, the reading, the event that best explains the measure, and the longest parts.
-  const followedEvents = new Set([outcome?.event ?? readingEvent, readingEvent, findKeyEvent(run, variant, measureId)])
-  for (const part of longestParts) followedEvents.add(part.event)
+  // Follow the chains of the outcome, the reading, the event that the picture opens with, and what the explanation describes.
+  const keyEvent = findKeyEvent(run, variant, measureId)
+  const followedEvents = new Set([outcome?.event ?? readingEvent, readingEvent, keyEvent, ...explainedEvents])
   const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
 
   // The ends of the other parts can be milestones too, but their causes are not followed.
@@ -68,12 +68,11 @@ function toCauseMilestones({ milestones }: StorySubject, events: Iterable<EventI
 const canBeCause = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
 
 /** Returns a milestone for the end of a long backoff or another interval, which would otherwise be a routine event. */
-function markEndOfInterval({ run, variant, trace, parts }: StorySubject, part: WaitPart): Milestone | undefined {
+function markEndOfInterval({ run, variant, trace }: StorySubject, part: WaitPart): Milestone | undefined {
   // A part's rule is what ends it, such as the backoff of `retry.backoff.ms`.
   const settingKey = part.rule.setting
   const endsWithItsEvent = part.to === timeOf(trace, part.event)
-  const isLong = lengthOf(part) >= MIN_INTERVAL_SHARE * totalLengthOf(parts)
-  if (!settingKey || !endsWithItsEvent || !isLong) return undefined
+  if (!settingKey || !endsWithItsEvent) return undefined
   // A timeout already has a milestone.
   const timer = timerWithKey(run.model.timers?.(run.scenario, variant) ?? [], settingKey)
   if (timer && !timer.isInterval) return undefined
@@ -140,11 +139,15 @@ export function findRelevantFaults(
     if (!causes.includes(start)) {
       const endsBeforeWait = repair !== undefined && repair.at <= waitStartAt
       if (isAnyFaultACause && endsBeforeWait) continue
-      // An idle fault is one that has no effect in this run.
-      if (isIdleIn(run, variant, faultIndex)) continue
+      if (hasNoEffectOnResult(run, variant, faultIndex)) continue
     }
     relevant.push(start)
     if (repair) relevant.push(repair)
   }
   return relevant
+}
+
+/** Returns whether a fault does nothing in this run, or nothing that the application could notice. */
+function hasNoEffectOnResult(run: Run, variant: number, faultIndex: number): boolean {
+  return untestedIn(run, variant).faults.some(({ fault, isIncomplete }) => fault === faultIndex && !isIncomplete)
 }

@@ -4,6 +4,7 @@
 // and three brokers that go offline together have three faults. Each of these is one edge.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { type EventIndex, eventsOfKind, fieldOf, hasKind, timeOf } from '../../../base/core/trace/trace.ts'
 import { faultKindOf } from '../../../base/scenario/faultFields.ts'
@@ -32,7 +33,7 @@ type FaultEvent = Pick<FaultEdge, 'role' | 'at' | 'text'> & { readonly event: Ev
 /** Returns the edges of a variant, in order of time. */
 export function faultEdgesOf(run: Run, variant: number): FaultEdge[] {
   const { faults } = worldOf(run.scenario, variant)
-  const events = readFaultEvents(run, variant)
+  const events = readFaultEvents(run, variant).filter((event) => !isWithinEqualFault(event, faults))
 
   // The timeline draws equal faults of several nodes as one bar, and their starts get that bar's sentence. So events of the
   // same instant form one edge if their faults have the same sentence. Only a start has a sentence, so this map also serves
@@ -60,6 +61,17 @@ function readFaultEvents(run: Run, variant: number): FaultEvent[] {
   }))
 }
 
+/** Returns whether a fault starts or ends while an equal one lasts. The state of its node then stays as it is. */
+function isWithinEqualFault({ at, faultIndex }: FaultEvent, faults: readonly Fault[]): boolean {
+  const fault = faults[faultIndex]
+  // A rolling restart also has events for each of its nodes.
+  if (!fault || (at !== fault.at && at !== fault.until)) return false
+  return faults.some((other) => {
+    const lasts = other.on && other.at < at && at < (other.until ?? Infinity)
+    return lasts && isEqual({ ...other, at: 0, until: 0 }, { ...fault, at: 0, until: 0 })
+  })
+}
+
 /** When a zone fails, only its first broker's event refers to a fault of the scenario. This gives the others that fault. */
 function assignToFaults(simultaneousEvents: readonly FaultEvent[], faults: readonly Fault[]): FaultEvent[] {
   const refersToFault = ({ faultIndex }: FaultEvent): boolean => faults[faultIndex] !== undefined
@@ -72,13 +84,13 @@ function buildEdge(scenario: Scenario, faults: readonly Fault[], events: readonl
   const { role, at, faultIndex, text } = events[0]
   const edge = { role, at, events: events.map(({ event }) => event), key: `${role} ${faultIndex}`, text }
   const fault = faults[faultIndex]
-  if (role === 'fault' || !fault) return edge
+  // A step of a rolling restart is not its end.
+  if (role === 'fault' || at !== fault?.until) return edge
 
   // An end gets its own sentence if it is about more than the node of its first event.
   const faultCount = new Set(events.map((entry) => entry.faultIndex)).size
   if (faultCount === 2) return { ...edge, text: 'Both faults end.' }
   if (faultCount > 2) return { ...edge, text: `All ${faultCount} faults end.` }
   const { noun = 'fault', wording } = faultKindOf(scenario, fault.kind)
-  const endsForWholeCluster = wording?.target === 'cluster' && at === fault.until
-  return endsForWholeCluster ? { ...edge, text: `The ${noun} ends.` } : edge
+  return wording?.target === 'cluster' ? { ...edge, text: `The ${noun} ends.` } : edge
 }

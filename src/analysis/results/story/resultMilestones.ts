@@ -6,6 +6,7 @@
 // instead: a failure that another measure reports, or else the timer that comes closest to expiring.
 
 import { labOf } from '../../../base/scenario/labs.ts'
+import { drawnRunOf, writtenExplanationOf } from '../explanations/written.ts'
 import { addedLossOf } from '../headline/losses.ts'
 import type { OutlineStep } from '../labModel.ts'
 import { isProblem } from '../measures.ts'
@@ -46,9 +47,11 @@ type Ending = Pick<ResultMilestones, 'outcome' | 'explained'> & {
 export function resultMilestonesOf(run: ShownRun, variant: number, measureId: string): ResultMilestones {
   const trace = run.traces[variant]
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measureId)?.parts ?? []
-  const subject = { run, variant, measureId, trace, milestones: milestonesIn(run, variant), parts }
+  const portions = writtenExplanationOf(run, variant, measureId)?.portions ?? []
+  const explainedEvents = portions.map(({ main }) => main.event).filter((event) => event > 0)
+  const subject = { run, variant, measureId, trace, milestones: milestonesIn(run, variant), parts, explainedEvents }
   // A lab can choose the steps of a story itself.
-  const outline = run.model.outlineOf?.(trace, run.scenario, variant, measureId)
+  const outline = run.model.outlineOf?.(drawnRunOf(run, variant, measureId), explainedEvents)
   const selected = outline ? followOutline(subject, outline) : selectFromRun(subject)
   return withFirstCheckAction(subject, selected)
 }

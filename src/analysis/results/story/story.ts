@@ -11,7 +11,7 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { variantAlone } from '../../../base/scenario/variantWorld.ts'
+import { drawnRunOf } from '../explanations/written.ts'
 import { clauseOf } from '../headline/clauses.ts'
 import { topicsOf } from '../headline/topics.ts'
 import { chooseMainMeasure, isProblem } from '../measures.ts'
@@ -176,7 +176,6 @@ export function remarkOnWholeRun(run: Run, variant: number, measureId: string): 
 }
 
 function remarkOnOpenWait(run: Run, variant: number, measureId: string): string {
-  const scenario = variantAlone(run.scenario, variant)
-  const runOfVariant = { trace: run.traces[variant], scenario, measure: measureId, readings: run.readings[variant] }
-  return run.model.remarkOnOpenWait?.(runOfVariant) ?? 'This wait has not ended when the simulation stops.'
+  const remark = run.model.remarkOnOpenWait?.(drawnRunOf(run, variant, measureId))
+  return remark ?? 'This wait has not ended when the simulation stops.'
 }

@@ -23,9 +23,17 @@ const ADVICE_INDENT = ' '.repeat('    1. '.length)
 
 /**
  * Returns the lines of all variants. Only the line `Measures:` has the figures of `measuredRun`, which can be another run.
+ * `toldTexts` are the written explanations that the reader has already seen, which are not repeated.
  */
-export function resultLines(run: Run, screen: TerminalScreen, measuredRun: Run = run): string[] {
-  return tableOf(run).rows.flatMap((tableRow, variant) => writeVariant(run, measuredRun, variant, tableRow, screen))
+export function resultLines(
+  run: Run,
+  screen: TerminalScreen,
+  measuredRun: Run = run,
+  toldTexts: readonly string[] = [],
+): string[] {
+  return tableOf(run).rows.flatMap((tableRow, variant) =>
+    writeVariant(run, measuredRun, variant, tableRow, screen, toldTexts),
+  )
 }
 
 function writeVariant(
@@ -34,6 +42,7 @@ function writeVariant(
   variant: number,
   tableRow: TableRow,
   screen: TerminalScreen,
+  toldTexts: readonly string[],
 ): string[] {
   const heading = `${tableRow.name}: ${shortResultsOf(run)[variant].figure}`
   const lines = wrapIndented(heading, screen.columns, '', HANGING_INDENT).map((line) => styled(line, 'bold', screen))
@@ -48,7 +57,7 @@ function writeVariant(
   // The explanations are by the id of their measure, and that of the main result comes first.
   const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
   const mainExplanation = Object.values(explanations).at(0)
-  const reasons = mainExplanation ? listReasons(run, variant, mainExplanation) : []
+  const reasons = mainExplanation ? listReasons(run, variant, mainExplanation, toldTexts) : []
   if (reasons.length > 0) addParagraph(`Why: ${reasons.join(' ')}`)
   if (notes.length > 0) addParagraph(`Difference: ${notes.map(toPlainText).join('; ')}`)
   if (mainExplanation && mainExplanation.cause.kind !== 'none') lines.push(withoutControls(writeCause(mainExplanation)))
@@ -96,9 +105,11 @@ function listMeasuredValues(run: Run, variant: number): string[] {
 }
 
 /** Returns the sentences that explain the main result, and one for each other problem that has another cause. */
-function listReasons(run: Run, variant: number, mainExplanation: Explanation): string[] {
-  const { fault, sentence, conclusion } = mainExplanation
-  const reasons = [fault ?? '', toPlainText(sentence), conclusion ?? ''].filter((text) => text !== '')
+function listReasons(run: Run, variant: number, mainExplanation: Explanation, toldTexts: readonly string[]): string[] {
+  const { fault, sentence, conclusion, writtenText } = mainExplanation
+  const isTold = writtenText !== undefined && toldTexts.includes(writtenText)
+  const mainSentences = isTold ? [conclusion] : [fault, toPlainText(sentence), conclusion]
+  const reasons = mainSentences.filter((text) => text !== undefined)
 
   const { measures } = labOf(run.scenario)
   const [mainInput] = mainExplanation.cause.inputs

@@ -30,7 +30,7 @@ import { shownTitle } from '../../../base/scenario/shownTitle.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { inCase } from '../analysis.ts'
-import { writtenTextsOf } from '../explanations/lines.ts'
+import { listToldExplanations, writtenTextsOf } from '../explanations/lines.ts'
 import { headlineOf, headlineText } from '../headline/headline.ts'
 import { variantName } from '../headline/variantNames.ts'
 import type { LabEvents } from '../labModel.ts'
@@ -87,7 +87,8 @@ export function* transcriptLines(run: Run, options: TranscriptOptions): Iterable
 
   yield* terminated(answerLines(run, notes, screen, referral))
   if (defaultRun) yield* terminated(['', ...wrapIndented(describeLongerRun(run, defaultRun), screen.columns)])
-  yield* section('Results', [...wrapped([measure]), ...resultLines(run, screen, defaultRun)])
+  const toldTexts = listToldExplanations(run, comparedOf(run))
+  yield* section('Results', [...wrapped([measure]), ...resultLines(run, screen, defaultRun, toldTexts)])
   yield* section('Differences', wrapped(differenceLines(run)))
   yield* section('How this was tested', wrapped(textsOf(notes.filter(isMethod))))
   yield* section('Scenario', wrapped(setup))

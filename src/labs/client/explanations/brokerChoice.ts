@@ -4,20 +4,19 @@
 // Each function that takes `ConnectionFacts` is one possible explanation. It returns its text if the run fits, and else
 // undefined. table.ts tries them in order.
 
-import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import type { DrawnRun, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
-import { fieldOf, hasRule, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { type EventIndex, fieldOf, hasRule, NO_EVENT, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, settingInForce } from '../../shared/client/events/settingValue.ts'
+import { nameSetting, settingInForce } from '../../shared/client/events/settingValue.ts'
 import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
-import type { Setback } from './setbacks.ts'
+import { faultPeriodsOf, type Setback } from './setbacks.ts'
 
 type Explanation = WrittenExplanation | undefined
 
@@ -42,24 +41,42 @@ const BLOCKING_KINDS = [
   'tls mismatch',
 ]
 
+/** What the entries about addresses and bootstrap servers need. The Requests lab uses them too. */
+export type RouteFacts = DrawnRun & Pick<ConnectionFacts, 'setback' | 'attempts' | 'hasEnded'>
+
 /** Fits if brokers have left the cluster, and the client gets metadata by returning to its bootstrap servers. */
-export function clientRebootstraps({ trace, scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
-  // This is the event at which the client first returns to its bootstrap servers.
-  const rebootstrapEvent = analysis.rebootstrapEvent
-  if (rebootstrapEvent === NO_EVENT || !hasEnded || !hasDepartedBroker(scenario)) return undefined
+export function clientRebootstraps(facts: ConnectionFacts): Explanation {
+  if (!facts.hasEnded || !hasDepartedBroker(facts.scenario)) return undefined
+  return explainRebootstrap(facts, facts.analysis.rebootstrapEvent)
+}
+
+/** `event` is the one at which the client first returns to its bootstrap servers, or `NO_EVENT`. */
+export function explainRebootstrap(run: DrawnRun, event: EventIndex): Explanation {
+  if (event === NO_EVENT) return undefined
   // The client can also return before the trigger expires, such as when none of the brokers that it knows is available.
-  const isTriggeredByTimer = hasRule(trace, rebootstrapEvent, REBOOTSTRAP_TRIGGERED)
-  if (!isTriggeredByTimer) return { text: toPlainText(describeRebootstrap(scenario, RECOVERY_STRATEGY)) }
-  return { text: toPlainText(describeRebootstrap(scenario, REBOOTSTRAP_TRIGGER)), timers: ['rebootstrap'] }
+  const isTriggeredByTimer = hasRule(run.trace, event, REBOOTSTRAP_TRIGGERED)
+  const key = isTriggeredByTimer ? REBOOTSTRAP_TRIGGER : RECOVERY_STRATEGY
+  return {
+    text: `The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (${nameSetting(run, key)}).`,
+    timers: isTriggeredByTimer ? ['rebootstrap'] : [],
+    suspects: [key, 'rebootstrap', RECOVERY_STRATEGY],
+  }
 }
 
 /** Fits if brokers have left the cluster, and the client never gets metadata because it may not return to its bootstrap servers. */
-export function clientKeepsOldBrokers({ scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
-  const stillNeedsMetadata = analysis.goal === 'metadata' && !hasEnded
-  if (!stillNeedsMetadata || !hasDepartedBroker(scenario)) return undefined
-  const strategy = settingInForce(scenario, ONLY_VARIANT, RECOVERY_STRATEGY)?.value
-  if (strategy !== 'none') return undefined
-  return { text: toPlainText(describeMissingRebootstrap(scenario)) }
+export function clientKeepsOldBrokers(facts: ConnectionFacts): Explanation {
+  const stillNeedsMetadata = facts.analysis.goal === 'metadata' && !facts.hasEnded
+  return stillNeedsMetadata ? explainMissingRebootstrap(facts) : undefined
+}
+
+export function explainMissingRebootstrap(run: DrawnRun): Explanation {
+  const strategy = settingInForce(run.scenario, ONLY_VARIANT, RECOVERY_STRATEGY)?.value
+  if (strategy !== 'none' || !hasDepartedBroker(run.scenario)) return undefined
+  return {
+    text: `The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (${nameSetting(run, RECOVERY_STRATEGY)}).`,
+    suspects: [RECOVERY_STRATEGY],
+    about: ['faults'],
+  }
 }
 
 const hasDepartedBroker = ({ world }: Scenario): boolean => world.nodes.some(({ membership }) => membership === 'left')
@@ -76,12 +93,33 @@ export function noBrokerWorks({ trace, scenario, measure, hasEnded }: Connection
   if (nodes.length === 1) {
     return {
       text: `The client can only ask ${nodes[0].name} for metadata, and that broker does not work. So no timeout can help.`,
+      about: ['faults'],
     }
   }
   return {
     text: 'None of the brokers works, so no timeout can help. Whichever broker the client tries, it does not get metadata.',
+    about: ['faults'],
   }
 }
+
+/** Fits if timeouts only fill the time until a broker is back, which is most of the wait for metadata. */
+export function noBrokerWorksYet({ trace, scenario, analysis, setback, hasEnded, wait }: ConnectionFacts): Explanation {
+  const endsByTimeout = setback !== undefined && ['setup timeout', 'request timeout', 'kernel'].includes(setback.end)
+  if (analysis.goal !== 'metadata' || !hasEnded || !endsByTimeout) return undefined
+  const faults = faultPeriodsOf(trace).filter(({ kind, from }) => BLOCKING_KINDS.includes(kind) && from <= wait.from)
+  const returnTimes = scenario.world.nodes.map((_, broker) =>
+    Math.max(0, ...faults.filter(({ host }) => host === broker).map(({ to }) => to)),
+  )
+  const backAt = Math.min(...returnTimes)
+  if (backAt > wait.to || backAt - wait.from < MOSTLY * lengthOf(wait)) return undefined
+  return {
+    text: `No broker works until ${formatDuration(backAt)}, so no timeout can get the client its metadata before that.`,
+    about: ['faults'],
+  }
+}
+
+/** If a fault ends after this share of a wait, the timeouts before it hardly matter. */
+const MOSTLY = 0.9
 
 /**
  * Returns whether a fault keeps a broker from answering any request on any of its addresses. `on` says that the fault
@@ -93,7 +131,8 @@ function blocksBroker({ on, kind, address, answers }: Fault): boolean {
 }
 
 /** Fits if a broker's name has several addresses, and a Java client keeps trying the first, which does not work. */
-export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }: ConnectionFacts): Explanation {
+export function clientStaysAtFirstAddress(facts: RouteFacts): Explanation {
+  const { trace, scenario, setback, attempts } = facts
   if (!setback || usesLibrdkafka(trace, 'producer')) return undefined
   const { host } = setback.attempt
   const { nodes, faults } = scenario.world
@@ -104,11 +143,19 @@ export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }
   const attemptsToHost = attempts.filter((attempt) => attempt.host === host)
   const usesOnlyFirstAddress = attemptsToHost.every((attempt) => readAddressIndex(trace, attempt) === 0)
   if (attemptsToHost.length < 2 || !usesOnlyFirstAddress) return undefined
-  return { text: `${toPlainText(describeOnlyAddress(scenario))} That address does not work.` }
+  if (!settingInForce(scenario, ONLY_VARIANT, DNS_LOOKUP))
+    return {
+      text: 'The name has several addresses, but a client before Kafka 2.1 tries only the first one. That address does not work.',
+    }
+  return {
+    text: `The name has several addresses, but the client tries only the first one (${nameSetting(facts, DNS_LOOKUP)}). That address does not work.`,
+    suspects: [DNS_LOOKUP],
+  }
 }
 
 /** Fits if one address of a broker fails, and a Java client then goes on to a later one. */
-export function clientTriesNextAddress({ trace, scenario, setback, attempts, hasEnded }: ConnectionFacts): Explanation {
+export function clientTriesNextAddress(facts: RouteFacts): Explanation {
+  const { trace, setback, attempts, hasEnded } = facts
   if (!setback || !hasEnded || usesLibrdkafka(trace, 'producer')) return undefined
   const failedAttempt = setback.attempt
   const laterAttempts = attempts.filter(({ host, event }) => host === failedAttempt.host && event > failedAttempt.event)
@@ -119,7 +166,9 @@ export function clientTriesNextAddress({ trace, scenario, setback, attempts, has
 
   const failure = explainFailedAddress(setback)
   if (!failure) return undefined
-  return { ...failure, text: `${failure.text} ${toPlainText(describeNextAddress(scenario))}` }
+  const text = `${failure.text} The client tries the next address of the same name (${nameSetting(facts, DNS_LOOKUP)}).`
+  const timeoutKey = ruleOf(trace, failedAttempt.endEvent).setting
+  return { ...failure, text, suspects: timeoutKey ? [DNS_LOOKUP, timeoutKey] : [DNS_LOOKUP] }
 }
 
 /** Returns how the attempt at an address fails, or undefined if there is no sentence for that. */
@@ -160,46 +209,20 @@ export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {
   const isOtherBrokerReady = attempts.some(
     ({ host, readyAt = Infinity }) => host !== setback.attempt.host && readyAt <= wait.to,
   )
-  return isOtherBrokerReady ? { text: CONNECTS_IN_PARALLEL } : undefined
+  if (!isOtherBrokerReady) return undefined
+  return {
+    text: 'The client does not wait for a broker that is silent. It also connects to other brokers, and uses the first one that responds.',
+    suspects: ['reconnect.backoff.ms', 'retry.backoff.ms', 'nodeChoice'],
+  }
 }
 
 /** Fits if each attempt goes to the same broker without success, although the cluster has others. */
 export function clientPicksOnlyOneBroker({ trace, analysis, setback }: ConnectionFacts): Explanation {
   // `onlyTarget` is the name of the broker that gets all attempts, if there is one.
   if (analysis.onlyTarget === undefined || !setback) return undefined
-  return { text: `${describeSetback(trace, setback)} ${describeOnlyTarget(analysis.onlyTarget)}` }
+  return {
+    text: `${describeSetback(trace, setback)} The client picks ${analysis.onlyTarget} for every attempt in this run, and does not try the other brokers.`,
+    suspects: ['nodeChoice'],
+    about: ['faults'],
+  }
 }
-
-// The following sentences also describe a tested cause, in results/statements.ts. `formatSettingAsCode` writes a setting
-// with its value, such as metadata.recovery.strategy=none.
-
-/** `key` is the setting that makes the client return. */
-export const describeRebootstrap = (scenario: Scenario, key: string): RichText => [
-  'The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (',
-  formatSettingAsCode(scenario, ONLY_VARIANT, key),
-  ').',
-]
-
-export const describeMissingRebootstrap = (scenario: Scenario): RichText => [
-  'The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (',
-  formatSettingAsCode(scenario, ONLY_VARIANT, RECOVERY_STRATEGY),
-  ').',
-]
-
-export const describeNextAddress = (scenario: Scenario): RichText => [
-  'The client tries the next address of the same name (',
-  formatSettingAsCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
-  ').',
-]
-
-export const describeOnlyAddress = (scenario: Scenario): RichText => [
-  'The name has several addresses, but the client tries only the first one (',
-  formatSettingAsCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
-  ').',
-]
-
-export const describeOnlyTarget = (broker: string): string =>
-  `The client picks ${broker} for every attempt in this run, and does not try the other brokers.`
-
-export const CONNECTS_IN_PARALLEL =
-  'The client does not wait for a broker that is silent. It also connects to other brokers, and uses the first one that responds.'

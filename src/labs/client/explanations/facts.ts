@@ -12,7 +12,7 @@ import { settingInForce } from '../../shared/client/events/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../shared/client/results/waits.ts'
 import { analyzeRun, type ConnectionAnalysis } from '../results/analysis.ts'
-import { mainSetbackIn, type Setback } from './setbacks.ts'
+import type { Setback } from './setbacks.ts'
 
 /** The scenario of a drawn run has only the variant that is drawn. */
 const ONLY_VARIANT = 0
@@ -34,8 +34,10 @@ export type ConnectionFacts = DrawnRun & {
   readonly hasEnded: boolean
   /** The connection attempts that start by the end of the wait. If the client needs its leader, only those to the leader. */
   readonly attempts: readonly ConnectionAttempt[]
-  /** The connection problem that takes most of the wait. Undefined if nothing goes wrong for long. */
-  readonly setback: Setback | undefined
+  /** The names of the brokers that the client needs. Undefined if any broker will do. */
+  readonly relevantBrokers: ReadonlySet<string> | undefined
+  /** The connection problem to explain. Undefined for the time in which nothing goes wrong. */
+  readonly setback?: Setback | undefined
 }
 
 export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
@@ -57,8 +59,7 @@ export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
   let attempts = connectionAttemptsIn(trace, trace.eventCount).filter(({ at }) => at <= wait.to)
   if (relevantBrokers) attempts = attempts.filter(({ name }) => relevantBrokers.has(name))
 
-  const setback = mainSetbackIn(trace, wait, relevantBrokers)
-  return { ...drawn, analysis, wait, parts, hasEnded: isFinal(reading), attempts, setback }
+  return { ...drawn, analysis, wait, parts, hasEnded: isFinal(reading), attempts, relevantBrokers }
 }
 
 /** Returns the reading whose value is the end of the wait, in ms. */

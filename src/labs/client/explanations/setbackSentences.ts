@@ -1,14 +1,10 @@
 // Says what is wrong with a broker or the way to it. An explanation adds a second sentence about what the client does then.
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { code, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { BROKER_CLOSED_ON_ERROR } from '../../../simulation/client/trace/rules.ts'
 import { faultBehind, type Setback } from './setbacks.ts'
-
-export const IDLE_DROP =
-  'The load balancer has dropped the idle connection without telling the client, so the request is lost.'
 
 /** Returns one sentence that names the problem. It names a fault only if the broker has that fault at the time. */
 export function describeSetback(trace: Trace, setback: Setback): string {
@@ -34,14 +30,14 @@ export function describeSetback(trace: Trace, setback: Setback): string {
     case 'old address':
       return `${Broker} has a new IP address, but the client does not look it up and keeps trying the old one.`
     case 'cached address':
-      return toPlainText(describeCachedAddress(broker, [code(DNS_TTL_KEY)]))
+      return describeCachedAddress(broker, DNS_TTL_KEY)
     case 'tls mismatch':
       return `Only one side uses TLS, so ${broker} closes each connection without saying why.`
     case 'lost':
       if (has('black hole')) return `${Broker} is offline, so a request gets no response and no error.`
       return `Packets between the client and ${broker} are lost, so a request gets no response and no error.`
     case 'idle drop':
-      return IDLE_DROP
+      return 'The load balancer has dropped the idle connection without telling the client, so the request is lost.'
     case 'frozen':
       return `${Broker} is frozen, so its connections stay open but its requests get no response.`
     case 'mute':
@@ -56,8 +52,5 @@ export function describeSetback(trace: Trace, setback: Setback): string {
   }
 }
 
-export const describeCachedAddress = (broker: string, setting: RichText): RichText => [
-  `${capitalize(broker)} has a new IP address, but the JVM keeps the old one in its cache (`,
-  ...setting,
-  ').',
-]
+export const describeCachedAddress = (broker: string, setting: string): string =>
+  `${capitalize(broker)} has a new IP address, but the JVM keeps the old one in its cache (${setting}).`

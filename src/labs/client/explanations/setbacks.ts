@@ -4,9 +4,8 @@
 // For example, a broker freezes from 1 s to 41 s. A request at 2 s is one setback until it times out at 32 s. The first
 // request of the next connection is another one, until the broker answers it at 41 s.
 
-import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { lengthOf, type Range } from '../../../base/core/range.ts'
+import { type Range } from '../../../base/core/range.ts'
 import {
   armedByOf,
   type EventIndex,
@@ -48,40 +47,6 @@ export type Setback = Range & {
 
 /** `host` is the index of the broker that has the fault. */
 export type FaultPeriod = Range & { readonly kind: string; readonly host: number | undefined }
-
-/** A problem that takes a smaller share of a wait does not explain it. */
-const NOTABLE_SHARE = 0.2
-
-/** Returns the longest setback of the problem that takes most of a wait. With `brokers`, only setbacks with those brokers count. */
-export function mainSetbackIn(trace: Trace, wait: Range, brokers?: ReadonlySet<string>): Setback | undefined {
-  let setbacks = setbacksOf(trace).filter((setback) => overlapMs(setback, wait) > 0)
-  if (brokers) setbacks = setbacks.filter(({ attempt }) => brokers.has(attempt.name))
-  const mainSetbacks = keepMainProblem(setbacks, wait)
-
-  // A setback that has ended says more than one that the end of the wait cuts off.
-  const endedSetbacks = mainSetbacks.filter(({ end, to }) => end !== 'open' && to <= wait.to)
-  const candidates = endedSetbacks.length > 0 ? endedSetbacks : mainSetbacks
-  let longest: Setback | undefined
-  for (const setback of candidates) {
-    if (!longest || overlapMs(setback, wait) > overlapMs(longest, wait)) longest = setback
-  }
-  return longest
-}
-
-/** Returns the setbacks of the problem that takes most of the wait in total, or none if no problem is notable. */
-function keepMainProblem(setbacks: readonly Setback[], wait: Range): readonly Setback[] {
-  let mainSetbacks: readonly Setback[] = []
-  let msToBeat = NOTABLE_SHARE * lengthOf(wait)
-  for (const withSameProblem of groupBy(setbacks, ({ problem }) => problem).values()) {
-    const totalMs = withSameProblem.reduce((sum, setback) => sum + overlapMs(setback, wait), 0)
-    if (totalMs < msToBeat) continue
-    mainSetbacks = withSameProblem
-    msToBeat = totalMs
-  }
-  return mainSetbacks
-}
-
-const overlapMs = (a: Range, b: Range): number => Math.min(a.to, b.to) - Math.max(a.from, b.from)
 
 /** Returns all setbacks of a run. A connection can have them while it connects, during its requests, and at its end. */
 export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {

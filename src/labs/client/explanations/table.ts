@@ -1,10 +1,9 @@
-// The written explanations of the Connections lab. The first entry that fits is shown.
+// The written explanations of the Connections lab. The first entry that fits the main setback of the wait is shown.
 
 import {
-  type DrawnRun,
   type ExplanationEntry,
+  type ExplanationTable,
   findExplanation,
-  type WrittenExplanation,
 } from '../../../analysis/results/explanations/table.ts'
 import {
   clientConnectsInParallel,
@@ -14,10 +13,14 @@ import {
   clientStaysAtFirstAddress,
   clientTriesNextAddress,
   noBrokerWorks,
+  noBrokerWorksYet,
 } from './brokerChoice.ts'
+import { listWaitEpisodes, mentionPortion, setbackOf, type WaitEpisode } from './episodes.ts'
 import { type ConnectionFacts, collectConnectionFacts } from './facts.ts'
+import { explainEndedAttempts, explainParts, explainRoutes, explainSlowCluster } from './sideReasons.ts'
 import {
   clientStillWaits,
+  idleTimeoutEndsStall,
   keepaliveFindsDeadConnection,
   kernelEndsAttempt,
   otherTimeoutEndsConnection,
@@ -28,7 +31,13 @@ import {
   setupTimeoutIsCheckedLate,
   setupTimeoutIsTooShort,
 } from './timeouts.ts'
-import { backoffSetsAttemptCount, connectionRecovers, errorEndsAttempt, nothingGoesWrong } from './withoutTimeout.ts'
+import {
+  backoffSetsAttemptCount,
+  connectionRecovers,
+  errorEndsAttempt,
+  nothingGoesWrong,
+  ordinaryTimeIsLongest,
+} from './withoutTimeout.ts'
 
 const table: readonly ExplanationEntry<ConnectionFacts>[] = [
   recordFailsWithoutMetadata,
@@ -37,6 +46,7 @@ const table: readonly ExplanationEntry<ConnectionFacts>[] = [
   clientRebootstraps,
   clientKeepsOldBrokers,
   noBrokerWorks,
+  noBrokerWorksYet,
   clientStaysAtFirstAddress,
   clientTriesNextAddress,
   clientConnectsInParallel,
@@ -52,7 +62,20 @@ const table: readonly ExplanationEntry<ConnectionFacts>[] = [
   errorEndsAttempt,
   connectionRecovers,
   nothingGoesWrong,
+  ordinaryTimeIsLongest,
 ]
 
-export const explain = (drawn: DrawnRun): WrittenExplanation | undefined =>
-  findExplanation(table, collectConnectionFacts(drawn))
+export const explanations: ExplanationTable<ConnectionFacts, WaitEpisode> = {
+  factsOf: collectConnectionFacts,
+  episodesOf: ({ trace, wait, relevantBrokers }) => listWaitEpisodes(trace, wait, relevantBrokers),
+  explainPortion: (facts, portion) => findExplanation(table, { ...facts, setback: setbackOf(portion) }),
+  mention: (facts, portion) => mentionPortion(facts, facts.parts, portion),
+  explainWhole: (facts) => findExplanation(table, facts),
+  listSideReasons: (facts) => [
+    ...explainSlowCluster(facts),
+    ...explainRoutes(facts),
+    idleTimeoutEndsStall(facts),
+    ...explainParts(facts, facts.parts, 'The client'),
+    ...explainEndedAttempts(facts),
+  ],
+}

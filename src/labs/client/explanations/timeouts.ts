@@ -9,9 +9,13 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import { ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, nameSetting, settingInForce } from '../../shared/client/events/settingValue.ts'
+import {
+  formatSettingAsCode,
+  nameSetting,
+  settingInForce,
+  withMaximumKey,
+} from '../../shared/client/events/settingValue.ts'
 import { JITTER } from '../../shared/client/timers/periodList.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
 import { type ConnectionFacts, endingInputOf } from './facts.ts'
@@ -20,6 +24,7 @@ import { describeSetback } from './setbackSentences.ts'
 type Explanation = WrittenExplanation | undefined
 
 const SETUP = 'socket.connection.setup.timeout.ms'
+const IDLE = 'connections.max.idle.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
 
 /** A late check that takes a smaller share of the wait is not worth a sentence. */
@@ -51,18 +56,19 @@ export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation 
   }
 }
 
-export const describeMissingProducerId = (scenario: Scenario): RichText => [
-  'With ',
-  formatSettingAsCode(scenario, 0, 'enable.idempotence'),
-  ', the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit.',
-]
-
-export function producerIdIsDelayed({ trace, scenario, measure, analysis, setback }: ConnectionFacts): Explanation {
+export function producerIdIsDelayed(facts: ConnectionFacts): Explanation {
+  const { trace, measure, analysis, setback } = facts
   if (measure !== 'producerId' || !analysis.producerId) return undefined
-  if (analysis.producerId.at === undefined) return { text: toPlainText(describeMissingProducerId(scenario)) }
+  if (analysis.producerId.at === undefined)
+    return {
+      text: `With ${nameSetting(facts, 'enable.idempotence')}, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit.`,
+      suspects: ['enable.idempotence'],
+      about: ['faults'],
+    }
   if (!analysis.producerId.isLate || !setback) return undefined
   return {
     text: `${describeSetback(trace, setback)} The producer has to wait for that broker to ask for its producer ID.`,
+    suspects: ['request.timeout.ms', SETUP],
   }
 }
 
@@ -79,11 +85,13 @@ export function setupTimeoutIsCheckedLate({ setback, parts, wait }: ConnectionFa
 }
 
 export function kernelEndsAttempt(facts: ConnectionFacts): Explanation {
-  const { setback, attempts, analysis, scenario } = facts
+  const { trace, setback, attempts, analysis, scenario } = facts
   if (setback?.end !== 'kernel' || setback.attempt.tcpUp) return undefined
   const { attempt } = setback
   const length = formatResultDuration(lengthOf(setback))
-  const about = { timers: ['syn-retries', 'setup'], endedBy: endingInputOf(facts, 'tcp_syn_retries') }
+  // TCP_USER_TIMEOUT can end the attempt before the retries are used up.
+  const key = ruleOf(trace, attempt.endEvent).setting ?? 'tcp_syn_retries'
+  const about = { timers: ['syn-retries', 'setup'], endedBy: endingInputOf(facts, key), suspects: [key] }
   if (hasSetupTimeout(facts) && attempt.setupTimeout < lengthOf(setback))
     return {
       ...about,
@@ -92,7 +100,7 @@ export function kernelEndsAttempt(facts: ConnectionFacts): Explanation {
   if (hasSetupTimeout(facts))
     return {
       ...about,
-      text: `Linux gives up on the connection after ${length} (tcp_syn_retries), before the client’s setup timeout of ${formatResultDuration(attempt.setupTimeout)} can expire.`,
+      text: `Linux gives up on the connection after ${length} (${key}), before the client’s setup timeout of ${formatResultDuration(attempt.setupTimeout)} can expire.`,
     }
   const hosts = new Set(attempts.map(({ host }) => host))
   const hasChoice = analysis.goal === 'metadata' && scenario.world.nodes.length > 1
@@ -121,7 +129,7 @@ export function setupTimeoutIsTooShort({ setback, attempts }: ConnectionFacts): 
   const text = hasGrown
     ? 'The connection needs longer to open than the setup timeout allows. The client doubles that timeout after each failure, up to a maximum.'
     : 'The connection needs longer to open than the setup timeout allows, so the client gives up on a broker that would answer.'
-  return { text, timers: ['setup'] }
+  return { text, timers: ['setup'], suspects: [SETUP, SETUP_MAX, 'latency'] }
 }
 
 export function setupTimeoutIsCapped(facts: ConnectionFacts): Explanation {
@@ -136,6 +144,7 @@ export function setupTimeoutIsCapped(facts: ConnectionFacts): Explanation {
     text: `The setup timeout is set to ${formatResultDuration(setMs)}, but ${SETUP_MAX} limits it. So the client gives up on the connection after ${formatResultDuration(maximumMs)}.`,
     timers: ['setup'],
     endedBy: endingInputOf(facts, SETUP_MAX),
+    suspects: [SETUP, SETUP_MAX],
   }
 }
 
@@ -151,11 +160,12 @@ export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {
     return {
       text: `${problem} The client’s setup timeout starts at ${formatResultDuration(first)}, and grows to ${formatResultDuration(longest)} as attempts fail.`,
       timers: ['setup'],
+      suspects: [SETUP, SETUP_MAX],
     }
   const limit = formatResultDuration(
     scenario.world.jitter ? Number(settingInForce(scenario, 0, key ?? SETUP)?.value ?? first) : first,
   )
-  const about = { timers: ['setup'], endedBy: endingInputOf(facts, key) }
+  const about = { timers: ['setup'], endedBy: endingInputOf(facts, key), suspects: withMaximumKey(key ?? SETUP) }
   const isKip601 = key === SETUP && !usesLibrdkafka(trace, 'producer')
   if (facts.comparedKeys?.includes(key ?? SETUP))
     return { ...about, text: `${problem} The client gives up when its setup timeout expires.` }
@@ -175,7 +185,11 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
   if (!rule.setting) return undefined
   const limit = nameSetting(facts, rule.setting)
   const timer = timerOfRule(clientTimers(scenario, 0), rule)
-  const about = { timers: timer ? [timer.id] : [], endedBy: endingInputOf(facts, rule.setting) }
+  const about = {
+    timers: timer ? [timer.id] : [],
+    endedBy: endingInputOf(facts, rule.setting),
+    suspects: [rule.setting],
+  }
   if (setback.problem === 'frozen' && setback.end === 'request timeout')
     return {
       ...about,
@@ -196,13 +210,23 @@ export function keepaliveFindsDeadConnection({ trace, analysis, attempts }: Conn
   }
 }
 
-export const NO_TIMEOUT = 'The client has no timeout for this wait.'
-
 export function clientStillWaits({ trace, setback, parts, hasEnded }: ConnectionFacts): Explanation {
   if (hasEnded || setback?.end !== 'open') return undefined
   const problem = describeSetback(trace, setback)
   const last = parts.at(-1)
   const isOwnPart = last !== undefined && last.event >= 0 && subjectAt(trace, last.event).name === setback.attempt.name
-  if (isOwnPart && last.rule === rules[UNBOUNDED_WAIT]) return { text: `${problem} ${NO_TIMEOUT}` }
+  if (isOwnPart && last.rule === rules[UNBOUNDED_WAIT])
+    return { text: `${problem} The client has no timeout for this wait.`, about: ['faults', 'unbounded'] }
   return { text: `${problem} The client is still waiting when the simulation ends.` }
+}
+
+/** Fits if the run ends in a stalled handshake that the client has no setup timeout for. */
+export function idleTimeoutEndsStall(facts: ConnectionFacts): Explanation {
+  const last = facts.analysis.attempts.at(-1)
+  if (!last?.stalled || last.end !== 'open' || hasSetupTimeout(facts)) return undefined
+  if (!settingInForce(facts.scenario, 0, IDLE)) return undefined
+  return {
+    text: `A stalled handshake never resumes, and in this release the client gives up only after ${nameSetting(facts, IDLE)}.`,
+    suspects: [IDLE],
+  }
 }

@@ -4,7 +4,8 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { settingInForce } from '../../shared/client/events/settingValue.ts'
+import { LATENCY, rules } from '../../../base/core/trace/rules.ts'
+import { settingInForce, withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
 import { faultBehind, faultPeriodsOf } from './setbacks.ts'
@@ -29,7 +30,7 @@ export function backoffSetsAttemptCount(facts: ConnectionFacts): Explanation {
     longestMs > firstMs
       ? `Each attempt fails with an error. The reconnect backoff doubles after each failure, from ${formatDuration(firstMs)} up to ${formatDuration(longestMs)}, so the client tries less and less often.`
       : `Each attempt fails with an error. The reconnect backoff stays at ${formatDuration(firstMs)}, so the client keeps trying at the same rate.`
-  return { text, timers: ['reconnect-backoff'] }
+  return { text, timers: ['reconnect-backoff'], suspects: withMaximumKey('reconnect.backoff.ms'), about: ['faults'] }
 }
 
 export function errorEndsAttempt(facts: ConnectionFacts): Explanation {
@@ -92,8 +93,6 @@ export function connectionRecovers({ trace, setback }: ConnectionFacts): Explana
   }
 }
 
-export const describeFirstBroker = (broker: string): string => `The client tries ${broker} first, which responds.`
-
 export function nothingGoesWrong({
   trace,
   scenario,
@@ -114,6 +113,7 @@ export function nothingGoesWrong({
   if (roundTripMs >= SLOW_ROUND_TRIP_MS)
     return {
       text: `The client does not reach any timeout here. It spends the time on round trips of ${formatDuration(roundTripMs)} each.`,
+      suspects: ['latency'],
     }
   if (failed.length > 0) return undefined
   const isSilenced = faults.some(
@@ -124,10 +124,30 @@ export function nothingGoesWrong({
       text: 'The connection opens before the fault begins. The client does not get an error on that connection afterward, so it does not notice the fault.',
     }
   if (analysis.goal === 'metadata' && earlyFaults.length > 0)
-    return { text: `${describeFirstBroker(first.name)} So it does not have to wait for any other broker.` }
+    return {
+      text: `The client tries ${first.name} first, which responds. So it does not have to wait for any other broker.`,
+    }
   if (earlyFaults.length === 0 && scenario.world.faults.some(({ on, at }) => on && at >= wait.to))
     return {
       text: `${capitalize(first.name)} has answered before the fault begins, so the fault does not delay the client.`,
     }
   return { text: `${capitalize(first.name)} is healthy and answers, so the client does not reach any timeout.` }
+}
+
+/** Fits the time without a setback, if the client has had one. That is a pause between attempts, or round trips. */
+export function ordinaryTimeIsLongest({ scenario, parts, setback }: ConnectionFacts): Explanation {
+  const largest = sharesOf(parts).at(0)
+  if (setback || !largest) return undefined
+  const time = formatResultDuration(largest.total)
+  const key = largest.rule.setting
+  if (largest.tone === 'backoff' && key)
+    return {
+      text: `An attempt fails, and the client then pauses for ${time} before it tries again (${key}).`,
+      timers: [key === 'retry.backoff.ms' ? 'retry-backoff' : 'reconnect-backoff'],
+    }
+  if (largest.rule !== rules[LATENCY]) return undefined
+  return {
+    text: `A failed attempt costs little here. The client spends ${time} on round trips of ${formatDuration(2 * scenario.world.latency)} each.`,
+    suspects: ['latency'],
+  }
 }

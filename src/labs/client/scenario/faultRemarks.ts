@@ -19,7 +19,7 @@ import { type Fault, linkDirections } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClientFaultKind } from '../../../simulation/network/faultKinds.ts'
 import { drops, faultPrecedence, refuses, takesPrecedence } from '../../shared/client/compile/hostConditions.ts'
-import { brokerFaults } from '../../shared/client/faults.ts'
+import { brokerFaults, faultTargetOf } from '../../shared/client/faults.ts'
 
 type IndexedFault = Fault & {
   /** Its position in the scenario's list. */
@@ -167,6 +167,8 @@ function findMaskingReason(fault: IndexedFault, cover: IndexedFault): string | u
   // `mute` broker sends no response, so it cannot send an error either.
   if (fault.kind === 'lose message') return isMessageLostAnyway(fault, cover) ? describeBlocking(cover) : undefined
   if (LEADERSHIP_KINDS.includes(fault.kind) || LEADERSHIP_KINDS.includes(cover.kind)) return undefined
+  // The fault of one broker cannot mask a fault of the whole cluster.
+  if (faultTargetOf(fault.kind) === 'cluster') return undefined
   if (fault.kind === 'answer error' && cover.kind === 'mute') return 'prevents responses to PRODUCE'
   if (!takesPrecedence(cover, fault)) return undefined
   if (fault.kind === cover.kind && NON_ADDING_KINDS.includes(fault.kind)) return findSameKindReason(fault, cover)

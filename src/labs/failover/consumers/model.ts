@@ -7,17 +7,15 @@ import { failoverTimers } from '../timers.ts'
 import { groupEvents, type TraceEvents } from './events/events.ts'
 import { groupRemedies } from './remedies.ts'
 import { consumerName, readWaitsOf } from './results/parts.ts'
-import { groupStatements } from './results/statements.ts'
 import { consumerStatesOf } from './results/states.ts'
 import { readRunOf } from './results/variantRun.ts'
 
 /** What a model says about a trace. */
-export type TraceModel = Required<Pick<LabModel, 'statements' | 'waits' | 'remedies' | 'nodeStates'>> & {
+export type TraceModel = Required<Pick<LabModel, 'waits' | 'remedies' | 'nodeStates'>> & {
   readonly events: TraceEvents
 }
 
 export const modelWithGroup: TraceModel = {
-  statements: groupStatements,
   waits(trace, scenario, variant) {
     const run = readRunOf(trace, scenario, variant)
     return [...readWaitsOf(run), ...waitsOf(run, failoverTimers(scenario)[variant])]

@@ -16,15 +16,21 @@ import { POLL_TIMEOUT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
 import { withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import { sessionSuspectsOf, suspectsOf } from '../../shared/group/events/suspects.ts'
+import { finalLoadOf } from '../consumers/results/age.ts'
 import { consumerName, isOldMemberPart } from '../consumers/results/parts.ts'
 import type { ConsumerPart, ReadPart } from '../consumers/results/readPeriods.ts'
 import { formatLength, longestOf } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
 import { brokerName, isLockedIn } from '../trace/queries.ts'
-import type { GroupFacts, Reason } from './facts.ts'
+import type { GroupFacts } from './facts.ts'
+
+const NO_CONSUMER_WORKS: WrittenExplanation = {
+  text: 'None of the consumers is working, so nobody can take over the partition.',
+  about: ['faults'],
+}
 
 /** Returns undefined if the consumer is ready, or waits for a broker without a timeout of its own. */
-export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Reason | undefined {
+export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): WrittenExplanation | undefined {
   const { kind, timer } = part
   if (timer) return kind === 'session' ? groupWaitsForSession(facts, part, timer) : waitsForBroker(facts, part, timer)
   switch (kind) {
@@ -37,11 +43,7 @@ export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Reas
     case 'processing':
       return consumerProcessesBatch(facts, part)
     case 'no consumer':
-      return {
-        text: 'None of the consumers is working, so nobody can take over the partition.',
-        suspects: [],
-        about: ['faults'],
-      }
+      return NO_CONSUMER_WORKS
     case 'metadata':
       return consumerLacksLeader(facts, part)
     default:
@@ -56,7 +58,7 @@ function aboutTimer(
   { trace, scenario }: GroupFacts,
   part: ConsumerPart,
   timer: WaitTimer,
-): Omit<Reason, 'text' | 'suspects'> {
+): Omit<WrittenExplanation, 'text' | 'suspects'> {
   // librdkafka has several timers with one key. The rule of the part's first event tells them apart.
   const rule = { ...ruleOf(trace, part.startEvent), setting: timer.key }
   const declared = timerOfRule(failoverTimers(scenario)[0], rule)
@@ -64,7 +66,7 @@ function aboutTimer(
   return hasExpired(timer) ? { timers, endedBy: timer.key, about: [] } : { timers, about: ['faults'] }
 }
 
-function waitsForBroker(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): Reason {
+function waitsForBroker(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): WrittenExplanation {
   const timeout = facts.setting(timer.key)
   const ending = hasExpired(timer)
     ? `It gives up only when its own ${timeout} expires.`
@@ -98,11 +100,13 @@ export function explainWithLaterWait(
     return {
       text: `The coordinator gives up on the failed ${consumer} only after ${timeout}. The next owner of the partition then loses more time, waiting for ${broker}.`,
       timers,
+      alsoCovers: ['response', 'setup'],
     }
   if (part.kind !== 'response' || next.broker !== part.broker) return undefined
   return {
     text: `${capitalize(consumer)} waits for ${broker} until its own ${timeout} expires. Then it tries the same broker again, although another broker is now the leader.`,
     timers,
+    alsoCovers: ['setup'],
   }
 }
 
@@ -121,7 +125,7 @@ function describeWaitForBroker({ trace, nameOf }: GroupFacts, part: ConsumerPart
   return `The partition has a working leader, but ${consumer} still waits for a response from ${broker}.`
 }
 
-function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): Reason {
+function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): WrittenExplanation {
   const { trace, input, setting } = facts
   const consumer = consumerName(trace, part.consumer)
   const session = setting(timer.key)
@@ -133,6 +137,9 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
       ...ofTimer,
     }
   const tested = { suspects: sessionSuspectsOf(part.consumer, input.group.world), ...ofTimer }
+  // Without a consumer that could take over, it does not matter when the session expires.
+  const lastsToEnd = part.endEvent < 0
+  if (lastsToEnd && finalLoadOf(input).consumers === 0) return NO_CONSUMER_WORKS
   if (!hasExpired(timer))
     return {
       text: `${capitalize(consumer)} has stopped working, but it is still a member, because ${session} has not passed. So no other consumer takes over.`,
@@ -152,7 +159,7 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
   }
 }
 
-function coordinatorCannotMove({ input, setting }: GroupFacts): Reason | undefined {
+function coordinatorCannotMove({ input, setting }: GroupFacts): WrittenExplanation | undefined {
   const { offsetsReplicas, world } = input.group
   if (offsetsReplicas.length > 1 || input.brokers.length === 1 || world.lacksOffsetsTopic) return undefined
   return {
@@ -162,7 +169,7 @@ function coordinatorCannotMove({ input, setting }: GroupFacts): Reason | undefin
   }
 }
 
-function commitNeedsCoordinator({ trace, sessionKey }: GroupFacts, part: ConsumerPart): Reason {
+function commitNeedsCoordinator({ trace, sessionKey }: GroupFacts, part: ConsumerPart): WrittenExplanation {
   const consumer = capitalize(consumerName(trace, part.consumer))
   return {
     text: `${consumer} cannot poll while it waits in ${termsOf(trace, 'consumers').commit}. That call needs a coordinator that can write the offsets to their replicas.`,
@@ -170,7 +177,7 @@ function commitNeedsCoordinator({ trace, sessionKey }: GroupFacts, part: Consume
   }
 }
 
-function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): Reason {
+function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): WrittenExplanation {
   if (input.group.world.lacksOffsetsTopic)
     return {
       text: `The group has no coordinator, because Kafka cannot create the offsets topic with ${setting(clusterKeys.offsetsReplicas)} on only ${formatCount(input.brokers.length, 'broker')}.`,
@@ -182,7 +189,7 @@ function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): Reas
   }
 }
 
-function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
+function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): WrittenExplanation {
   const { from, to } = part
   const { world } = input.group
   const isDelayed = eventsOfKind(trace, STATE).some(
@@ -202,7 +209,7 @@ function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): Reas
   }
 }
 
-function consumerProcessesBatch({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
+function consumerProcessesBatch({ trace, input }: GroupFacts, part: ConsumerPart): WrittenExplanation {
   const missesPoll = part.endEvent < 0 || hasKind(trace, part.endEvent, POLL_TIMEOUT)
   return {
     text: `${capitalize(consumerName(trace, part.consumer))} processes a batch for ${formatLength(part)}, and does not poll for new records in that time.`,
@@ -211,7 +218,7 @@ function consumerProcessesBatch({ trace, input }: GroupFacts, part: ConsumerPart
   }
 }
 
-function consumerLacksLeader({ trace }: GroupFacts, part: ConsumerPart): Reason {
+function consumerLacksLeader({ trace }: GroupFacts, part: ConsumerPart): WrittenExplanation {
   const consumer = consumerName(trace, part.consumer)
   // The part names a broker only if the consumer still fetches from an isolated one.
   if (part.broker !== NO_LEADER)

@@ -10,26 +10,32 @@ import { SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { RENEWED_SESSION } from '../../../simulation/cluster/trace/rules.ts'
 import { lacksMajorityIn } from '../results/outages.ts'
 import { brokerName, isFencedWhileHealthy, isSessionExpiry } from '../trace/queries.ts'
-import type { Facts, PartFacts, Reason } from './facts.ts'
+import type { Facts, PartFacts } from './facts.ts'
 
 export function controllersLackMajority({ trace, input, part, nameOf }: PartFacts): WrittenExplanation | undefined {
   if (!lacksMajorityIn(trace, part)) return undefined
   const broker = nameOf(part.broker, part)
+  const tested = { suspects: ['zones'], about: ['faults'], lacking: 'the controllers’ majority' } as const
   if (input.controllers?.count === 1)
-    return { text: `The only controller is down, so nobody can give the work of ${broker} to another broker.` }
+    return {
+      text: `The only controller is down, so nobody can give the work of ${broker} to another broker.`,
+      ...tested,
+    }
   return {
     text: `Too many controllers are down, so they have no majority. Without a majority, they cannot give the work of ${broker} to another broker.`,
+    ...tested,
   }
 }
 
-export function controllersHoldElection({ part, nameOf }: PartFacts): WrittenExplanation {
+export function controllersHoldElection({ input, part, nameOf }: PartFacts): WrittenExplanation {
   return {
     text: `The active controller has failed too. Nobody can give the work of ${nameOf(part.broker, part)} to another broker until the controllers have elected a new one.`,
+    suspects: [input.election.decidedBy],
   }
 }
 
 /** A replica cannot register, because a new controller has renewed its fenced session. */
-export function oldSessionIsRenewed({ trace, part, setting, timersOf }: PartFacts): Reason | undefined {
+export function oldSessionIsRenewed({ trace, part, setting, timersOf }: PartFacts): WrittenExplanation | undefined {
   const refusal = eventsOfKind(trace, SESSION).find(
     (event) =>
       hasRule(trace, event, RENEWED_SESSION) && part.from <= timeOf(trace, event) && timeOf(trace, event) < part.to,
@@ -44,7 +50,7 @@ export function oldSessionIsRenewed({ trace, part, setting, timersOf }: PartFact
 }
 
 /** A healthy broker is fenced in this time, because its heartbeat does not reach the active controller. */
-export function heartbeatWaitsForController(facts: Facts, { from, to }: Range): Reason | undefined {
+export function heartbeatWaitsForController(facts: Facts, { from, to }: Range): WrittenExplanation | undefined {
   const { trace, input, setting } = facts
   const fenced = eventsOfKind(trace, SESSION).find(
     (event) => from <= timeOf(trace, event) && timeOf(trace, event) <= to && isFencedWhileHealthy(trace, event),
@@ -63,7 +69,7 @@ export function heartbeatWaitsForController(facts: Facts, { from, to }: Range): 
   }
 }
 
-export function sessionExpires({ setting, sessionKey, timersOf }: Facts): Reason {
+export function sessionExpires({ setting, sessionKey, timersOf }: Facts): WrittenExplanation {
   return {
     text: `The session of a broker expires, because none of its heartbeats arrives for ${setting(sessionKey)}.`,
     timers: timersOf(sessionKey),

@@ -46,14 +46,14 @@ export function endsWithSession({ trace, part }: Pick<PartFacts, 'trace' | 'part
 }
 
 /** Returns whether the part ends because the leader removes a follower that lags. */
-export function endsWithLag({ trace, part, input }: PartFacts): boolean {
+function endsWithLag({ trace, part, input }: PartFacts): boolean {
   if (hasKind(trace, part.endEvent, PARTITION)) return hasRule(trace, part.endEvent, FOLLOWER_LAGS)
   // The last event of a consumer's part can differ from the change of the ISR.
   return part.kind === 'follower failed' && part.endEvent >= 0 && part.to - part.from >= input.config.lagTime
 }
 
 /** Returns whether the session that ends the part began with the election of a controller. */
-export function followsNewController({ trace, part }: PartFacts): boolean {
+function followsNewController({ trace, part }: PartFacts): boolean {
   const sessionStart = armedByOf(trace, causeOf(trace, part.endEvent))
   return sessionStart >= 0 && hasKind(trace, sessionStart, QUORUM)
 }
@@ -117,6 +117,7 @@ function leaderWaitsForZooKeeper(facts: PartFacts): WrittenExplanation | undefin
   return {
     text: `${capitalize(brokerName(trace, part.broker))} blocks writes and reads while it waits for ZooKeeper to shrink the ISR. It stays the leader as long as its session has not expired (${setting(sessionKey)}).`,
     timers: timersOf(keys.lagTime, sessionKey),
+    suspects: [sessionKey],
   }
 }
 
@@ -133,6 +134,7 @@ function leaderIsBackInTime(facts: PartFacts): WrittenExplanation | undefined {
   return {
     text: `${capitalize(nameOf(part.broker, part))} is back before its session expires (${setting(sessionKey)}). So it stays the leader, and its clients have to wait for it.`,
     timers: timersOf(sessionKey),
+    about: ['faults'],
   }
 }
 
@@ -140,6 +142,7 @@ function sessionOfLeaderStillRuns({ part, setting, sessionKey, nameOf, timersOf 
   return {
     text: `${capitalize(nameOf(part.broker, part))} stays the leader as long as its session has not expired (${setting(sessionKey)}). No other broker can take over in that time.`,
     timers: timersOf(sessionKey),
+    about: ['faults'],
   }
 }
 
@@ -184,15 +187,24 @@ function sessionOfFollowerExpires(facts: PartFacts): WrittenExplanation | undefi
   }
 }
 
+/** acks is no suspect for a failed follower, because it only avoids the wait by giving up a guarantee. */
+function aboutUndetectedFollower({ sessionKey }: PartFacts): Pick<WrittenExplanation, 'suspects' | 'about'> {
+  return { suspects: [sessionKey, keys.lagTime], about: ['faults'] }
+}
+
 function followerIsBackInTime(facts: PartFacts): WrittenExplanation | undefined {
   if (!endsWithReturn(facts)) return undefined
   const follower = capitalize(brokerName(facts.trace, facts.part.broker))
-  return { text: `${describeWaitForIsr(facts)} ${follower} fetches again in time, so it stays in the ISR.` }
+  return {
+    text: `${describeWaitForIsr(facts)} ${follower} fetches again in time, so it stays in the ISR.`,
+    ...aboutUndetectedFollower(facts),
+  }
 }
 
 function followerStaysInSync(facts: PartFacts): WrittenExplanation {
   const follower = capitalize(facts.nameOf(facts.part.broker, facts.part))
   return {
     text: `${describeWaitForIsr(facts)} ${follower} does not fetch, but it has not timed out yet, so it is still in the ISR.`,
+    ...aboutUndetectedFollower(facts),
   }
 }

@@ -1,7 +1,3 @@
-// What the written explanations need to know about a run: its measurements, and the names of its settings and brokers.
-
-import type { Statement } from '../../../analysis/results/analysis.ts'
-import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -32,7 +28,7 @@ export type Facts = FailoverRun & {
   setting(key: string): string
   /** Returns the ids of the timers that these settings control. */
   timersOf(...keys: string[]): string[]
-  /** Returns the kind of fault that a broker has in this time. Undefined if it has none, or several kinds. */
+  /** Returns the kind of fault with which a broker's trouble in this time begins. Undefined if it has none. */
   faultOf(broker: number, during: Range): string | undefined
   /** Returns a broker's name with its fault in this time: `the frozen broker 1`. */
   nameOf(broker: number, during: Range): string
@@ -47,18 +43,6 @@ export type PartFacts = Facts & {
   /** The partition that waits. */
   readonly partition: number
 }
-
-/** An explanation, with the inputs that trials test before they call it the cause. */
-export type Reason = WrittenExplanation & Omit<Statement, 'text'>
-
-export const asStatement = ({ text, timers: _timers, endedBy: _endedBy, ...tested }: Reason): Statement => ({
-  ...tested,
-  text: [text],
-})
-
-/** Returns a statement for each reason that applies. */
-export const statementsOf = (...reasons: (Reason | undefined)[]): Statement[] =>
-  reasons.filter((reason) => reason !== undefined).map(asStatement)
 
 const faultAdjectives: { readonly [kind: string]: string | undefined } = {
   kill: 'killed',
@@ -77,8 +61,10 @@ export function factsOf(trace: Trace, scenario: Scenario, comparedKeys?: readonl
 
   function faultOf(broker: number, { from, to }: Range): string | undefined {
     const active = faults.filter((fault) => fault.broker === broker && fault.at < to && from <= fault.until)
-    const kinds = new Set(active.map(({ kind }) => kind))
-    return kinds.size === 1 ? active[0].kind : undefined
+    const startAt = Math.max(from, Math.min(...active.map(({ at }) => at)))
+    const atStart = active.filter(({ at }) => at <= startAt).sort((a, b) => a.at - b.at)
+    // Nothing that happens to an offline broker can be seen from outside.
+    return (atStart.find(({ kind }) => kind === 'black hole') ?? atStart.at(-1))?.kind
   }
 
   return {

@@ -2,9 +2,20 @@
 // several ways: a killed broker is still the leader of some partitions, and the leaders of the others still wait for it
 // as their follower.
 
+import { countedEpisode, type Episode } from '../../../analysis/results/explanations/makeup.ts'
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { causeOf, eventsOfKind, fieldOf, hasRule, ruleOf, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasRule,
+  ruleOf,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
 import { QUEUE_FULL } from '../../../simulation/client/trace/producerRules.ts'
@@ -13,7 +24,7 @@ import { errorOf } from '../../shared/client/results/batchError.ts'
 import { type FailoverRun, hasOneReplica } from '../results/failoverRun.ts'
 import { lacksMajorityIn, type Outage, type OutagePart } from '../results/outages.ts'
 import { type ProducedRecord, totalCountOf } from '../results/records.ts'
-import type { Facts, Reason } from './facts.ts'
+import type { Facts } from './facts.ts'
 import { HASTY_RESTART, isHastyRestart } from './replicas.ts'
 
 type Obstacle = { readonly part: OutagePart; readonly text: string; readonly count: number }
@@ -21,11 +32,18 @@ type Obstacle = { readonly part: OutagePart; readonly text: string; readonly cou
 /** More obstacles than this make the text too long, so only the most frequent ones are named. */
 const MAX_OBSTACLES = 2
 
-/** Returns the reason for the first failed record. Its suspect is the setting that ends that record, if one does. */
-export function recordsFail(facts: Facts): Reason | undefined {
-  const { trace, failed, queueLimit, setting, timersOf } = facts
-  const first = failed.at(0)
-  if (first === undefined) return undefined
+/** Returns the failures as episodes. Those that one rule ends have the same mechanism. */
+export function listFailureEpisodes({ trace, records, failed }: Facts): Episode[] {
+  const recordsByEnd = groupBy(records, ({ ended }) => ended)
+  return [...new Set(failed)].map((event) => {
+    const count = totalCountOf(recordsByEnd.get(event) ?? [])
+    return countedEpisode(ruleOf(trace, event).id, event, timeOf(trace, event), count)
+  })
+}
+
+/** Explains the records that fail like the one at the event `first`. The suspect is the setting that ends them, if one does. */
+export function recordsFail(facts: Facts, first: EventIndex): WrittenExplanation {
+  const { trace, queueLimit, setting, timersOf } = facts
   const keyOfRule = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
   const key = hasRule(trace, first, QUEUE_FULL) ? queueLimit : keyOfRule
   const error = errorPhrase(wordAt(trace, first, 'outcome'))

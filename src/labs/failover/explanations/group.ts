@@ -23,10 +23,10 @@ import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../shared
 import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import { finalLoadOf } from '../consumers/results/age.ts'
 import { consumerName } from '../consumers/results/parts.ts'
-import type { GroupFacts, Reason } from './facts.ts'
+import type { GroupFacts } from './facts.ts'
 
 /** Returns the reasons for the measure `processedTwice`, `rebalances` or `failedCommits`, the most important first. */
-export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[] {
+export function groupCountReasonsOf(facts: GroupFacts, measure: string): WrittenExplanation[] {
   const ofCommit = measure === 'failedCommits' && noCoordinatorAcceptsCommit(facts)
   if (ofCommit) return [ofCommit]
   const { trace, input, setting } = facts
@@ -38,7 +38,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
 
   const { name } = subjectAt(trace, event)
   if (hasRule(trace, event, REBALANCE_TIMEOUT)) {
-    const missesRebalance: Reason = {
+    const missesRebalance: WrittenExplanation = {
       text: `The coordinator removes ${name}, because that consumer does not respond to a rebalance within ${setting(keys.maxPollInterval)}.`,
       timers: ['rebalance'],
       suspects: suspectsOf('poll timeout', world),
@@ -48,7 +48,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   const sessionKey = keyInForce(keys.sessionTimeout, world)
   const [session, timers] = [setting(sessionKey), ['session']]
   if (hasKind(trace, event, SESSION_LOST)) {
-    const endsOwnSession: Reason = {
+    const endsOwnSession: WrittenExplanation = {
       text: `${capitalize(name)} gives up its partitions, because none of its heartbeats has succeeded for ${session}.`,
       timers,
       suspects: [sessionKey, REQUEST_KEY],
@@ -58,7 +58,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   }
   const consumer = world.consumers.findIndex((_, each) => consumerName(trace, each) === name)
   if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOf(trace, event))) {
-    const hasFailed: Reason = {
+    const hasFailed: WrittenExplanation = {
       text: `The coordinator removes ${name} after ${session} without a heartbeat.`,
       timers,
       suspects: sessionSuspectsOf(consumer, world),
@@ -66,7 +66,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
     }
     return [...sinceCommit, hasFailed, ...restartReasonsOf(facts)]
   }
-  const isHealthy: Reason = {
+  const isHealthy: WrittenExplanation = {
     text: `${capitalize(name)} works, but its heartbeats do not reach the current coordinator within ${session}. So the coordinator removes it from the group.`,
     timers,
     suspects: [sessionKey, REQUEST_KEY],
@@ -83,7 +83,7 @@ function findFirstRemoval({ trace }: GroupFacts): number | undefined {
   return eventsOfKind(trace, POLL_TIMEOUT, SESSION_LOST, REMOVED).find(isByTimeout)
 }
 
-function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: GroupFacts): Reason | undefined {
+function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: GroupFacts): WrittenExplanation | undefined {
   const failures = eventsOfKind(trace, COMMIT_FAILED)
   const hasTimedOut = failures.some((event) => wordAt(trace, event, 'error') === 'TimeoutException')
   if (hasTimedOut && !input.group.world.behavior.fetchesInBackground)
@@ -101,7 +101,7 @@ function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: Group
 }
 
 /** `event` is the POLL_TIMEOUT. */
-export function consumerMissesPoll({ trace, input, setting }: GroupFacts, event: EventIndex): Reason {
+export function consumerMissesPoll({ trace, input, setting }: GroupFacts, event: EventIndex): WrittenExplanation {
   return {
     text: `${capitalize(subjectAt(trace, event).name)} does not poll within ${setting(keys.maxPollInterval)}, so it leaves the group.`,
     timers: ['poll'],
@@ -110,13 +110,13 @@ export function consumerMissesPoll({ trace, input, setting }: GroupFacts, event:
 }
 
 /** Returns no reason if no consumer restarts, or if the consumers are static members. */
-export function restartReasonsOf({ input: { group } }: GroupFacts): Reason[] {
+export function restartReasonsOf({ input: { group } }: GroupFacts): WrittenExplanation[] {
   if (!restartsAsNewMember(group.world)) return []
   const text = `Without ${keys.instanceId}, a consumer that restarts joins as a new member, so the group has to rebalance.`
   return [{ text, suspects: suspectsOf('restart', group.world) }]
 }
 
-function nextOwnerRepeats({ input, setting }: GroupFacts): Reason {
+function nextOwnerRepeats({ input, setting }: GroupFacts): WrittenExplanation {
   const { world } = input.group
   if (world.consumers[0].commitsSync)
     return {
@@ -136,7 +136,7 @@ function nextOwnerRepeats({ input, setting }: GroupFacts): Reason {
   }
 }
 
-export function consumerCommitsTooEarly({ trace, setting }: GroupFacts): Reason | undefined {
+export function consumerCommitsTooEarly({ trace, setting }: GroupFacts): WrittenExplanation | undefined {
   if (skippedReadingOf(trace).value === 0) return undefined
   return {
     text: `With ${setting(OFFSET_STORE_KEY)}, a consumer commits a record while it still works on it. It never finishes that record, and the next owner starts after it.`,
@@ -145,7 +145,7 @@ export function consumerCommitsTooEarly({ trace, setting }: GroupFacts): Reason 
   }
 }
 
-export function brokerHoldsFetch({ setting, timersOf }: GroupFacts): Reason {
+export function brokerHoldsFetch({ setting, timersOf }: GroupFacts): WrittenExplanation {
   return {
     text: `A broker without new records holds a Fetch for ${setting('fetch.max.wait.ms')}. The consumer gives up before the response arrives, after ${setting(REQUEST_KEY)}.`,
     timers: timersOf(REQUEST_KEY),
@@ -153,7 +153,7 @@ export function brokerHoldsFetch({ setting, timersOf }: GroupFacts): Reason {
   }
 }
 
-export function consumersAreTooSlow({ input }: GroupFacts): Reason | undefined {
+export function consumersAreTooSlow({ input }: GroupFacts): WrittenExplanation | undefined {
   const { consumers, load } = finalLoadOf(input)
   if (load <= 1) return undefined
   return {

@@ -13,7 +13,7 @@ import {
   oldSessionIsRenewed,
 } from './controllers.ts'
 import { failedFollowerEntries, failedLeaderEntries } from './detection.ts'
-import type { PartFacts, Reason } from './facts.ts'
+import type { PartFacts } from './facts.ts'
 import {
   connectionIsFull,
   expiredBatchLeavesGap,
@@ -52,7 +52,7 @@ export const explainPart = (facts: PartFacts): WrittenExplanation | undefined =>
   findExplanation(entriesByKind[facts.part.kind], facts)
 
 /** A replica that works is missing, because of a change of the active controller. */
-export function controllerKeepsReplicaOut(facts: PartFacts): Reason | undefined {
+function controllerKeepsReplicaOut(facts: PartFacts): WrittenExplanation | undefined {
   const { part, input } = facts
   const sinceLastSession = { from: part.from - input.config.sessionTimeout, to: part.to }
   return oldSessionIsRenewed(facts) ?? heartbeatWaitsForController(facts, sinceLastSession)

@@ -1,6 +1,7 @@
 // Explains why the producer gets no acknowledgment, although the partition has a leader that could give one.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -8,12 +9,13 @@ import { hasKind, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
+import { withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import { isConnectionFault } from '../faults.ts'
 import { formatLength } from '../results/periods.ts'
 import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
 import { backoffAfterMetadata, keepsReconnecting } from '../results/reconnectRace.ts'
 import { brokerName, isLockedIn } from '../trace/queries.ts'
-import type { PartFacts, Reason } from './facts.ts'
+import type { PartFacts } from './facts.ts'
 
 const RECONNECT_KEY = 'reconnect.backoff.ms'
 const DELIVERY_KEY = 'delivery.timeout.ms'
@@ -21,9 +23,11 @@ const DELIVERY_KEY = 'delivery.timeout.ms'
 /** A timeout counts as noticed late if the delay exceeds both this time and this share of the timeout. */
 const MIN_LATE_MS = 2000
 const LATE_SHARE = 0.25
+/** A timeout that is this much longer than its setting has doubled. Jitter adds only a fifth. */
+const GROWN_FACTOR = 1.5
 
 /** Only for the last wait for a broker. The earlier ones are explained by their timeouts. */
-export function reconnectsToOldLeader(facts: PartFacts): Reason | undefined {
+export function reconnectsToOldLeader(facts: PartFacts): WrittenExplanation | undefined {
   const { part, parts, setting, timersOf, retryBackoff } = facts
   const isLast = part === parts.findLast(({ wait }) => wait?.broker === part.broker)
   if (!isLast || !keepsReconnecting(facts, parts, part.broker)) return undefined
@@ -76,7 +80,16 @@ export function producerWaitsForBroker(facts: PartFacts): WrittenExplanation | u
   const { wait } = facts.part
   if (!wait) return undefined
   const ending = explainEndOfWait(facts, wait)
-  return { ...ending, text: `${describeSilence(facts, wait)} ${ending.text}` }
+  return { ...ending, text: `${describeSilence(facts, wait)} ${ending.text}`, ...aboutWait(facts, wait) }
+}
+
+/** Returns what to test. If the timeout of the wait has not passed, the length of a fault can decide it. */
+function aboutWait({ trace, part }: PartFacts, wait: ProducerWait): Pick<WrittenExplanation, 'suspects' | 'about'> {
+  const { key, deadline } = timerOf(trace, wait)
+  const suspects = withMaximumKey(key)
+  // The Sender checks its requests only when its poll() returns, so a wait can outlast its deadline.
+  const hasPassed = hasKind(trace, part.endEvent, CLOSE) || wait.to > deadline
+  return hasPassed ? { suspects } : { suspects, about: ['faults'] }
 }
 
 /** Returns whether another broker leads the partition than the one that the producer waits for. */
@@ -102,8 +115,8 @@ function describeSilence(facts: PartFacts, wait: ProducerWait): string {
 
 /** Returns the sentence about the timeout that limits the wait. */
 function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanation {
-  const { trace, parts, setting, timersOf } = facts
-  const { key, deadline } = timerOf(trace, wait)
+  const { trace, scenario, parts, setting, timersOf } = facts
+  const { key, armedAt, deadline } = timerOf(trace, wait)
   if (deadline === Infinity)
     return {
       text: 'In this release, the producer has no timeout of its own for a connection attempt, so it keeps waiting.',
@@ -117,11 +130,20 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
 
   if (endsInOutage && wait.endEvent >= 0 && lateMs > 0)
     return { text: `The producer notices ${formatResultDuration(lateMs)} too late that ${timeout} has passed.`, timers }
+  const hasGrown = deadline - armedAt > GROWN_FACTOR * Number(settingValue(scenario, 0, key)?.value)
+  if (expires && hasGrown)
+    return {
+      text: `The producer waits for its setup timeout, which has grown to ${formatResultDuration(deadline - armedAt)} with its failed attempts.`,
+      timers,
+    }
   if (expires && hasOtherLeader(facts))
     return { text: `The producer turns to the new leader only when ${timeout} expires.`, timers, endedBy: key }
   if (expires) return { text: `The producer gives up on each attempt only when ${timeout} expires.`, timers }
   if (endsInOutage && hasResponse(trace, wait) && hasOtherLeader(facts))
     return { text: `The leader has moved, but the producer waits until ${broker} responds again.` }
+  const isOvertaken = !endsInOutage && parts.at(-1)?.kind === 'request'
+  if (isOvertaken && hasOtherLeader(facts))
+    return { text: 'Its request still waits when it learns of the new leader, and sends its newer records there.' }
   if (wait.to > deadline) return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
   return { text: `The producer keeps waiting, because ${timeout} has not passed.`, timers }
 }
@@ -137,6 +159,7 @@ export function waitsForSessionAndRequest(facts: PartFacts): WrittenExplanation 
   return {
     text: `The leader moves only after ${setting(sessionKey)}. By then, the producer is waiting for ${nameOf(part.broker, part)} again, until ${setting(key)} expires.`,
     timers: timersOf(sessionKey, key),
+    alsoCovers: ['producer waits'],
   }
 }
 
@@ -150,13 +173,19 @@ export function expiredBatchLeavesGap({ setting, timersOf }: PartFacts): Written
 export function connectionIsFull({ setting }: PartFacts): WrittenExplanation {
   return {
     text: `The application sends more than the connection can carry with ${setting(IN_FLIGHT)}, so records expire while they wait behind earlier requests.`,
+    suspects: [IN_FLIGHT, 'batch.size', 'rate', 'recordEvery', 'latency', 'zoneLatency'],
   }
 }
 
 export function producerBacksOff({ part }: PartFacts): WrittenExplanation {
+  const suspects = ['retry.backoff.ms', RECONNECT_KEY].flatMap(withMaximumKey)
   if (part.endEvent < 0)
-    return { text: 'The leader is ready, but the producer backs off, because its attempts to write have failed.' }
+    return {
+      text: 'The leader is ready, but the producer backs off, because its attempts to write have failed.',
+      suspects,
+    }
   return {
     text: `The leader is ready, but the producer pauses between its attempts. It needs ${formatLength(part)} to find the leader and to send its records there.`,
+    suspects,
   }
 }

@@ -10,7 +10,7 @@ import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.t
 import { expiredRequestsOf } from '../results/failoverRun.ts'
 import { findGapReporter } from '../results/renumbering.ts'
 import { brokerName, isLockedIn } from '../trace/queries.ts'
-import type { Facts, Reason } from './facts.ts'
+import type { Facts } from './facts.ts'
 
 const REQUEST_KEY = 'request.timeout.ms'
 const DELIVERY_KEY = 'delivery.timeout.ms'
@@ -18,7 +18,7 @@ const BLOCK_KEY = 'max.block.ms'
 const IDEMPOTENCE_KEY = 'enable.idempotence'
 
 /** Returns the reasons for the first lost record, the most important first. Empty if no record is lost. */
-export function lossReasonsOf(facts: Facts): Reason[] {
+export function lossReasonsOf(facts: Facts): WrittenExplanation[] {
   const { trace, lost, lossEvent, setting, input } = facts
   if (lossEvent < 0) return []
   const acks = setting('acks')
@@ -44,20 +44,23 @@ export function lossReasonsOf(facts: Facts): Reason[] {
         suspects: ['acks', 'metadataSpread'],
       },
     ]
-  const countsTooEarly: Reason = {
+  const countsTooEarly: WrittenExplanation = {
     text: `With ${acks}, the records count as written before ${leader} has them. ${capitalize(leader)} then becomes the leader without those records.`,
     suspects: ['acks', keys.minIsr],
   }
   const { setting: allowedBy } = ruleOf(trace, lossEvent)
   if (!allowedBy) return [countsTooEarly]
-  const leadsOutOfSync: Reason = {
+  const leadsOutOfSync: WrittenExplanation = {
     text: `No in-sync replica is available, and ${setting(allowedBy)} lets ${leader} become the leader, although it lacks the newest records.`,
     suspects: [allowedBy, keys.minIsr],
   }
   return input.config.waitsForIsr ? [leadsOutOfSync] : [leadsOutOfSync, countsTooEarly]
 }
 
-function isolatedLeaderLosesRecords({ trace, input, lost, setting, timersOf }: Facts, broker: number): Reason {
+function isolatedLeaderLosesRecords(
+  { trace, input, lost, setting, timersOf }: Facts,
+  broker: number,
+): WrittenExplanation {
   const [acks, name] = [setting('acks'), brokerName(trace, broker)]
   const sinceLoss = { from: timeOf(trace, lost[0]), to: trace.until }
   // With acks=0, the records that wait at a locked partition are lost too.
@@ -93,7 +96,7 @@ export function oldLeaderCannotAcknowledge({ trace, input, lost, failed }: Facts
   }
 }
 
-export function retryWritesAgain(facts: Facts): Reason | undefined {
+export function retryWritesAgain(facts: Facts): WrittenExplanation | undefined {
   const { duplicates, input, setting, timersOf } = facts
   if (duplicates.length === 0) return undefined
   if (input.producer.config.idempotent) return retryHasNewNumber(facts)
@@ -110,7 +113,7 @@ export function retryWritesAgain(facts: Facts): Reason | undefined {
   }
 }
 
-function retryHasNewNumber(facts: Facts): Reason {
+function retryHasNewNumber(facts: Facts): WrittenExplanation {
   const { setting, timersOf } = facts
   const reporter = findGapReporter(facts)
   if (reporter === undefined)
@@ -133,7 +136,7 @@ export function leaderRecognizesRetry({ trace, duplicates }: Facts): WrittenExpl
   }
 }
 
-export function sendBlocks({ trace, blocked, setting, timersOf }: Facts): Reason | undefined {
+export function sendBlocks({ trace, blocked, setting, timersOf }: Facts): WrittenExplanation | undefined {
   if (!blocked) return undefined
   const timers = timersOf(BLOCK_KEY)
   if (!hasKind(trace, blocked.record.blocked, AWAITS_MEMORY))

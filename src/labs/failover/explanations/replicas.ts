@@ -23,7 +23,7 @@ export function isHastyRestart({ input }: Facts, partition: number): boolean {
 }
 
 /** Returns a sentence if the zone that fails has several replicas of the partition only because the brokers have no racks. */
-export function describeSharedZone({ scenario, trace, input, partition }: PartFacts): string | undefined {
+function describeSharedZone({ scenario, trace, input, partition }: PartFacts): string | undefined {
   const replicas = input.assignments[partition]
   const zone = failingZoneWithoutRacks(scenario, 0)
   if (!zone || !sharesFailingZone(scenario, replicas)) return undefined
@@ -32,11 +32,23 @@ export function describeSharedZone({ scenario, trace, input, partition }: PartFa
   return `Without broker.rack, Kafka can put ${inZone.length} of the ${replicas.length} replicas of a partition into one zone. Here they are on ${names} in zone ${zone.name}.`
 }
 
+/** Returns the inputs that decide how many replicas are left, and for how long. `settings` follow those that take replicas away. */
+function listReplicaSuspects(facts: PartFacts, ...settings: string[]): string[] {
+  // A lower minimum would also end the wait, but the restart is what takes the replicas away.
+  const restart = isHastyRestart(facts, facts.partition) ? ['restartWaitsFor'] : []
+  const placement = describeSharedZone(facts) ? ['placement'] : []
+  return [...restart, ...placement, ...settings, 'startupTime', 'catchUpTime', facts.sessionKey]
+}
+
 export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
+  const suspects = listReplicaSuspects(facts, keys.minIsr, 'replicas')
+  return { text: describeTooFewReplicas(facts), suspects, about: ['faults'] }
+}
+
+function describeTooFewReplicas(facts: PartFacts): string {
   const { input, part, partition, setting } = facts
   const minIsr = setting(keys.minIsr)
-  if (isHastyRestart(facts, partition))
-    return { text: `${HASTY_RESTART} The remaining replicas are too few for ${minIsr}.` }
+  if (isHastyRestart(facts, partition)) return `${HASTY_RESTART} The remaining replicas are too few for ${minIsr}.`
 
   const replicas = input.assignments[partition].length
   const effect = input.config.waitsForIsr
@@ -44,19 +56,18 @@ export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
     : 'Consumers then do not get any new records.'
   const exceedsReplicas = input.config.minIsr > replicas
   if (exceedsReplicas && !input.behavior.minIsrHoldsHighWatermark)
-    return { text: `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}` }
-  if (exceedsReplicas)
-    return { text: `With ${minIsr}, every replica must be in sync, and at least one is not. ${effect}` }
+    return `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}`
+  if (exceedsReplicas) return `With ${minIsr}, every replica must be in sync, and at least one is not. ${effect}`
 
   const sharedZone = describeSharedZone(facts)
-  if (sharedZone) return { text: `${sharedZone} The remaining replicas are too few for ${minIsr}. ${effect}` }
+  if (sharedZone) return `${sharedZone} The remaining replicas are too few for ${minIsr}. ${effect}`
 
   const states = isrStatesOf(facts, partition)
   const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
   // The leader can learn of a change a little later than the controller.
   const inSync = Math.min(input.config.minIsr - 1, ...sizes)
-  if (inSync <= 1) return { text: `Only one replica is in sync, and ${minIsr} requires more. ${effect}` }
-  return { text: `Only ${inSync} replicas are in sync, and ${minIsr} requires more. ${effect}` }
+  if (inSync <= 1) return `Only one replica is in sync, and ${minIsr} requires more. ${effect}`
+  return `Only ${inSync} replicas are in sync, and ${minIsr} requires more. ${effect}`
 }
 
 export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefined {
@@ -65,28 +76,33 @@ export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefin
   const [broker] = input.assignments[partition]
   return {
     text: `${capitalize(nameOf(broker, part))} has the only replica of the partition, so no other broker can take over. The clients have to wait until it is back.`,
+    suspects: listReplicaSuspects(facts, 'replicas', facts.sessionKey),
+    about: ['faults'],
   }
 }
 
 export function noReplicaMayLead(facts: PartFacts): WrittenExplanation {
+  const suspects = listReplicaSuspects(facts, 'replicas', keys.unclean)
+  return { text: describeMissingLeader(facts), suspects, about: ['faults'] }
+}
+
+function describeMissingLeader(facts: PartFacts): string {
   const { input, scenario, partition, setting } = facts
   if (isHastyRestart(facts, partition))
-    return { text: `${HASTY_RESTART} No in-sync replica is left that could become the leader.` }
+    return `${HASTY_RESTART} No in-sync replica is left that could become the leader.`
   const sharedZone = describeSharedZone(facts)
-  if (sharedZone) return { text: `${sharedZone} No in-sync replica is left that could become the leader.` }
-  if (input.config.allowsUnclean)
-    return { text: 'No replica of the partition is available, so it cannot have a leader.' }
+  if (sharedZone) return `${sharedZone} No in-sync replica is left that could become the leader.`
+  if (input.config.allowsUnclean) return 'No replica of the partition is available, so it cannot have a leader.'
   // Some releases do not act on the setting at once.
   if (settingValue(scenario, 0, keys.unclean)?.value !== 'false')
-    return { text: 'No in-sync replica is available, so the partition has no leader.' }
-  return {
-    text: `No in-sync replica is available, so the partition has no leader. With ${setting(keys.unclean)}, a replica that may lack records cannot take over.`,
-  }
+    return 'No in-sync replica is available, so the partition has no leader.'
+  return `No in-sync replica is available, so the partition has no leader. With ${setting(keys.unclean)}, a replica that may lack records cannot take over.`
 }
 
 export function brokersApplyChange({ part }: PartFacts): WrittenExplanation {
   return {
     text: `The controller has changed the leader or the ISR, and the brokers need ${formatLength(part)} to apply that change. The partition has to wait in that time.`,
+    suspects: ['metadataDelay', 'metadataSpread'],
   }
 }
 
@@ -94,6 +110,7 @@ export function followerBacksOff({ setting, timersOf }: PartFacts): WrittenExpla
   return {
     text: `A follower learns of a change before its leader does, so its fetch fails. The partition waits until the follower tries again after ${setting(keys.fetchBackoff)}.`,
     timers: timersOf(keys.fetchBackoff),
+    suspects: [keys.fetchBackoff, 'metadataSpread'],
   }
 }
 
@@ -101,5 +118,6 @@ export function highWatermarkIsStuck({ setting, timersOf }: PartFacts): WrittenE
   return {
     text: `After the ISR shrinks, this release acknowledges the waiting writes only when another write arrives. That can take until ${setting('request.timeout.ms')} expires.`,
     timers: timersOf('request.timeout.ms'),
+    suspects: ['request.timeout.ms', 'shrinkReleasesWrites'],
   }
 }

@@ -1,31 +1,36 @@
-// The table of written explanations for a failover.
-//
-// It explains the measure of the headline if that shows something. Otherwise it explains the worst other problem, such
-// as records that fail in a run without duplicates, or else why the faults do no harm.
+// The written explanations of a failover. A wait is explained by its parts, and failed records by the rule that ends them.
+// Each other measure has its own entries, for when it occurs and for when it does not.
 
+import type { Episode, Portion } from '../../../analysis/results/explanations/makeup.ts'
 import {
   type DrawnRun,
   type ExplanationEntry,
+  type ExplanationTable,
   findExplanation,
   type WrittenExplanation,
 } from '../../../analysis/results/explanations/table.ts'
 import { isBad } from '../../../analysis/results/measures.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { eventsOfKind, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
+import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
+import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
 import { oldestRecordOf } from '../consumers/results/age.ts'
-import type { ReadGap } from '../consumers/results/readRun.ts'
-import { handoversOf, outageWithoutLeader, partsWithoutLeader } from '../results/failoverRun.ts'
+import { handoversOf, outageWithoutLeader } from '../results/failoverRun.ts'
 import { hasConsumers } from '../scenario/types.ts'
+import { bufferHasRoom, noRecordFails, noRecordIsLost, noRetryIsWritten } from './absences.ts'
 import { heartbeatWaitsForController, sessionExpires, sessionIsShorterThanHeartbeat } from './controllers.ts'
 import { type Facts, factsOf, type GroupFacts, groupFactsOf } from './facts.ts'
-import { recordsFail } from './failedRecords.ts'
+import { listFailureEpisodes, outageOfFailure, recordsFail } from './failedRecords.ts'
 import {
   brokerHoldsFetch,
   consumerCommitsTooEarly,
+  consumerMissesPoll,
   consumersAreTooSlow,
   consumersFindNewCoordinator,
   groupCountReasonsOf,
+  restartReasonsOf,
 } from './group.ts'
 import { harmlessEntries } from './harmless.ts'
-import { explainPart } from './parts.ts'
 import {
   leaderRecognizesRetry,
   lossReasonsOf,
@@ -33,7 +38,14 @@ import {
   retryWritesAgain,
   sendBlocks,
 } from './records.ts'
-import { explainOutage, explainReadGap, withoutEnd } from './waits.ts'
+import {
+  explainWaitEpisode,
+  listGapEpisodes,
+  listOutageEpisodes,
+  mentionWait,
+  type WaitEpisode,
+  withoutEnd,
+} from './waits.ts'
 
 type DrawnFacts = Facts &
   Pick<DrawnRun, 'measure' | 'readings'> & {
@@ -42,113 +54,133 @@ type DrawnFacts = Facts &
   }
 
 type Entry = ExplanationEntry<DrawnFacts>
+type Reasons = readonly (WrittenExplanation | undefined)[]
 
-const table: readonly Entry[] = [
-  sessionIsShorterThanHeartbeat,
-  askedProblem,
-  preventedProblem,
-  otherProblem,
-  harmlessFaults,
-  shortWait,
-]
-
-export function explain({
-  trace,
-  scenario,
-  measure,
-  readings,
-  comparedKeys,
-}: DrawnRun): WrittenExplanation | undefined {
-  const group = hasConsumers(scenario) ? groupFactsOf(trace, scenario, comparedKeys) : undefined
-  const found = findExplanation(table, {
-    ...(group ?? factsOf(trace, scenario, comparedKeys)),
-    group,
-    measure,
-    readings,
-  })
-  return found && { text: found.text, timers: found.timers ?? [], endedBy: found.endedBy }
+export const explanations: ExplanationTable<DrawnFacts> = {
+  factsOf({ trace, scenario, measure, readings, comparedKeys }) {
+    const group = hasConsumers(scenario) ? groupFactsOf(trace, scenario, comparedKeys) : undefined
+    return { ...(group ?? factsOf(trace, scenario, comparedKeys)), group, measure, readings }
+  },
+  episodesOf,
+  explainPortion: (facts, portion) => sessionIsShorterThanHeartbeat(facts) ?? explainPortion(facts, portion),
+  mention,
+  explainWhole: (facts) => sessionIsShorterThanHeartbeat(facts) ?? explainWhole(facts),
+  listSideReasons: (facts) => (occurs(facts) ? [...listReasons(facts), ...listWaitsBehind(facts)] : []),
 }
 
-const ofGroup =
-  (entry: ExplanationEntry<GroupFacts>): Entry =>
-  ({ group }) =>
-    group && entry(group)
+const READ_WAITS = ['readGap', 'unread', 'age']
+/** These waits of the clients are above 0 in a healthy run too. */
+const CLIENT_WAITS = ['outage', ...READ_WAITS]
+const FAILURES = ['failed', 'failedButWritten']
 
-const ofGap = (findGap: (facts: GroupFacts) => ReadGap | undefined): Entry =>
-  ofGroup((facts) => {
-    const gap = findGap(facts)
-    return gap && explainReadGap(facts, gap)
-  })
-
-const ofGroupCount = (measure: string): Entry => ofGroup((facts) => groupCountReasonsOf(facts, measure).at(0))
-
-/** For each measure, the entries that say why it is above its usual value. The most serious measure is first. */
-const entriesByMeasure: { readonly [measure: string]: readonly Entry[] | undefined } = {
-  lost: [(facts) => lossReasonsOf(facts).at(0)],
-  skipped: [ofGroup(consumerCommitsTooEarly)],
-  failed: [recordsFail],
-  failedButWritten: [recordsFail],
-  outage: [(facts) => facts.longest && explainOutage(facts, facts.longest)],
-  readGap: [ofGap(({ longestGap }) => longestGap)],
-  unread: [ofGap(({ longestUnread }) => longestUnread)],
-  age: [ofGroup(consumersAreTooSlow), (facts) => withoutEnd(ofGap(oldestRecordOf)(facts))],
-  duplicates: [retryWritesAgain],
-  processedTwice: [ofGroupCount('processedTwice')],
-  blocked: [sendBlocks],
-  rebalances: [ofGroupCount('rebalances')],
-  failedCommits: [ofGroupCount('failedCommits')],
-  fetchTimeouts: [ofGroup(brokerHoldsFetch)],
-  leaderless: [partitionLacksLeader],
-  expired: [(facts) => heartbeatWaitsForController(facts, { from: 0, to: facts.trace.until }), sessionExpires],
-}
-
-/** A short wait in these measures is usual after a controlled shutdown, so the faults explain it better than its parts. */
-const clientWaits = ['outage', 'readGap', 'unread', 'age']
-
-const explainMeasure = (facts: DrawnFacts, measure: string): WrittenExplanation | undefined =>
-  findExplanation(entriesByMeasure[measure] ?? [], facts)
-
-const occurs = ({ readings }: DrawnFacts, measure: string): boolean => {
+function occurs({ measure, readings }: DrawnFacts): boolean {
   const reading = readings[measure]
   return reading !== undefined && reading.value > 0 && reading.severity !== 'none'
 }
 
-function askedProblem(facts: DrawnFacts): WrittenExplanation | undefined {
-  const { measure, readings } = facts
-  const isNotable = clientWaits.includes(measure) ? isBad(readings[measure]) : occurs(facts, measure)
-  return isNotable ? explainMeasure(facts, measure) : undefined
+function episodesOf(facts: DrawnFacts): readonly Episode[] {
+  const { measure, readings, group } = facts
+  if (!occurs(facts)) return []
+  if (FAILURES.includes(measure)) return listFailureEpisodes(facts)
+  if (measure === 'leaderless') return listWaitEpisodes(facts).filter(lacksLeader)
+  if (!CLIENT_WAITS.includes(measure)) return []
+  if (measure === 'age' && group && consumersAreTooSlow(group)) return []
+  // A short wait is usual after a controlled shutdown, so the faults explain it better than its parts do.
+  const isUsual = !Object.values(readings).some(isBad) && faultsAreHarmless(facts) !== undefined
+  return isUsual ? [] : listWaitEpisodes(facts)
 }
 
-function preventedProblem(facts: DrawnFacts): WrittenExplanation | undefined {
-  if (facts.measure === 'lost') return oldLeaderCannotAcknowledge(facts)
-  if (facts.measure === 'duplicates' && facts.failed.length === 0) return leaderRecognizesRetry(facts)
-  return undefined
+const lacksLeader = ({ part }: WaitEpisode): boolean =>
+  ['leader failed', 'no leader', 'no controller'].includes(part.kind)
+
+/** Returns the parts of the wait that the measure is, or that leads to it. */
+function listWaitEpisodes(facts: DrawnFacts): WaitEpisode[] {
+  const { measure, group, longest, records, failed } = facts
+  if (group && measure === 'readGap') return listGapEpisodes(group, group.longestGap)
+  if (group && measure === 'unread') return listGapEpisodes(group, group.longestUnread)
+  if (group && measure === 'age') return listGapEpisodes(group, oldestRecordOf(group))
+  if (measure === 'leaderless') return listOutageEpisodes(facts, outageWithoutLeader(facts) ?? longest)
+  const failedRecord = FAILURES.includes(measure) ? records.find(({ ended }) => ended === failed[0]) : undefined
+  const outage = failedRecord && outageOfFailure(facts, failedRecord)
+  return listOutageEpisodes(facts, outage ?? longest)
 }
 
-function otherProblem(facts: DrawnFacts): WrittenExplanation | undefined {
-  for (const measure of Object.keys(entriesByMeasure)) {
-    const explanation = isBad(facts.readings[measure]) && explainMeasure(facts, measure)
-    if (explanation) return withoutEnd(explanation)
+const isOfWait = (portion: Portion): portion is Portion<WaitEpisode> => 'stall' in portion.main
+
+function explainPortion(facts: DrawnFacts, portion: Portion): WrittenExplanation | undefined {
+  if (!isOfWait(portion)) return recordsFail(facts, portion.episodes[0].event)
+  const explanation = explainWaitEpisode(facts, facts.group, portion.main)
+  // The age of a record and the time without a leader overlap that wait, but do not end with it.
+  const isMeasuredWait = facts.measure !== 'age' && facts.measure !== 'leaderless'
+  return isMeasuredWait ? explanation : withoutEnd(explanation)
+}
+
+function mention(facts: DrawnFacts, portion: Portion): WrittenExplanation {
+  if (isOfWait(portion)) return mentionWait(facts, portion)
+  const error = errorPhrase(wordAt(facts.trace, portion.main.event, 'outcome'))
+  return { text: `The producer also reports ${error} for ${formatCount(portion.amount, 'record')}.` }
+}
+
+function explainWhole(facts: DrawnFacts): WrittenExplanation | undefined {
+  const ofProblem = occurs(facts) ? listReasons(facts).find((reason) => reason !== undefined) : undefined
+  if (ofProblem || isBad(facts.readings[facts.measure])) return ofProblem
+  return findExplanation(absencesByMeasure[facts.measure] ?? [], facts) ?? faultsAreHarmless(facts)
+}
+
+/** Returns why a measure occurs that is not divided into episodes, the main reason first. */
+function listReasons(facts: DrawnFacts): Reasons {
+  const { trace, measure, group } = facts
+  switch (measure) {
+    case 'lost':
+      return lossReasonsOf(facts)
+    case 'duplicates':
+      return [retryWritesAgain(facts)]
+    case 'blocked':
+      return [sendBlocks(facts)]
+    case 'expired':
+      return [heartbeatWaitsForController(facts, { from: 0, to: trace.until }), sessionExpires(facts)]
+    default:
+      return group ? listGroupReasons(group, measure) : []
   }
-  return undefined
 }
 
-function harmlessFaults(facts: DrawnFacts): WrittenExplanation | undefined {
-  if (Object.values(facts.readings).some(isBad)) return undefined
+function listGroupReasons(group: GroupFacts, measure: string): Reasons {
+  if (measure === 'skipped') return [consumerCommitsTooEarly(group)]
+  if (measure === 'fetchTimeouts') return [brokerHoldsFetch(group)]
+  if (measure === 'age') return [consumersAreTooSlow(group)]
+  const isCount = ['processedTwice', 'rebalances', 'failedCommits'].includes(measure)
+  return isCount ? groupCountReasonsOf(group, measure) : []
+}
+
+/** For each measure, the entries that say why it is 0. */
+const absencesByMeasure: { readonly [measure: string]: readonly Entry[] | undefined } = {
+  lost: [oldLeaderCannotAcknowledge, noRecordIsLost],
+  duplicates: [leaderRecognizesRetry, noRetryIsWritten],
+  failed: [noRecordFails],
+  blocked: [bufferHasRoom],
+}
+
+function faultsAreHarmless(facts: DrawnFacts): WrittenExplanation | undefined {
   const isHandedOver = handoversOf(facts).length > 0
   const ofCoordinator = facts.group && !isHandedOver ? consumersFindNewCoordinator(facts.group) : undefined
   return ofCoordinator ?? findExplanation(harmlessEntries, facts)
 }
 
-function shortWait(facts: DrawnFacts): WrittenExplanation | undefined {
-  const measure = [facts.measure, ...clientWaits].find((each) => occurs(facts, each))
-  return measure === undefined ? undefined : withoutEnd(explainMeasure(facts, measure))
-}
+/** Returns a reason for each part of the wait behind a result, the longest first, and for what disturbs the group in it. */
+function listWaitsBehind(facts: DrawnFacts): Reasons {
+  const { trace, measure, group, outages } = facts
+  const isOfReads = group !== undefined && READ_WAITS.includes(measure)
+  const followsOutage = outages.length > 0 && ['outage', 'blocked', 'duplicates', ...FAILURES].includes(measure)
+  if (!isOfReads && !followsOutage) return []
+  const episodes = listWaitEpisodes(facts).sort((a, b) => b.to - b.from - (a.to - a.from))
+  const ofParts = episodes.map((episode) => explainWaitEpisode(facts, group, episode))
+  if (!isOfReads) return [FAILURES.includes(measure) ? sendBlocks(facts) : undefined, ...ofParts]
 
-function partitionLacksLeader(facts: Facts): WrittenExplanation | undefined {
-  const outage = outageWithoutLeader(facts)
-  if (!outage) return undefined
-  const parts = facts.partsOf(outage)
-  const [part] = partsWithoutLeader(parts)
-  return part && withoutEnd(explainPart({ ...facts, part, parts, partition: outage.partition }))
+  // A consumer that misses its poll causes the rebalances that follow.
+  const { from = 0, to = 0 } = episodes.at(0)?.stall ?? {}
+  const missed = eventsOfKind(trace, POLL_TIMEOUT).find(
+    (event) => from < timeOf(trace, event) && timeOf(trace, event) < to,
+  )
+  const ofPoll = missed === undefined ? undefined : consumerMissesPoll(group, missed)
+  return [...ofParts, ofPoll, ...restartReasonsOf(group)]
 }

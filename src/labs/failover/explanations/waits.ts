@@ -1,18 +1,36 @@
-// Explains a whole time without writes or without reads by the part that decides its length.
+// Divides a time without writes or without reads into episodes, and explains one of them. Each episode is a part of the wait.
 
+import type { Episode, Portion } from '../../../analysis/results/explanations/makeup.ts'
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
-import { hasKind } from '../../../base/core/trace/trace.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { hasKind, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
-import { byReadInfluence, isConsumerPart, readPartsOf } from '../consumers/results/parts.ts'
+import { describeAwaited, isConsumerPart, readPartsOf } from '../consumers/results/parts.ts'
 import type { ReadPart } from '../consumers/results/readPeriods.ts'
 import type { ReadGap } from '../consumers/results/readRun.ts'
-import { type Outage, type OutagePart, sortByInfluence } from '../results/outages.ts'
+import type { Outage, OutagePart } from '../results/outages.ts'
 import { timerOf } from '../results/producerWaits.ts'
+import { labelOutagePart } from '../results/waits.ts'
 import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
 import { endsWithSession } from './detection.ts'
 import type { Facts, GroupFacts, PartFacts } from './facts.ts'
 import { explainPart } from './parts.ts'
 import { reconnectsToOldLeader, waitsForSessionAndRequest } from './producer.ts'
+
+/** A time in which one partition waits. */
+type Stall = Range & {
+  readonly partition: number
+  /** In order of time. */
+  readonly parts: readonly ReadPart[]
+  /** False if the run ends first. */
+  readonly isOver: boolean
+  /** The consumers wait, and not the producer. */
+  readonly isOfReads: boolean
+}
+
+/** Its mechanism is the kind of its part. */
+export type WaitEpisode = Episode & { readonly part: ReadPart; readonly stall: Stall }
 
 /** These parts last until a fault ends. If the run ends in one, it matters more than any timeout before it. */
 const lastingKinds: readonly ReadPart['kind'][] = [
@@ -24,48 +42,89 @@ const lastingKinds: readonly ReadPart['kind'][] = [
   'metadata',
 ]
 
-export function explainOutage(facts: Facts, outage: Outage): WrittenExplanation | undefined {
-  const parts = facts.partsOf(outage)
-  const isOver = outage.next !== undefined
-  const part = findDecidingPart(parts, sortByInfluence(parts), isOver)
-  if (!part) return undefined
-  const ofPart = { ...facts, part, parts, partition: outage.partition }
-  const explanation = explainRepeatedWaits(ofPart) ?? explainWithNextWait(ofPart)
-  return isOver ? explanation : withoutEnd(explanation)
+export function listOutageEpisodes(facts: Facts, outage: Outage | undefined): WaitEpisode[] {
+  if (!outage) return []
+  return toEpisodes({ ...outage, parts: facts.partsOf(outage), isOver: outage.next !== undefined, isOfReads: false })
 }
 
-export function explainReadGap(facts: GroupFacts, gap: ReadGap): WrittenExplanation | undefined {
-  const parts = readPartsOf(facts, gap)
-  const isOver = gap.event >= 0
-  const part = findDecidingPart(parts, byReadInfluence(parts), isOver)
-  const explanation = part && explainReadPart(facts, gap, part, parts)
-  return isOver ? explanation : withoutEnd(explanation)
+export function listGapEpisodes(facts: GroupFacts, gap: ReadGap | undefined): WaitEpisode[] {
+  if (!gap) return []
+  const isOver = gap.event !== NO_EVENT
+  const episodes = toEpisodes({ ...gap, parts: readPartsOf(facts, gap), isOver, isOfReads: true })
+  if (isOver || episodes.some(({ isEndless }) => isEndless)) return episodes
+  // The coordinator needs a controller too. Without one, the timeouts of the group are only consequences.
+  const lastEpisodes = facts.outages
+    .filter(({ next }) => !next)
+    .flatMap((open) => listOutageEpisodes(facts, open).slice(-1))
+  const withoutController = lastEpisodes.find(({ mechanism }) => mechanism === 'no controller')
+  return withoutController ? [...episodes, withoutController] : episodes
+}
+
+function toEpisodes(stall: Stall): WaitEpisode[] {
+  return stall.parts.map((part) => {
+    // A timer runs during the parts before its own, so a faster election would not end it sooner.
+    const timerStartAt = isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from
+    const isOpen = !stall.isOver && part === stall.parts.at(-1)
+    return {
+      mechanism: part.kind,
+      from: Math.max(stall.from, timerStartAt ?? part.from),
+      to: part.to,
+      event: part.endEvent === NO_EVENT ? part.startEvent : part.endEvent,
+      isEndless: isOpen && lastingKinds.includes(part.kind),
+      isOrdinary: part.kind === 'request' || part.kind === 'reading',
+      part,
+      stall,
+    }
+  })
+}
+
+/** Explains one part of a wait. `group` is undefined without consumers. */
+export function explainWaitEpisode(
+  facts: Facts,
+  group: GroupFacts | undefined,
+  episode: WaitEpisode,
+): WrittenExplanation | undefined {
+  const explanation = explainStalledPart(facts, group, episode)
+  return episode.stall.isOver ? explanation : withoutEnd(explanation)
 }
 
 /** Returns the explanation without the claim that a setting has ended the measured wait. */
 export const withoutEnd = (explanation: WrittenExplanation | undefined): WrittenExplanation | undefined =>
   explanation && { ...explanation, endedBy: undefined }
 
-function findDecidingPart<Part extends ReadPart>(
-  inOrder: readonly Part[],
-  mostInfluentialFirst: readonly Part[],
-  isOver: boolean,
-): Part | undefined {
-  const last = inOrder.at(-1)
-  if (!isOver && last && lastingKinds.includes(last.kind)) return last
-  return mostInfluentialFirst.at(0)
+function explainStalledPart(
+  facts: Facts,
+  group: GroupFacts | undefined,
+  { part, stall }: WaitEpisode,
+): WrittenExplanation | undefined {
+  if (isConsumerPart(part))
+    return group && (explainWithLaterWait(group, part, stall.parts) ?? explainConsumerPart(group, part))
+  const parts = stall.parts.filter((each): each is OutagePart => !isConsumerPart(each))
+  const ofPart = { ...facts, part, parts, partition: stall.partition }
+  const ofReads = stall.isOfReads ? consumerWaitsForProducer(ofPart) : undefined
+  return explainRepeatedWaits(ofPart) ?? ofReads ?? explainWithNextWait(ofPart)
 }
 
-function explainReadPart(
-  facts: GroupFacts,
-  { partition }: ReadGap,
-  part: ReadPart,
-  all: readonly ReadPart[],
-): WrittenExplanation | undefined {
-  if (isConsumerPart(part)) return explainWithLaterWait(facts, part, all) ?? explainConsumerPart(facts, part)
-  const parts = all.filter((each): each is OutagePart => !isConsumerPart(each))
-  const ofPart = { ...facts, part, parts, partition }
-  return explainRepeatedWaits(ofPart) ?? consumerWaitsForProducer(ofPart) ?? explainWithNextWait(ofPart)
+/** Returns one sentence about a further portion of a wait. */
+export function mentionWait(facts: Facts, { main: { part }, amount }: Portion<WaitEpisode>): WrittenExplanation {
+  const time = formatResultDuration(amount)
+  if (isConsumerPart(part))
+    return { text: `The consumers also wait ${time} for ${describeAwaited(facts.trace, part)}.` }
+  const broker = facts.nameOf(part.broker, part)
+  switch (part.kind) {
+    case 'leader failed':
+      return { text: `For another ${time}, ${broker} is still the leader.` }
+    case 'follower failed':
+      return { text: `For another ${time}, the leader waits for its follower, ${broker}.` }
+    case 'too few replicas':
+      return { text: `For another ${time}, too few replicas are in sync.` }
+    case 'backoff':
+      return { text: `The producer also pauses for ${time} between its attempts.` }
+    case 'producer waits':
+      return { text: `The producer also waits ${time} for a response from ${broker}.` }
+    default:
+      return { text: `The clients also wait ${time} for ${labelOutagePart(facts, part).label}.` }
+  }
 }
 
 /** If the producer waits for the same broker again and again, the length of one wait does not explain the whole. */

@@ -15,7 +15,7 @@ import {
 import { type FailoverInput, usualWaitOf } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
-import { findAcknowledgmentWaits, type Outage, type OutagePart, sortByInfluence, splitOutage } from './outages.ts'
+import { findAcknowledgmentWaits, type Outage, type OutagePart, splitOutage } from './outages.ts'
 import { leaderlessOf, longestOf, type Period, periodsOf } from './periods.ts'
 import { type ProducerWait, type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
 import { type ProducedRecord, type RecordOutcomes, recordOutcomesOf } from './records.ts'
@@ -104,10 +104,6 @@ export const hasOneReplica = ({ input }: Pick<FailoverRun, 'input'>): boolean =>
 export function outageWithoutLeader({ leaderless, outages }: FailoverRun): Outage | undefined {
   return leaderless && longestOf(outages.filter(({ from, to }) => from < leaderless.to && leaderless.from < to))
 }
-
-/** Returns the parts in which the partition can lack a working leader, the one that decides most first. */
-export const partsWithoutLeader = (parts: readonly OutagePart[]): OutagePart[] =>
-  sortByInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))
 
 /** Returns the events at which a controlled shutdown changes the leader or the ISR of a partition of the topic. */
 export function handoversOf({ trace, input }: FailoverRun): number[] {

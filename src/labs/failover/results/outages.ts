@@ -219,15 +219,6 @@ function hasSequenceGap(trace: Trace, records: readonly ProducedRecord[], { from
   return records.some(({ batch }) => (rejectionsByBatch.get(batch) ?? 0) >= MIN_REJECTIONS_FOR_GAP)
 }
 
-/**
- * Returns the parts sorted by how much they decide, the most first. A wait of the producer counts from its start,
- * because it runs during the parts before it: a faster election would not end it sooner.
- */
-export function sortByInfluence(parts: readonly OutagePart[]): OutagePart[] {
-  const influenceMs = ({ from, to, wait }: OutagePart): number => to - (wait?.from ?? from)
-  return parts.toSorted((a, b) => influenceMs(b) - influenceMs(a))
-}
-
 /** Returns whether the KRaft controllers lack a majority at some moment of this time. */
 export function lacksMajorityIn(trace: Trace, { from, to }: Range): boolean {
   const quorumEvents = eventsOfKind(trace, QUORUM).filter((event) => timeOf(trace, event) < to)

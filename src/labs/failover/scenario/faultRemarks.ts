@@ -123,6 +123,8 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
 function isBrokerDownThroughout({ kind, node, at, until = Infinity }: Fault, scenario: Scenario): boolean {
   // A restart starts a broker that is down, so it has an effect then too.
   if (kind === 'restart') return false
+  // The host of a broker that is down still refuses connections. Once it is offline, clients wait for a timeout instead.
+  if (kind === 'black hole') return false
   const faults = faultsOfBroker(scenario, node)
   const restarts = faults.filter((fault) => fault.kind === 'restart')
   return faults.some((other) => {

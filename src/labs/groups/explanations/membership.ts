@@ -3,13 +3,15 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { eventsOfKind, fieldOf, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { ADDED, ASSIGNED, BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import { LEFT_GROUP, NEW_MEMBER, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
+import { restartsAsNewMember, suspectsOf } from '../../shared/group/events/suspects.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { findEndOfInitialDelay, type GroupEntry } from './facts.ts'
+import { findEndOfInitialDelay, type GroupEntry, hasStaticMembers } from './facts.ts'
 
 /** A full batch that takes less than this share of the max poll interval is not worth a sentence. */
 const NOTABLE_BATCH_SHARE = 0.02
@@ -22,6 +24,7 @@ export const staticMemberReturns: GroupEntry = (run) => {
   return {
     text: 'A static member stays in the group while it restarts. It is back before the session timeout, so its partitions wait for it and the group does not rebalance.',
     timers: ['session'],
+    suspects: [keys.instanceId],
   }
 }
 
@@ -29,12 +32,15 @@ export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances })
   const leave = removals.find((event) => hasRule(trace, event, LEFT_GROUP))
   if (leave === undefined || rebalances.length === 0) return undefined
   const joinsLater = eventsOfKind(trace, ADDED).some((event) => event > leave && hasRule(trace, event, NEW_MEMBER))
+  const tested = { suspects: [keys.instanceId], about: ['faults'] } as const
   if (!joinsLater)
     return {
       text: 'A consumer tells the group that it is leaving, so the group rebalances at once and no timeout is needed.',
+      ...tested,
     }
   return {
     text: 'A dynamic member leaves the group when it closes, and joins as a new member when it starts. The group rebalances for both of these changes.',
+    ...tested,
   }
 }
 
@@ -85,9 +91,11 @@ export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
   if (world.config.protocol === 'cooperative' && rebalances.length > 1)
     return {
       text: 'The group rebalances when a consumer joins. A cooperative group needs two rebalances to move a partition: one to revoke it, and one to assign it.',
+      about: ['faults'],
     }
   return {
     text: 'The group rebalances when a consumer joins, so that the new member can get a share of the partitions.',
+    about: ['faults'],
   }
 }
 
@@ -106,6 +114,8 @@ export const heartbeatsContinueInBatch: GroupEntry = (run) => {
   return {
     text: `A background thread keeps sending heartbeats during the long batch. The batch ends within max.poll.interval.ms, so ${nameAt(trace, done)} stays in the group.`,
     timers: ['poll'],
+    suspects: ['heartbeatThread'],
+    gist: 'a background thread keeps sending heartbeats during a batch',
   }
 }
 
@@ -131,6 +141,35 @@ export const consumersReadWithoutCoordinator: GroupEntry = (run) => {
   return {
     text: 'Consumers fetch from the partitions’ leaders, and not from the coordinator. So they keep reading while the coordinator moves.',
   }
+}
+
+export const newCoordinatorKeepsMembers: GroupEntry = (run) => {
+  const move = findToleratedFault(run, 'move coordinator')
+  if (!move) return undefined
+  if (move.until >= run.trace.until)
+    return {
+      text: 'Only the coordinator removes members and starts rebalances, and the group has none until the run ends.',
+    }
+  return {
+    text: 'While the group has no coordinator, nobody checks its heartbeats. The new coordinator starts every session timeout from the beginning, so it does not remove a member.',
+    timers: ['session'],
+  }
+}
+
+export const restartJoinsAsNewMember: GroupEntry = ({ world }) => {
+  if (!restartsAsNewMember(world)) return undefined
+  return { text: 'A consumer that restarts joins as a new member.', suspects: suspectsOf('restart', world) }
+}
+
+export const staticMemberKeepsPartitions: GroupEntry = (run) => {
+  if (!hasStaticMembers(run)) return undefined
+  const text = 'A static member keeps its partitions until it returns or its session expires.'
+  return { text, suspects: [keys.instanceId] }
+}
+
+export const cooperativeGroupRebalancesTwice: GroupEntry = ({ world }) => {
+  if (world.config.protocol !== 'cooperative') return undefined
+  return { text: 'A cooperative group needs two rebalances to move a partition.', suspects: [keys.assignor] }
 }
 
 export const noTimeoutExpires: GroupEntry = (run) => {

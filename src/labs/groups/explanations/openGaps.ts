@@ -2,6 +2,7 @@
 
 import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { eventsOfKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import type { GroupFault } from '../../../simulation/group/input/world.ts'
 import { RESPONSE } from '../../../simulation/group/trace/events.ts'
 import { SESSION_LIMITS } from '../../../simulation/group/trace/rules.ts'
@@ -54,12 +55,16 @@ export const batchIsStillRunning: GapEntry = (facts) => {
   if (faultsOfLastReader(facts).some(({ kind }) => kind === 'crash')) return undefined
   return {
     text: `A consumer keeps its partitions while it processes a batch. The simulation ends before ${nameAt(trace, gap.startEvent)} finishes its batch or times out.`,
+    suspects: [facts.world.behavior.heartbeatThread ? keys.maxPollInterval : keys.sessionTimeout],
   }
 }
 
 export const noConsumerIsLeft: GroupEntry = ({ world }) => {
   if (countWorkingConsumers(world) > 0) return undefined
-  return { text: 'Every consumer has stopped reading permanently, so nobody is left to take over the partitions.' }
+  return {
+    text: 'Every consumer has stopped reading permanently, so nobody is left to take over the partitions.',
+    about: ['faults'],
+  }
 }
 
 export const coordinatorStaysAway: GroupEntry = ({ trace, world }) => {

@@ -5,6 +5,7 @@ import { causeOf, eventsOfKind, fieldOf, hasKind, hasRule } from '../../../base/
 import { keyInForce, settingKeys } from '../../../simulation/group/input/settingKeys.ts'
 import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
+import { sessionSuspectsOf, suspectsOf } from '../../shared/group/events/suspects.ts'
 import {
   type EventEntry,
   type EventFacts,
@@ -27,9 +28,8 @@ const silentSinceMs = ({ trace, event, atMs }: EventFacts): number => atMs - fie
 
 const closesWithoutLeaving: EventEntry = ({ trace, event, title }) => {
   if (!hasRule(trace, causeOf(trace, event), REMAIN_IN_GROUP)) return undefined
-  return aboutSession(
-    `${title} closes without telling the group. The coordinator keeps it as a member, with its partitions, until the session timeout passes without a heartbeat.`,
-  )
+  const text = `${title} closes without telling the group. The coordinator keeps it as a member, with its partitions, until the session timeout passes without a heartbeat.`
+  return { ...aboutSession(text), about: ['faults'] }
 }
 
 const newCoordinatorRestartsSession: EventEntry = (facts) => {
@@ -96,9 +96,8 @@ const linkHoldsHeartbeats: EventEntry = (facts) => {
 
 const batchHoldsHeartbeats: EventEntry = (facts) => {
   if (facts.world.behavior.heartbeatThread || findRunningBatch(facts, facts.event) === undefined) return undefined
-  return aboutSession(
-    `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} takes longer than the session timeout, so the coordinator removes the consumer.`,
-  )
+  const text = `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} takes longer than the session timeout, so the coordinator removes the consumer.`
+  return { ...aboutSession(text), suspects: suspectsOf('poll timeout', facts.world) }
 }
 
 const causesOfSilence: readonly EventEntry[] = [
@@ -114,10 +113,10 @@ const causesOfSilence: readonly EventEntry[] = [
 
 export const sessionTimesOut: EventEntry = (facts) => {
   if (!isEventOf(facts, REMOVED, SESSION_TIMEOUT)) return undefined
-  return (
+  const explanation =
     findExplanation(causesOfSilence, facts) ??
     aboutSession(
       `The heartbeats of ${facts.name} do not reach the coordinator within the session timeout, so the coordinator removes the consumer.`,
     )
-  )
+  return { suspects: sessionSuspectsOf(facts.consumer, facts.world), ...explanation }
 }

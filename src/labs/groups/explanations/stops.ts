@@ -4,10 +4,12 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import { hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
+import { suspectsOf } from '../../shared/group/events/suspects.ts'
 import { type EventEntry, type EventFacts, type GroupEntry, isEventOf } from './facts.ts'
-import { waitsForBatch } from './waits.ts'
+import { explainWaitEnd, waitsForBatch } from './waits.ts'
 
 /** Returns one sentence about what the stopped consumers wait for. */
 function explainLateMember(facts: EventFacts): WrittenExplanation | undefined {
@@ -42,7 +44,10 @@ export const consumersWaitForEachOther: EventEntry = (facts) => {
     facts.world.config.protocol === 'eager'
       ? 'In an eager rebalance, all consumers stop until every member has joined again.'
       : 'Before Kafka 2.5, even cooperative consumers stop until every member has joined again.'
-  return { ...lateMember, text: `${stop} ${lateMember.text}` }
+  const text = `${stop} ${lateMember.text}`
+  if (!waitsForBatch(facts)) return { ...explainWaitEnd(facts), timers: lateMember.timers ?? [], text }
+  const suspects = [keys.assignor, keys.protocol, keys.instanceId, ...suspectsOf('batch', facts.world)]
+  return { text, suspects, about: ['faults'] }
 }
 
 export const consumersKeepReading: GroupEntry = ({ world, longestStop, rebalances }) => {
@@ -54,10 +59,12 @@ export const consumersKeepReading: GroupEntry = ({ world, longestStop, rebalance
   if (world.config.protocol === 'cooperative')
     return {
       text: 'In a cooperative rebalance, consumers give up only the partitions that move. They keep reading their other partitions while the rebalance runs.',
+      suspects: [keys.assignor, keys.protocol],
     }
   if (world.config.protocol === 'consumer')
     return {
-      text: 'With the consumer protocol, the coordinator moves partitions one consumer at a time. Each consumer keeps reading the partitions that do not move.',
+      text: 'With the consumer protocol, each consumer gives up and takes partitions on its own, with its heartbeats. It keeps reading the partitions that do not move.',
+      suspects: [keys.assignor, keys.protocol],
     }
   return { text: 'The group rebalances, but no consumer that is reading has to wait for another one.' }
 }

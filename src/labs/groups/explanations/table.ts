@@ -1,28 +1,87 @@
-// The written explanations of a group's run: for each measure, the entries in the order in which they are tried.
+// The written explanations of a group's run. A wait is explained by the event that ends its largest portion, and a count by
+// its most frequent cause. The lists are for results without episodes, and have their entries in the order to try.
 
+import type { Portion } from '../../../analysis/results/explanations/makeup.ts'
 import {
-  type DrawnRun,
+  type ComparedKeys,
+  type ExplanationTable,
   findExplanation,
   type WrittenExplanation,
 } from '../../../analysis/results/explanations/table.ts'
-import { partsOf, sharesOf } from '../../../analysis/results/waits/wait.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import { hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { NO_COORDINATOR } from '../../../simulation/group/trace/rules.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 import type { GroupMeasure } from '../measures.ts'
-import { areRebalancesFromTimeouts, type GroupRun, usualTimeoutOf } from '../results/groupRun.ts'
-import { findGapBehindLag, keepsRebalancing, lagGrowthOf } from '../results/lag.ts'
+import { type GroupRun, usualTimeoutOf } from '../results/groupRun.ts'
+import { findGapBehindLag, isOverloaded, keepsRebalancing } from '../results/lag.ts'
 import type { Gap } from '../results/metrics.ts'
 import { variantRun } from '../results/variantRun.ts'
-import { findEventDecidingGap, waitsOf } from '../results/waits.ts'
+import { findEventDecidingGap } from '../results/waits.ts'
+import { type GroupEpisode, LEAVE, listEpisodes, START } from './episodes.ts'
 import { type EventFacts, eventFactsOf, type GroupEntry, waitFactsOf } from './facts.ts'
 import * as members from './membership.ts'
 import * as open from './openGaps.ts'
 import * as records from './records.ts'
 import { consumersKeepReading, consumersWaitForEachOther } from './stops.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
-import { explainWaitEnd } from './waits.ts'
+import { explainWaitEnd, rebalanceWaitsForBatches } from './waits.ts'
+
+type MeasuredRun = GroupRun & ComparedKeys & { readonly measure: GroupMeasure }
+
+export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
+  factsOf: ({ trace, scenario, measure, comparedKeys }) => ({
+    ...variantRun(trace, scenario, 0),
+    comparedKeys,
+    measure: measure as GroupMeasure,
+  }),
+  episodesOf: (run) => listEpisodes(run, run.measure),
+  explainPortion,
+  mention,
+  explainWhole: (run) => findExplanation([open.coordinatorRejectsJoin, ...entriesByMeasure[run.measure]], run),
+  listSideReasons,
+}
+
+function explainPortion(run: MeasuredRun, { main }: Portion<GroupEpisode>): WrittenExplanation | undefined {
+  const { measure, longestGap, longestStop } = run
+  if (measure === 'duplicates') return records.explainRepeat(run, main.event)
+  if (main.mechanism === LEAVE) return members.membersLeaveAndJoin(run)
+  if (main.mechanism === START) return findExplanation(startingConsumers, run)
+  if (main.count !== undefined) return timeoutEndsMembership(eventFactsOf(run, main.event))
+  if (measure === 'stopped' || !longestGap) return explainEnd(waitFactsOf(run, main.event, main.from), true)
+  return explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
+}
+
+const startingConsumers: readonly GroupEntry[] = [
+  members.lateConsumersRebalanceAgain,
+  members.initialDelayCollectsConsumers,
+  members.groupOnlyForms,
+  members.newMemberJoins,
+]
+
+function mention({ trace, measure }: MeasuredRun, { main, amount }: Portion<GroupEpisode>): WrittenExplanation {
+  if (main.label) return { text: `The group also waits ${formatResultDuration(amount)} for ${main.label}.` }
+  if (measure === 'duplicates')
+    return { text: `The group also processes ${formatCount(amount, 'record')} twice around another change of owner.` }
+  if (measure === 'removals') return { text: `Another timeout removes ${nameAt(trace, main.event)}.` }
+  const rebalances = formatCount(amount, 'rebalance')
+  if (main.mechanism === LEAVE) return { text: `The group also has ${rebalances} because consumers close.` }
+  if (main.mechanism === START) return { text: `The group also has ${rebalances} because consumers start.` }
+  return { text: `The group also has ${rebalances} because ${nameAt(trace, main.event)} times out.` }
+}
+
+/** Explains the event that ends a wait. `isStop` says that the consumers have stopped reading for a rebalance. */
+function explainEnd(facts: EventFacts, isStop: boolean): WrittenExplanation | undefined {
+  const { trace, event, world } = facts
+  const explanation = (isStop ? consumersWaitForEachOther(facts) : undefined) ?? explainWaitEnd(facts)
+  const { setting } = ruleOf(trace, event)
+  const isTimeout = hasKind(trace, event, REMOVED) || hasKind(trace, event, POLL_TIMEOUT)
+  if (!explanation || !isTimeout || !setting) return explanation
+  return { ...explanation, endedBy: keyInForce(setting, world) }
+}
 
 const openGaps = [
   open.noConsumerIsLeft,
@@ -31,36 +90,11 @@ const openGaps = [
   open.batchIsStillRunning,
 ]
 
-/** Returns the explanation with the setting that has ended the wait, if the event is a timeout. */
-function withEndingSetting(
-  explanation: WrittenExplanation | undefined,
-  facts: EventFacts,
-): WrittenExplanation | undefined {
-  const { trace, event, world } = facts
-  const { setting } = ruleOf(trace, event)
-  const isTimeout = hasKind(trace, event, REMOVED) || hasKind(trace, event, POLL_TIMEOUT)
-  if (!explanation || !isTimeout || !setting) return explanation
-  return { ...explanation, endedBy: keyInForce(setting, world) }
-}
-
-function explainGap(run: GroupRun, gap: Gap): WrittenExplanation | undefined {
+function explainGap(run: GroupRun, gap: Gap | undefined): WrittenExplanation | undefined {
+  if (!gap) return undefined
   if (hasRule(run.trace, gap.startEvent, NO_COORDINATOR)) return explainWaitEnd(eventFactsOf(run, gap.startEvent))
   if (gap.endEvent < 0) return findExplanation(openGaps, { ...run, gap })
-  const facts = waitFactsOf(run, findEventDecidingGap(run.trace, gap), gap.from)
-  const ofStop = gap === run.longestStop ? consumersWaitForEachOther(facts) : undefined
-  return withEndingSetting(ofStop ?? explainWaitEnd(facts), facts)
-}
-
-const partitionsAreUnread: GroupEntry = (run) => run.longestGap && explainGap(run, run.longestGap)
-
-/** The measure is the sum of a member's stops, so the largest share of that sum is explained. */
-const consumersStop: GroupEntry = (run) => {
-  const { longestStop } = run
-  if (!longestStop) return undefined
-  const largest = sharesOf(partsOf(waitsOf(run), 'stopped')).at(0)
-  if (!largest || longestStop.endEvent < 0) return explainGap(run, longestStop)
-  const facts = waitFactsOf(run, largest.event, largest.from)
-  return withEndingSetting(consumersWaitForEachOther(facts) ?? explainWaitEnd(facts), facts)
+  return explainEnd(waitFactsOf(run, findEventDecidingGap(run.trace, gap), gap.from), gap === run.longestStop)
 }
 
 const timeoutRemovesConsumer: GroupEntry = (run) => {
@@ -68,38 +102,27 @@ const timeoutRemovesConsumer: GroupEntry = (run) => {
   return event === undefined ? undefined : timeoutEndsMembership(eventFactsOf(run, event))
 }
 
-const timeoutsCauseRebalances: GroupEntry = (run) =>
-  areRebalancesFromTimeouts(run) ? timeoutRemovesConsumer(run) : undefined
-
 const rebalancesKeepGroupBehind: GroupEntry = (run) => (keepsRebalancing(run) ? timeoutRemovesConsumer(run) : undefined)
 
 const gapLeavesLag: GroupEntry = (run) => {
-  const gap = findGapBehindLag(run)
-  const explanation = gap && explainGap(run, gap)
+  const explanation = explainGap(run, findGapBehindLag(run))
   return explanation && { ...explanation, endedBy: undefined }
 }
 
-const lagGrows: GroupEntry = (run) => (lagGrowthOf(run) > 0 ? records.groupIsOverloaded(run) : undefined)
-
-const lagGrowsInStableGroup: GroupEntry = (run) => (keepsRebalancing(run) ? undefined : lagGrows(run))
-
-const withoutGap =
-  (entry: GroupEntry): GroupEntry =>
-  (run) =>
-    run.longestGap ? undefined : entry(run)
-
-const nobodyReads: GroupEntry = (run) => (run.longestGap?.endEvent === -1 ? open.noConsumerIsLeft(run) : undefined)
-
-/** What happens if no timeout removes a consumer. */
+/** Why no timeout removes a consumer. */
 const toleratedFaults: readonly GroupEntry[] = [
-  nobodyReads,
   members.staticMemberReturns,
   members.heartbeatsContinueInBatch,
   members.silenceEndsInTime,
-  lagGrows,
-  members.consumersReadWithoutCoordinator,
+  members.newCoordinatorKeepsMembers,
   members.slowLinkOnlyDelays,
+  members.noTimeoutExpires,
 ]
+
+const partitionsAreUnread: GroupEntry = (run) =>
+  run.longestGap
+    ? explainGap(run, run.longestGap)
+    : findExplanation([members.consumersReadWithoutCoordinator, ...toleratedFaults], run)
 
 const lagEntries: readonly GroupEntry[] = [
   records.groupIsOverloaded,
@@ -109,31 +132,29 @@ const lagEntries: readonly GroupEntry[] = [
   records.backlogRemains,
 ]
 
+/** A static member can time out without being removed. */
+const noRemovalEntries = [timeoutRemovesConsumer, ...toleratedFaults]
+
 const entriesByMeasure: { readonly [measure in GroupMeasure]: readonly GroupEntry[] } = {
-  unread: [partitionsAreUnread, ...[...toleratedFaults, members.noTimeoutExpires].map(withoutGap)],
-  stopped: [consumersStop, consumersKeepReading],
-  removals: [timeoutRemovesConsumer, ...toleratedFaults, members.noTimeoutExpires],
-  rebalances: [
-    // The headline adds these two problems, and a count of rebalances would not explain them.
-    nobodyReads,
-    lagGrowsInStableGroup,
-    timeoutsCauseRebalances,
-    members.membersLeaveAndJoin,
-    members.lateConsumersRebalanceAgain,
-    members.initialDelayCollectsConsumers,
-    members.groupOnlyForms,
-    members.newMemberJoins,
-    timeoutRemovesConsumer,
-    ...toleratedFaults,
-    members.noTimeoutExpires,
-  ],
+  unread: [partitionsAreUnread],
+  stopped: [(run) => explainGap(run, run.longestStop), consumersKeepReading],
+  removals: noRemovalEntries,
+  rebalances: noRemovalEntries,
   lag: lagEntries,
   lagGrowth: lagEntries,
-  duplicates: [records.recordsAreRepeated],
+  duplicates: [records.nothingIsRepeated],
   skipped: [records.recordsAreSkipped],
 }
 
-export function explain({ trace, scenario, measure, comparedKeys }: DrawnRun): WrittenExplanation | undefined {
-  const table = [open.coordinatorRejectsJoin, ...entriesByMeasure[measure as GroupMeasure]]
-  return findExplanation(table, { ...variantRun(trace, scenario, 0), comparedKeys })
+function listSideReasons(run: MeasuredRun): (WrittenExplanation | undefined)[] {
+  const { measure, world, longestStop } = run
+  // A group that is too slow falls behind with any timeout.
+  const isAboutLag = measure === 'lag' || measure === 'lagGrowth'
+  if (isAboutLag && isOverloaded(world) && !keepsRebalancing(run)) return []
+  const reasons = [timeoutRemovesConsumer(run), members.restartJoinsAsNewMember(run), explainGap(run, longestStop)]
+  if (measure === 'unread' || measure === 'stopped') reasons.push(rebalanceWaitsForBatches(run))
+  if (measure === 'unread') reasons.push(members.staticMemberKeepsPartitions(run))
+  if (measure === 'rebalances') reasons.push(members.cooperativeGroupRebalancesTwice(run))
+  if (measure === 'lag') reasons.push(records.groupHasNotCaughtUp(run))
+  return reasons
 }

@@ -1,11 +1,13 @@
 // Explains why a timeout ends the membership of a consumer.
 
-import { findExplanation } from '../../../analysis/results/explanations/table.ts'
+import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { fieldOf, hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
+import { suspectsOf } from '../../shared/group/events/suspects.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import { keepsRebalancing } from '../results/lag.ts'
 import {
@@ -24,7 +26,14 @@ const pollDoesNotRestartTimer: EventEntry = (facts) => {
   return {
     text: `${title} polls in time, but only every second poll restarts the timer of ${formatPollLimit(facts)}. This may be a bug in Kafka.`,
     timers: ['poll'],
+    suspects: [...suspectsOf('poll timeout', facts.world), 'skipsPollEvent'],
   }
+}
+
+function aboutMissedPoll(facts: EventFacts): Omit<WrittenExplanation, 'text'> {
+  // The text then says how long the batch takes, so the only fault needs no sentence of its own.
+  const namesFault = findRunningBatch(facts, facts.event) !== undefined && facts.world.faults.length === 1
+  return { timers: ['poll'], suspects: suspectsOf('poll timeout', facts.world), namesFault }
 }
 
 const fullBatchesKeepTimingOut: EventEntry = (facts) => {
@@ -35,7 +44,7 @@ const fullBatchesKeepTimingOut: EventEntry = (facts) => {
   const records = formatCount(fieldOf(trace, batch, 'records'), 'record')
   return {
     text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than ${formatPollLimit(facts)}. The consumer drops out of the group, joins again, and gets another such batch.`,
-    timers: ['poll'],
+    ...aboutMissedPoll(facts),
   }
 }
 
@@ -54,7 +63,7 @@ const pollComesTooLate: EventEntry = (facts) => {
   const consequence = hasStaticMembers(facts)
     ? `It stops its heartbeats after ${formatPollLimit(facts)}.`
     : `It gives up its partitions and leaves the group only after ${formatPollLimit(facts)}.`
-  return { text: `${describeMissingPoll(facts)} ${consequence}`, timers: ['poll'] }
+  return { text: `${describeMissingPoll(facts)} ${consequence}`, ...aboutMissedPoll(facts) }
 }
 
 const consumerEndsOwnSession: EventEntry = ({ trace, event, title }) => {
@@ -62,11 +71,12 @@ const consumerEndsOwnSession: EventEntry = ({ trace, event, title }) => {
   return {
     text: `${title} does not get a successful heartbeat response within the session timeout. So it assumes that it was removed, and gives up its partitions.`,
     timers: ['session'],
+    about: ['faults'],
   }
 }
 
 /** Returns whether a member misses the rebalance timeout although each of its batches fits into that time. */
-export function needsSeveralBatches({ trace, event, world }: EventFacts): boolean {
+function needsSeveralBatches({ trace, event, world }: EventFacts): boolean {
   const { batches, fullBatch, verdict } = checkBatches(world)
   return batches > 1 && fullBatch > 0 && verdict !== 'enough' && hasKind(trace, event, REMOVED)
 }
@@ -88,7 +98,13 @@ function describeMissedRebalance(facts: EventFacts): string {
 
 const memberMissesRebalance: EventEntry = (facts) => {
   if (!hasRule(facts.trace, facts.event, rule.REBALANCE_TIMEOUT)) return undefined
-  return { text: describeMissedRebalance(facts), timers: ['rebalance'] }
+  return { text: describeMissedRebalance(facts), timers: ['rebalance'], suspects: listRebalanceSuspects(facts) }
+}
+
+function listRebalanceSuspects(facts: EventFacts): string[] {
+  if (!needsSeveralBatches(facts)) return [keys.maxPollInterval]
+  const ofPolls = suspectsOf('poll timeout', facts.world)
+  return [...ofPolls, keys.protocol, keys.assignor, keys.autoCommit, 'rebalanceListener', 'backlog']
 }
 
 const timeouts: readonly EventEntry[] = [

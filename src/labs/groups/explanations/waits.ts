@@ -6,11 +6,13 @@ import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import { type EventIndex, hasKind, hasRule, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
 import { BATCH_DONE } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
-import { type EventEntry, type EventFacts, hasStaticMembers, ownEventsSince } from './facts.ts'
+import { suspectsOf } from '../../shared/group/events/suspects.ts'
+import { type EventEntry, type EventFacts, type GroupEntry, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 
 const isDuringWait = ({ trace, fromMs, atMs }: EventFacts, event: EventIndex): boolean =>
@@ -26,15 +28,18 @@ export const waitsForBatch = ({ trace, event }: EventFacts): boolean =>
 const consumerIsBusyWithBatch: EventEntry = (facts) => {
   const { trace, event, world, name, title } = facts
   if (!waitsForBatch(facts)) return undefined
+  const tested = { suspects: suspectsOf('batch', world), about: ['faults'] } as const
   if (!hasKind(trace, event, BATCH_DONE) && facts.rebalances.some((each) => each < event))
     return {
       text: `A consumer takes part in a rebalance only when it calls poll(). So the partitions wait until ${name} has finished its batch.`,
+      ...tested,
     }
   if (!staysMember(facts) || !world.behavior.heartbeatThread)
-    return { text: `${title} does not read new records until it has finished its batch.` }
+    return { text: `${title} does not read new records until it has finished its batch.`, ...tested }
   return {
     text: `${title} does not read new records until it has finished its batch. That takes less than max.poll.interval.ms, so it stays in the group.`,
     timers: ['poll'],
+    ...tested,
   }
 }
 
@@ -54,8 +59,12 @@ const othersLearnWithHeartbeat: EventEntry = (facts) => {
 }
 
 const faultEnds: EventEntry = (facts) => {
+  if (!hasKind(facts.trace, facts.event, HEALED)) return undefined
+  return { ...explainEndOfFault(facts), suspects: [], about: ['faults'] }
+}
+
+function explainEndOfFault(facts: EventFacts): WrittenExplanation {
   const { trace, event, name, title } = facts
-  if (!hasKind(trace, event, HEALED)) return undefined
   const fault = wordAt(trace, event, 'what')
   if (fault === 'move coordinator')
     return {
@@ -85,17 +94,24 @@ const commitBlocks: EventEntry = ({ trace, event, world, title }) => {
     return {
       text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call throws a TimeoutException after default.api.timeout.ms=${world.config.commitTimeout}.`,
       timers: ['commit'],
+      suspects: [keys.apiTimeout, keys.autoCommit],
+      about: ['faults'],
     }
   if (!hasRule(trace, event, rule.SLOW_COMMIT)) return undefined
   return {
     text: `${title} does not poll while it waits in ${termsOf(trace, 'consumers').commit} for the coordinator’s response.`,
+    about: ['faults'],
   }
 }
 
 const explanationsByRule = new Map<number, WrittenExplanation>([
   [
     rule.NO_COORDINATOR,
-    { text: 'Before Kafka 2.5, poll() does not return records while the consumer has no coordinator.' },
+    {
+      text: 'Before Kafka 2.5, poll() does not return records while the consumer has no coordinator.',
+      suspects: ['nonBlockingPoll'],
+      about: ['faults'],
+    },
   ],
   [
     rule.INITIAL_DELAY,
@@ -112,6 +128,7 @@ const explanationsByRule = new Map<number, WrittenExplanation>([
     LATENCY,
     {
       text: 'The consumers need several round trips to the coordinator before they can read, so the wait depends on the network latency.',
+      suspects: ['latency'],
     },
   ],
 ])
@@ -129,3 +146,8 @@ const waits: readonly EventEntry[] = [
 ]
 
 export const explainWaitEnd: EventEntry = (facts) => findExplanation(waits, facts)
+
+export const rebalanceWaitsForBatches: GroupEntry = ({ world, rebalances }) => {
+  if (rebalances.length === 0 || world.timePerRecord === 0) return undefined
+  return { text: 'A rebalance waits until each consumer has finished its batch.', suspects: suspectsOf('batch', world) }
+}

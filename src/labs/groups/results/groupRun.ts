@@ -38,7 +38,8 @@ function measure(trace: Trace, world: GroupWorld): GroupRun {
   return { longestStop, trace, world, timeouts, ...metrics, ...(trace.totals as GroupTotals) }
 }
 
-function timeoutOf(trace: Trace, removal: number): number | undefined {
+/** Returns the event at which the timeout behind a removal expires. Undefined if the member has left by itself. */
+export function timeoutOf(trace: Trace, removal: number): number | undefined {
   if (hasRule(trace, removal, SESSION_TIMEOUT) || hasRule(trace, removal, REBALANCE_TIMEOUT)) return removal
   if (!hasRule(trace, removal, LEFT_GROUP)) return undefined
   const causeOfRequest = causeOf(trace, causeOf(trace, removal))

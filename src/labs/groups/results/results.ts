@@ -2,11 +2,12 @@
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatTimes } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatTimes } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
 import { linkedNumber } from '../../../base/core/text/richText.ts'
 import { fieldOf } from '../../../base/core/trace/trace.ts'
+import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import { unreadTimeOf } from './amounts.ts'
-import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
 import { findEventDecidingGap } from './waits.ts'
 
@@ -26,3 +27,6 @@ export function fullResult(run: VariantRun): VariantResult {
     ],
   }
 }
+
+const describeProgress = ({ received, lag, trace }: VariantRun): string =>
+  `The group processes ${formatNumber(Math.max(0, received - lag - skippedReadingOf(trace).value))} of ${formatCount(received, 'record')}`

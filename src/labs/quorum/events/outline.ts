@@ -52,18 +52,27 @@ import { findResetBlocker } from './missingReset.ts'
  * Returns the steps that explain a measure, in order. Returns undefined if the measure has no such story, or if nothing
  * times out. The story then shows the timer that comes closest.
  */
-export function outlineOf(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] | undefined {
+export function outlineOf(
+  trace: Trace,
+  world: QuorumWorld,
+  measure: string,
+  explained: readonly EventIndex[],
+): OutlineStep[] | undefined {
   // This measure counts how often a healthy leader repeats BeginQuorumEpoch.
   if (measure === 'repeats') return tellRepeats(trace, world)
-  if (measure === 'elections') return tellElectionCount(trace, world)
-  if (measure === 'leaderless') return tellTimeWithoutLeader(trace, world)
+  if (measure === 'elections') return tellElectionCount(trace, world, explained)
+  if (measure === 'leaderless') return tellTimeWithoutLeader(trace, world, explained)
   return undefined
 }
 
 /** Returns the story of the measure `elections`, or undefined if the run has no election, timeout or resignation. */
-function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
+function tellElectionCount(
+  trace: Trace,
+  world: QuorumWorld,
+  explained: readonly EventIndex[],
+): OutlineStep[] | undefined {
   const contests = splitIntoContests(electionsOf(trace, world))
-  const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
+  const steps = contests.length > 0 ? tellContests(trace, world, contests, explained) : tellTimeouts(trace)
   if (steps.length === 0) return undefined
   const lastEvent = findLastEvent(steps)
   const lostMajority = tellLostMajority(trace, world).filter(({ event }) => event < lastEvent)
@@ -71,7 +80,11 @@ function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | un
 }
 
 /** Returns the story of the gaps. It ends with a new leader, with the old leader's return, or without any leader. */
-function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
+function tellTimeWithoutLeader(
+  trace: Trace,
+  world: QuorumWorld,
+  explained: readonly EventIndex[],
+): OutlineStep[] | undefined {
   const lastGap = listLeaderlessGaps(trace, world).at(-1)
   if (!lastGap) return undefined
   const staysWithoutLeader = endsWithoutLeader(trace, world)
@@ -82,7 +95,7 @@ function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] 
   // they are left out.
   const endsWithFailedContest = contests.length > 1 && !findWinner(contests[contests.length - 1])
   if (endsWithFailedContest && !staysWithoutLeader) contests.pop()
-  const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
+  const steps = contests.length > 0 ? tellContests(trace, world, contests, explained) : tellTimeouts(trace)
 
   const resumedFetch = tellResumedFetch(trace, world, lastGap.to)
   if (resumedFetch) steps.push(resumedFetch)
@@ -194,8 +207,13 @@ function splitIntoContests(elections: readonly Election[]): Contest[] {
 /** Returns the Leader state of the voter that wins a contest, if one does. */
 const findWinner = (contest: Contest): StateInterval | undefined => contest[contest.length - 1].won
 
-/** Tells the first contest and each that a fault causes. The others after those become one step. */
-function tellContests(trace: Trace, world: QuorumWorld, contests: readonly Contest[]): OutlineStep[] {
+/** Tells the first contest, each that a fault causes, and those with an `explained` event. The others after those become one step. */
+function tellContests(
+  trace: Trace,
+  world: QuorumWorld,
+  contests: readonly Contest[],
+  explained: readonly EventIndex[],
+): OutlineStep[] {
   const faultEvents = eventsOfKind(trace, FAULT, HEALED)
   const steps: OutlineStep[] = []
   let untoldElections: Election[] = []
@@ -204,8 +222,12 @@ function tellContests(trace: Trace, world: QuorumWorld, contests: readonly Conte
     const endEvent = findWinner(contest)?.event ?? contest[contest.length - 1].event
     const followsFault = faultEvents.some((event) => previousEndEvent < event && event < endEvent)
     const isCausedByFault = followsFault && !replacesHealthyLeader(contest)
-    if (contest === contests[0] || isCausedByFault) {
-      steps.push(...tellContest(trace, world, contest))
+    const isExplained = contest.some(({ event }) => explained.includes(event))
+    if (contest === contests[0] || isCausedByFault || isExplained) {
+      // A story has no room for all steps of two contests, so the one that is explained gets them.
+      const isBrief = !isExplained && explained.length > 0 && contest === contests[0]
+      const ownSteps = tellContest(trace, world, contest)
+      steps.push(...(isBrief ? ownSteps.slice(-1) : ownSteps))
       untoldElections = []
     } else {
       untoldElections.push(...contest)

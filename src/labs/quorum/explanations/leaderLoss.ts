@@ -1,7 +1,7 @@
-// Finds the longest time without a working leader that a fault has caused, and what happens during it.
+// Finds the times without a working leader that a fault has caused, and what happens during one.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
-import { lengthOf, type Range } from '../../../base/core/range.ts'
+import { type Range } from '../../../base/core/range.ts'
 import { hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'
@@ -16,7 +16,7 @@ import {
   unavailableLeaders,
 } from '../results/workingLeader.ts'
 
-type LossStart = {
+export type LossStart = {
   readonly gap: Range
   /** The old leader, and how it was lost. `stopped` means killed, and `paused` means frozen. */
   readonly leader: number
@@ -36,10 +36,8 @@ export type LeaderLoss = LossStart & {
   readonly withoutMajority: readonly Range[]
 }
 
-/** Returns undefined if the quorum loses no leader, or only healthy ones. */
-export function findLeaderLoss(trace: Trace, world: QuorumWorld): LeaderLoss | undefined {
-  const start = findLongestLoss(trace, world)
-  if (!start) return undefined
+/** Returns what happens after a leader is lost. */
+export function followLeaderLoss(trace: Trace, world: QuorumWorld, start: LossStart): LeaderLoss {
   const { gap, leader } = start
   const isDuring = ({ at }: { readonly at: number }): boolean => gap.from <= at && at <= gap.to
   const elections = electionsOf(trace, world)
@@ -55,16 +53,16 @@ export function findLeaderLoss(trace: Trace, world: QuorumWorld): LeaderLoss | u
   }
 }
 
-function findLongestLoss(trace: Trace, world: QuorumWorld): LossStart | undefined {
+/** Returns the gaps that begin with a fault of the leader. It is empty if the quorum loses no leader, or only healthy ones. */
+export function listLeaderLosses(trace: Trace, world: QuorumWorld): LossStart[] {
   const leaderships = leadershipsOf(quorumHistory(trace))
-  let longest: LossStart | undefined
+  const losses: LossStart[] = []
   for (const gap of listLeaderlessGaps(trace, world)) {
-    if (longest && lengthOf(gap) <= lengthOf(longest.gap)) continue
     const leadership = leaderships[countUpTo(leaderships, gap.from, ({ at }) => at) - 1]
     const how = leadership && findFaultOf(trace, world, leadership, gap.from)
-    if (how) longest = { gap, leader: leadership.node, how }
+    if (how) losses.push({ gap, leader: leadership.node, how })
   }
-  return longest
+  return losses
 }
 
 /** Returns what is wrong with a leader at an instant. Returns undefined if it has only lost its role to a timeout. */

@@ -6,6 +6,7 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
+import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
 import { findHeldRequestSlot } from '../events/heldRequestSlot.ts'
@@ -35,13 +36,16 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
   if (reachesLeaderAt(election.at)) return undefined
 
   const isolation = describeIsolatedElections(nameOf(node))
+  const tested = { suspects: ['preVote', FETCH, ELECTION], about: ['faults'] } as const
   const leadsToEnd = leadership.endEvent === NO_EVENT
-  if (leadsToEnd) return { text: `${isolation} When the run ends, the leader has not yet heard of these elections.` }
+  if (leadsToEnd)
+    return { text: `${isolation} When the run ends, the leader has not yet heard of these elections.`, ...tested }
   if (!stepsDown(facts, leadership)) return undefined
   const hasReturned = reachesLeaderAt(leadership.to)
-  if (!hasReturned) return { text: `${isolation} ${HIGHER_EPOCH}` }
+  if (!hasReturned) return { text: `${isolation} ${HIGHER_EPOCH}`, ...tested }
   return {
     text: `${isolation} When ${nameOf(node)} returns, the healthy leader sees the higher number and steps down.`,
+    ...tested,
   }
 }
 
@@ -103,7 +107,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   // thread, so there is no retry.
   if (world.behavior.requestSlots === 'by id') {
     const text = `This release does not repeat a lost Fetch, so ${name}’s ${limit} expires.`
-    return { text, timers }
+    return { text, timers, suspects: [FETCH, REQUEST] }
   }
   return { text: describeMissingResponse(name, config), timers }
 }

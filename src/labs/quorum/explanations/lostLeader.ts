@@ -10,30 +10,19 @@ import { hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { findCampaignStart, findElectionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
-import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
+import { areLinked } from '../results/workingLeader.ts'
 import { findShorteningEndEpoch } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import type { LeaderLoss } from './leaderLoss.ts'
-import { describeSlowFetch, nameFetchTimeout } from './mechanisms.ts'
-
-/** Fits if the new leader is replaced too, because the fetch timeout is too short for an idle Fetch. */
-export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections, nameOf }) => {
-  // `slowFetch` exists if a follower of a healthy leader times out, and its `limit` is the timeout that is too short.
-  if (!loss?.won || slowFetch?.limit !== 'fetchTimeout') return undefined
-  const { won: successor, leader } = loss
-  const isSuccessorReplaced = elections.some(
-    (election) => election.event > successor.event && election.old === successor,
-  )
-  if (!isSuccessorReplaced) return undefined
-  return {
-    text: `The controllers replace ${nameOf(leader)}, but they soon replace the new leader too. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
-    timers: ['fetch'],
-  }
-}
+import { nameFetchTimeout } from './mechanisms.ts'
 
 /** Fits if the leader resigns on request. */
-export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
-  if (loss?.how !== 'resigned') return undefined
+export const leaderResigns: Entry = (facts) => {
+  const explanation = facts.loss?.how === 'resigned' ? explainResignation(facts, facts.loss) : undefined
+  return explanation && { ...explanation, about: ['faults'] }
+}
+
+function explainResignation({ trace, hasPreVote, nameOf }: Facts, loss: LeaderLoss): WrittenExplanation | undefined {
   const { leader, won: successor, failed: failedElections, timeout } = loss
   const name = nameOf(leader)
   if (!successor)
@@ -69,6 +58,7 @@ export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   if (!resignsAtRestart) return undefined
   return {
     text: `${nameOf(leader)} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the controllers need an election.`,
+    about: ['faults'],
   }
 }
 
@@ -130,21 +120,6 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
   }
 }
 
-/** Fits if a leader that is cut off adds elections of its own to the count. */
-export const oldLeaderKeepsTrying: Entry = ({ world, history, loss, elections, measure, hasPreVote, nameOf }) => {
-  if (measure !== 'elections' || hasPreVote) return undefined
-  if (loss?.how !== 'cut off' || !loss.won) return undefined
-  const { leader } = loss
-  const triesAlone = elections.some(
-    ({ node, at }) => node === leader && !isConnectedToMajority(history, world, node, at),
-  )
-  if (!triesAlone) return undefined
-  const name = nameOf(leader)
-  return {
-    text: `The other controllers replace ${name}, which is cut off. ${name} also starts elections without asking the others first (no pre-vote), but it cannot win them.`,
-  }
-}
-
 /** Fits the usual failover, in which the followers time out and elect a new leader, even if the run ends during it. */
 export const followersReplaceLeader: Entry = (facts) => {
   const { loss, trace, measure } = facts
@@ -194,7 +169,7 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
   if (waitsForTimeout)
     return {
-      text: 'A split vote then delays them by an election timeout.',
+      text: 'Nobody wins the first election, so they vote again after an election timeout.',
       timers: ['election'],
     }
   return { text: `At first, several candidates split the votes, so ${winner} wins only the second election.` }

@@ -4,6 +4,7 @@
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown.
 
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leadershipsOf } from '../results/history.ts'
@@ -23,7 +24,13 @@ export const onlyVoter: Entry = ({ world, gaps }) => {
 }
 
 /** Fits if the run ends without a leader, and no voter can reach a majority by then. */
-export const majorityIsGone: Entry = (facts) => {
+export const majorityIsGone: Entry = (facts) => aboutFaults(explainMissingMajority(facts))
+
+/** No timeout can replace a majority, so none is a suspect. */
+const aboutFaults = (explanation: WrittenExplanation | undefined): WrittenExplanation | undefined =>
+  explanation && { ...explanation, suspects: [], about: ['faults'] }
+
+const explainMissingMajority: Entry = (facts) => {
   const { trace, world, history, gaps, measure, elections, hasPreVote, timeouts, nameOf } = facts
   const lastGap = gaps.at(-1)
   if (lastGap?.to !== trace.until) return undefined
@@ -61,7 +68,9 @@ export const majorityIsGone: Entry = (facts) => {
 }
 
 /** Fits if the quorum waits for a majority during at least half of the gap. */
-export const majorityReturns: Entry = ({ world, loss, measure, hasPreVote, nameOf }) => {
+export const majorityReturns: Entry = (facts) => aboutFaults(explainWaitForMajority(facts))
+
+const explainWaitForMajority: Entry = ({ world, loss, measure, hasPreVote, nameOf }) => {
   if (!loss) return undefined
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined

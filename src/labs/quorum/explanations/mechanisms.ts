@@ -1,4 +1,4 @@
-// The sentences that the written explanations share with the statements of a tested cause. Each is a whole sentence.
+// The sentences that several written explanations are made of. Each is a whole sentence.
 
 import { type ComparedKeys, nameTimeout } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -52,7 +52,7 @@ export const describeMissingResponse = (name: string, config: QuorumConfig): str
   `The follower ${name} does not get a Fetch response within its ${nameFetchTimeout(config)}.`
 
 export const describeLateRetry = (name: string, config: QuorumConfig): string =>
-  `The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
+  `A message is lost. The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
 
 export const describeIsolatedElections = (name: string): string =>
   `While ${name} is cut off, it starts elections without asking the others first (no pre-vote). Each one raises its epoch (the election number).`

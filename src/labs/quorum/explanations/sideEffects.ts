@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { eventsOfKind } from '../../../base/core/trace/trace.ts'
+import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
 import { checkIntervalOf } from '../announcements/story.ts'
 import { busyLoopOf } from '../events/busyLoop.ts'
@@ -25,7 +26,7 @@ export const observerSearches: Entry = ({ trace, world, measure }) => {
 export const threadLoops: Entry = ({ trace, history, measure }) => {
   if (measure !== 'busyLoop' || history.busyLoopEvent < 0) return undefined
   const why = busyLoopOf(trace, history.busyLoopEvent)?.why
-  if (why === 'update voter') return { text: UPDATE_VOTER_LOOP }
+  if (why === 'update voter') return { text: UPDATE_VOTER_LOOP, suspects: [FETCH, 'updateVoter'] }
   return {
     text: 'A timer of an observer has expired, but the observer cannot act on it. Instead of sleeping, its Raft thread checks again and again.',
   }

@@ -2,8 +2,7 @@
 
 import { armedByOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { fetchTimeouts } from '../results/elections.ts'
-import { roundTripAt } from '../results/formula.ts'
+import { latencyAt } from '../results/formula.ts'
 import { quorumHistory, type StateInterval } from '../results/history.ts'
 import { areLinked } from '../results/workingLeader.ts'
 
@@ -15,19 +14,28 @@ export type SlowFetch = {
   readonly limit: 'fetchTimeout' | 'requestTimeout'
 }
 
-/** Returns the first such timeout. */
-export function findSlowFetch(trace: Trace, world: QuorumWorld): SlowFetch | undefined {
-  for (const timeout of fetchTimeouts(trace)) {
+/** Returns the first of these timeouts that has no other cause. */
+export function findSlowFetch(
+  trace: Trace,
+  world: QuorumWorld,
+  timeouts: readonly StateInterval[],
+): SlowFetch | undefined {
+  for (const timeout of timeouts) {
     const { node, at, before } = timeout
     if (!before || before.leader < 0) continue
-    const startedAt = timerStartOf(trace, timeout)
-    const roundTripMs = Math.max(...[startedAt, at].map((time) => roundTripAt(world, node, before.leader, time)))
+    const roundTripMs = measureFetchTrip(world, node, before.leader, timerStartOf(trace, timeout))
     const limit = findShortLimit(world, roundTripMs)
     if (!limit) continue
     const isBroken = [node, before.leader].some((each) => hasOutage(trace, each, timeout))
     if (!isBroken && areLinked(world, node, before.leader, at)) return { timeout, roundTripMs, limit }
   }
   return undefined
+}
+
+/** Returns the ms that an idle Fetch and its response spend on the network. Each has the latency of the time when it is sent. */
+function measureFetchTrip(world: QuorumWorld, follower: number, leader: number, sentAt: number): number {
+  const requestMs = latencyAt(world, follower, leader, sentAt)
+  return requestMs + latencyAt(world, leader, follower, sentAt + requestMs + world.config.maxFetchWait)
 }
 
 function findShortLimit({ config, behavior }: QuorumWorld, roundTripMs: number): SlowFetch['limit'] | undefined {
@@ -38,7 +46,7 @@ function findShortLimit({ config, behavior }: QuorumWorld, roundTripMs: number):
 }
 
 /** Returns when the fetch timer was last reset before it expired. */
-function timerStartOf(trace: Trace, { event, at }: StateInterval): number {
+export function timerStartOf(trace: Trace, { event, at }: Pick<StateInterval, 'event' | 'at'>): number {
   const armedBy = armedByOf(trace, event)
   return armedBy < 0 ? at : timeOf(trace, armedBy)
 }

@@ -7,6 +7,7 @@
 // An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { roundTripAt } from '../results/formula.ts'
 import { findExpiredStateTimer } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
@@ -17,7 +18,12 @@ import {
   describeSlowVotes,
   describeTooSlowForFetchTimeout,
   describeTooSlowForRequestTimeout,
+  nameFetchTimeout,
 } from './mechanisms.ts'
+
+const NETWORK = ['latency', 'zoneLatency']
+
+const aboutFetchTimeout = { timers: ['fetch'], suspects: [FETCH, ...NETWORK] }
 
 /** Fits if nobody ever wins an election, because every round trip takes at least the election timeout. */
 export const votesAreTooSlow: Entry = (facts) => {
@@ -33,16 +39,16 @@ export const votesAreTooSlow: Entry = (facts) => {
   // Mention the fetch timeout only if it is too short as well.
   if (slowFetch?.limit !== 'fetchTimeout') {
     const text = `${describeSlowVotes(config, roundTripMs)} So the votes always arrive too late.`
-    return { text, timers: ['election'] }
+    return { text, timers: ['election'], suspects: [ELECTION, ...NETWORK] }
   }
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
-  const timers = ['fetch', 'election']
+  const tested = { timers: ['fetch', 'election'], suspects: [FETCH, ELECTION, ...NETWORK] }
   if (hasPreVote && elections.length === 0)
     return {
       text: `${cause} The followers give up on the leader, but cannot get a majority to agree to an election (pre-vote).`,
-      timers,
+      ...tested,
     }
-  return { text: `${cause} The followers give up on the leader, and each election fails.`, timers }
+  return { text: `${cause} The followers give up on the leader, and each election fails.`, ...tested }
 }
 
 /** Returns the round trip of the fastest pair of voters, at the end of the run. */
@@ -60,19 +66,19 @@ function findShortestRoundTripMs({ trace, world }: Facts): number {
 export const requestTimeoutIsTooShort: Entry = ({ slowFetch, config, elections, hasPreVote, timeouts }) => {
   if (slowFetch?.limit !== 'requestTimeout') return undefined
   const { roundTripMs } = slowFetch
-  const timers = ['request']
+  const tested = { timers: ['request'], suspects: [REQUEST, ...NETWORK] }
   const isEveryResponseLate = roundTripMs >= config.requestTimeout
   const timesOutInVain = timeouts.length > 0 && !elections.some(({ won }) => won)
   if (!isEveryResponseLate || !timesOutInVain)
-    return { text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`, timers }
+    return { text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`, ...tested }
 
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
   if (hasPreVote && elections.length === 0)
     return {
       text: `${cause} The followers time out, but cannot get a majority to agree to an election (pre-vote).`,
-      timers,
+      ...tested,
     }
-  return { text: `${cause} The followers time out, and each of their elections fails.`, timers }
+  return { text: `${cause} The followers time out, and each of their elections fails.`, ...tested }
 }
 
 /** Fits if a follower times out, but pre-vote keeps that from disturbing the leader. */
@@ -83,7 +89,7 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   const name = nameOf(slowFetch.timeout.node)
   return {
     text: `${describeSlowFetch(config, slowFetch.roundTripMs)} So the follower ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
-    timers: ['fetch'],
+    ...aboutFetchTimeout,
   }
 }
 
@@ -99,7 +105,7 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
   if (!doesOtherTimeOut) return undefined
   return {
     text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they agree to each other’s requests for an election (pre-vote).`,
-    timers: ['fetch'],
+    ...aboutFetchTimeout,
   }
 }
 
@@ -108,7 +114,7 @@ export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, 
   if (!slowFetch || hasPreVote || measure !== 'elections') return undefined
   return {
     text: `${describeSlowFetch(config, slowFetch.roundTripMs)} At each timeout, a follower starts an election without asking the others first (no pre-vote).`,
-    timers: ['fetch'],
+    ...aboutFetchTimeout,
   }
 }
 
@@ -117,6 +123,11 @@ export const fetchTimeoutIsTooShort: Entry = ({ slowFetch, config }) => {
   if (!slowFetch) return undefined
   const { roundTripMs } = slowFetch
   const isNetworkAloneTooSlow = roundTripMs >= config.fetchTimeout
+  if (!isNetworkAloneTooSlow && config.maxFetchWait >= config.fetchTimeout)
+    return {
+      text: `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a follower with a ${nameFetchTimeout(config)} gives up on any network. A faster one only makes each election shorter.`,
+      ...aboutFetchTimeout,
+    }
   const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
-  return { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, timers: ['fetch'] }
+  return { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, ...aboutFetchTimeout }
 }

@@ -1,11 +1,8 @@
-// The written explanations of a quorum's run. The first entry that fits explains it.
+// The written explanations of a quorum's run. The first entry that fits a portion of the result explains it.
 
-import {
-  type DrawnRun,
-  findExplanation,
-  type WrittenExplanation,
-} from '../../../analysis/results/explanations/table.ts'
-import { type Entry, factsOf } from './facts.ts'
+import { type ExplanationTable, findExplanation } from '../../../analysis/results/explanations/table.ts'
+import { listEpisodes, type QuorumEpisode } from './episodes.ts'
+import { type Entry, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
 import { followerTimesOut, returningVoterHasHigherEpoch, voterMissesLeader } from './lostFollower.ts'
 import {
   followersReplaceLeader,
@@ -14,12 +11,12 @@ import {
   leaderResigns,
   leaderRespondsTooLate,
   leaderRestarts,
-  oldLeaderKeepsTrying,
   shortFreezeIsTooLong,
-  successorsTimeOutToo,
 } from './lostLeader.ts'
 import { majorityIsGone, majorityRemains, majorityReturns, onlyVoter } from './majority.ts'
+import { mentionPortion } from './mentions.ts'
 import { leaderRepeatsAnnouncement, observerSearches, threadLoops, threadSleeps } from './sideEffects.ts'
+import { sideEntries } from './sideReasons.ts'
 import {
   eachTimeoutIsAnElection,
   fetchTimeoutIsTooShort,
@@ -40,12 +37,10 @@ const table: readonly Entry[] = [
   majorityReturns,
   votesAreTooSlow,
   // A fault has taken the leader away.
-  successorsTimeOutToo,
   leaderResigns,
   leaderRestarts,
   shortFreezeIsTooLong,
   leaderIsBackInVain,
-  oldLeaderKeepsTrying,
   followersReplaceLeader,
   // The leader is healthy, but a timeout is too short.
   requestTimeoutIsTooShort,
@@ -66,4 +61,14 @@ const table: readonly Entry[] = [
   responsesAreInTime,
 ]
 
-export const explain = (drawn: DrawnRun): WrittenExplanation | undefined => findExplanation(table, factsOf(drawn))
+export const explanations: ExplanationTable<RunFacts, QuorumEpisode> = {
+  factsOf: runFactsOf,
+  episodesOf: (run) => listEpisodes(run.causes, run),
+  explainPortion: (run, portion) => findExplanation(table, factsAbout(run, portion)),
+  mention: (run, portion) => mentionPortion(factsAbout(run, portion), portion),
+  explainWhole: (run) => findExplanation(table, factsAbout(run)),
+  listSideReasons(run) {
+    const facts = factsAbout(run)
+    return sideEntries.map((entry) => entry(facts))
+  },
+}

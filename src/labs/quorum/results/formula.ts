@@ -42,10 +42,13 @@ export function maxLatency({ latency, latencies }: QuorumWorld, from: number, to
 }
 
 /** Returns the time in ms that a request and its response spend on the network, with the latencies at an instant. */
-export function roundTripAt({ latency, latencies }: QuorumWorld, a: number, b: number, at: number): number {
-  const oneWay = (from: number, to: number): number =>
-    latencies.findLast((entry) => entry.from === from && entry.to === to && entry.at <= at)?.latency ?? latency
-  return oneWay(a, b) + oneWay(b, a)
+export function roundTripAt(world: QuorumWorld, a: number, b: number, at: number): number {
+  return latencyAt(world, a, b, at) + latencyAt(world, b, a, at)
+}
+
+/** Returns the time in ms that a message spends on the network if it is sent at an instant. */
+export function latencyAt({ latency, latencies }: QuorumWorld, from: number, to: number, at: number): number {
+  return latencies.findLast((entry) => entry.from === from && entry.to === to && entry.at <= at)?.latency ?? latency
 }
 
 const setting = (label: string, key: string, value: number): Term => ({ label, key, value, times: 1, from: 'setting' })

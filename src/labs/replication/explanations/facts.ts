@@ -13,10 +13,14 @@ import { replicationOf } from '../scenario/edit.ts'
 
 export const MIN_ISR = 'min.insync.replicas'
 export const UNCLEAN = 'unclean.leader.election.enable'
+/** Each of these is a setting with the switch that says whether a release has it. */
+export const ELR = ['eligible.leader.replicas.version', 'eligibleLeaders']
+export const LAG_MAX = ['replica.lag.max.messages', 'lagMaxMessages']
 
 /** An acknowledged record that a new leader lacks. */
-type Loss = {
+export type Loss = {
   readonly id: number
+  readonly lostEvent: EventIndex
   readonly ackedEvent: EventIndex
   readonly electionEvent: EventIndex
   /** The letter of the new leader. */
@@ -33,7 +37,8 @@ export type PartitionFacts = PartitionOutcomes & {
   readonly behavior: ReplicationBehavior
   /** The variant sets unclean.leader.election.enable itself, and does not leave it to its release. */
   readonly choosesElection: boolean
-  /** The first lost record. */
+  readonly measure: string
+  /** The lost record to explain. */
   readonly loss: Loss | undefined
   /** The event from which writes are blocked: for good, or else until a broker is back. */
   readonly blockedEvent: EventIndex | undefined
@@ -53,22 +58,24 @@ export function partitionFactsOf(trace: Trace, scenario: Scenario, measure: stri
     config: spec.config,
     behavior: effectiveBehavior(spec),
     choosesElection: variant.config.topic?.[UNCLEAN] !== undefined,
-    loss: findFirstLoss(trace),
+    measure,
+    loss: listLosses(trace).at(0),
     blockedEvent: measure === 'paused' ? firstBlockedEvent : (outcomes.blocked ?? firstBlockedEvent),
   }
 }
 
-function findFirstLoss(trace: Trace): Loss | undefined {
-  const record = lostRecords(trace).at(0)
-  if (!record) return undefined
-  const electionEvent = causeOf(trace, record.lost)
-  const removalEvent = findRecordRemoval(trace, record.lost, [record.id])
-  return {
-    id: record.id,
-    ackedEvent: record.acked,
-    electionEvent,
-    leader: letterOf(fieldOf(trace, record.lost, 'leader')),
-    isUnclean: isUncleanElection(trace, electionEvent),
-    removedBy: removalEvent < 0 ? undefined : ruleOf(trace, removalEvent).id,
-  }
+export function listLosses(trace: Trace): Loss[] {
+  return lostRecords(trace).map(({ id, acked, lost }) => {
+    const electionEvent = causeOf(trace, lost)
+    const removalEvent = findRecordRemoval(trace, lost, [id])
+    return {
+      id,
+      lostEvent: lost,
+      ackedEvent: acked,
+      electionEvent,
+      leader: letterOf(fieldOf(trace, lost, 'leader')),
+      isUnclean: isUncleanElection(trace, electionEvent),
+      removedBy: removalEvent < 0 ? undefined : ruleOf(trace, removalEvent).id,
+    }
+  })
 }

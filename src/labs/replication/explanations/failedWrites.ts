@@ -7,18 +7,27 @@ import * as kind from '../../../simulation/replication/trace/events.ts'
 import { brokersDownAt, lastEventOfKind, restartedWithoutFetching } from '../results/history.ts'
 import type { RecordOutcome } from '../results/recordOutcomes.ts'
 import { isrBefore } from '../trace/isr.ts'
-import { MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
+import { ELR, LAG_MAX, MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
 
 const describeImpossibleMinIsr = (minIsr: number): string =>
   `min.insync.replicas=${minIsr} asks for more than the ${REPLICAS} replicas that the partition has, so the leader can never accept a write with acks=all.`
 
+/** A release that does not reject every write with a larger value limits it to the number of replicas (Partition.effectiveMinIsr). */
+function describeShrunkIsr(minIsr: number, record: number): string {
+  if (minIsr > REPLICAS)
+    return `This release limits min.insync.replicas=${minIsr} to the ${REPLICAS} replicas of the partition, and fewer than that are in sync after the leader has appended m${record}.`
+  return `The number of in-sync replicas (ISR) falls below min.insync.replicas=${minIsr} after the leader has appended m${record}.`
+}
+
 export const leaderRejectsWrite: PartitionEntry = ({ trace, config, refused }) => {
   const event = refused.at(0)
   if (event === undefined) return undefined
-  if (fieldOf(trace, event, 'minIsr') > REPLICAS) return { text: describeImpossibleMinIsr(config[MIN_ISR]) }
+  if (fieldOf(trace, event, 'minIsr') > REPLICAS)
+    return { text: describeImpossibleMinIsr(config[MIN_ISR]), suspects: [MIN_ISR, 'acks'] }
   const isr = formatCount(restFieldsOf(trace, event).length, 'replica')
   return {
     text: `The set of in-sync replicas (ISR) has only ${isr}, fewer than min.insync.replicas=${config[MIN_ISR]}. So the leader rejects the write, and the producer knows that the record is not stored.`,
+    suspects: [MIN_ISR, 'acks'],
   }
 }
 
@@ -26,7 +35,8 @@ export const writeFailsAfterAppend: PartitionEntry = ({ config, records }) => {
   const record = records.find(({ failed }) => failed !== undefined)
   if (!record) return undefined
   return {
-    text: `The number of in-sync replicas (ISR) falls below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The producer gets an error, but m${record.id} stays in the log, so a retry can store it twice.`,
+    text: `${describeShrunkIsr(config[MIN_ISR], record.id)} The producer gets an error, but m${record.id} stays in the log, so a retry without idempotence stores it twice.`,
+    suspects: [MIN_ISR, 'acks'],
   }
 }
 
@@ -35,21 +45,41 @@ export const writeFindsNoLeader: PartitionEntry = ({ leaderless }) => {
   return { text: 'Only the leader accepts writes, and no leader is running when the producer wants to send a record.' }
 }
 
+export const electionIsNotAllowed: PartitionEntry = ({ config, leaderless }) => {
+  if (leaderless.length === 0 || config[UNCLEAN]) return undefined
+  const text = 'No leader is running, and the controller is not allowed to elect an out-of-sync replica.'
+  return { text, suspects: [UNCLEAN] }
+}
+
+export const noReplicaIsEligible: PartitionEntry = ({ behavior, leaderless }) => {
+  if (leaderless.length === 0 || !behavior.eligibleLeaders) return undefined
+  return {
+    text: 'No leader is running. A replica that leaves the ISR can still be elected only if the ISR is then smaller than min.insync.replicas.',
+    suspects: [MIN_ISR, ...ELR],
+  }
+}
+
+/** Returns the settings that decide how many replicas a write needs. */
+const listWriteLimits = ({ acks }: PartitionFacts['config']): string[] => (acks < 0 ? [MIN_ISR, 'acks'] : ['acks'])
+
 export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
   if (event === undefined || fieldOf(trace, event, 'led') !== 1) return undefined
   const remaining = formatCount(restFieldsOf(trace, event).length, 'replica')
   if (config.acks >= 0)
     return {
       text: `With acks=${config.acks}, a write needs ${config.acks} in-sync replicas. The partition has only ${remaining} running, so writes cannot succeed.`,
+      suspects: listWriteLimits(config),
     }
   const needed = fieldOf(trace, event, 'minIsr')
-  if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed) }
+  if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed), suspects: listWriteLimits(config) }
   if (needed < config[MIN_ISR])
     return {
       text: `min.insync.replicas=${config[MIN_ISR]} asks for more replicas than the partition has, so a write needs all ${needed} replicas in sync. Only ${remaining} can be in sync now, so writes cannot succeed.`,
+      suspects: listWriteLimits(config),
     }
   return {
     text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. Only ${remaining} can be in sync now, so writes cannot succeed.`,
+    suspects: listWriteLimits(config),
   }
 }
 
@@ -64,6 +94,7 @@ export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blo
   if (broker === undefined) return undefined
   return {
     text: `${broker} has restarted, but it must fetch from a leader before it is in sync again. No in-sync replica is running and unclean election is off, so writes are blocked.`,
+    suspects: [UNCLEAN],
   }
 }
 
@@ -73,6 +104,7 @@ export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, 
     return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
   return {
     text: 'No in-sync replica is running, and unclean election is off. So the partition stops accepting writes, instead of electing a replica that may lack records.',
+    suspects: [UNCLEAN],
   }
 }
 
@@ -87,7 +119,8 @@ export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
   const isrSize = isrBefore(trace, record.unknown ?? trace.eventCount).length
   if (isrSize >= Math.min(config[MIN_ISR], REPLICAS)) return undefined
   return {
-    text: `The number of in-sync replicas (ISR) falls below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
+    text: `${describeShrunkIsr(config[MIN_ISR], record.id)} The leader does not commit records while the ISR is that small, so m${record.id} is not acknowledged.`,
+    suspects: [MIN_ISR, 'watermarkNeedsMinIsr'],
   }
 }
 
@@ -117,5 +150,6 @@ export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedEvent
   if (event === undefined || lastEventOfKind(trace, kind.TOO_FAR_BEHIND, event) < 0) return undefined
   return {
     text: 'A follower leaves the ISR because it lags by too many records. After that, none of the running replicas can be elected, so writes are blocked.',
+    suspects: LAG_MAX,
   }
 }

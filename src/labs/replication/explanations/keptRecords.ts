@@ -6,7 +6,7 @@ import * as kind from '../../../simulation/replication/trace/events.ts'
 import { isUncleanElection, lastEventOfKind, lastEventOfRule } from '../results/history.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { isrBefore } from '../trace/isr.ts'
-import { MIN_ISR, type PartitionEntry, type PartitionFacts } from './facts.ts'
+import { ELR, MIN_ISR, type PartitionEntry, type PartitionFacts } from './facts.ts'
 
 export const noRecordIsSent: PartitionEntry = ({ records, refused, leaderless }) => {
   if (records.length + refused.length + leaderless.length > 0) return undefined
@@ -27,21 +27,28 @@ export const leaderAcceptsEveryWrite: PartitionEntry = ({ config, behavior, reco
     return {
       text: 'This release does not have min.insync.replicas, so the leader accepts a write however small the ISR is.',
     }
+  if (config.acks >= 0 && behavior.watermarkNeedsMinIsr)
+    return {
+      text: `With acks=${config.acks}, the leader accepts a write however small the ISR is. But consumers cannot read it while the ISR is smaller than min.insync.replicas=${config[MIN_ISR]}.`,
+    }
   if (config.acks >= 0)
     return {
-      text: `min.insync.replicas applies only to acks=all. With acks=${config.acks}, the leader accepts a write however small the ISR is.`,
+      text: `In this release, min.insync.replicas applies only to acks=all. With acks=${config.acks}, the leader accepts a write however small the ISR is.`,
     }
   return {
     text: `The ISR is large enough for min.insync.replicas=${config[MIN_ISR]} whenever a record arrives, so the leader has no reason to reject a write.`,
   }
 }
 
-export const WATERMARK_NEEDS_MIN_ISR =
+const WATERMARK_NEEDS_MIN_ISR =
   'Since KAFKA-15583, the leader does not commit records while the ISR is smaller than min.insync.replicas.'
 
 export const writeWaitsInsteadOfFailing: PartitionEntry = ({ trace, config }) => {
   if (config.acks >= 0 || lastEventOfRule(trace, 'watermark-frozen') < 0) return undefined
-  return { text: `${WATERMARK_NEEDS_MIN_ISR} So a write that is already in the log waits, instead of failing.` }
+  return {
+    text: `${WATERMARK_NEEDS_MIN_ISR} So a write that is already in the log waits, instead of failing.`,
+    suspects: ['watermarkNeedsMinIsr'],
+  }
 }
 
 export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
@@ -50,6 +57,7 @@ export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
   const leader = subjectAt(trace, event).name
   return {
     text: `${leader} has every committed record when it leaves the ISR, and the ISR is then too small to commit more. So ${leader} is safe to elect (an eligible leader replica, ELR), and becomes the leader.`,
+    suspects: ELR,
   }
 }
 
@@ -58,6 +66,7 @@ export const followerMustReachEpoch: PartitionEntry = ({ trace }) => {
   if (event < 0) return undefined
   return {
     text: `Since KAFKA-7128, a follower joins the ISR only when it has all records that the leader had at its election. So ${subjectAt(trace, event).name} stays out while it may lack acknowledged records.`,
+    suspects: ['join'],
   }
 }
 
@@ -83,9 +92,11 @@ export const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {
   if (behavior.truncation === 'one epoch round')
     return {
       text: 'Since KIP-101, a follower asks the new leader where to truncate its log. It no longer removes every record that it does not know to be committed.',
+      suspects: ['truncation'],
     }
   return {
     text: 'Since KIP-279, a follower truncates its log only where it differs from the new leader’s log. So it keeps the records that the leader has too.',
+    suspects: ['truncation'],
   }
 }
 
@@ -123,7 +134,7 @@ function hasLeaderWithAllRecords({ trace }: PartitionFacts): boolean {
 }
 
 /** Returns whether the settings would have allowed the last election to lose a record. */
-export function isLastElectionRisky({ trace, config }: PartitionFacts): boolean {
+function isLastElectionRisky({ trace, config }: PartitionFacts): boolean {
   const event = lastEventOfKind(trace, kind.ELECTED)
   const waitsForAll = config.acks < 0 || config.acks >= REPLICAS
   return event >= 0 && (!waitsForAll || isUncleanElection(trace, event))
@@ -150,3 +161,13 @@ export const newLeaderIsDown: PartitionEntry = (facts) => {
     text: `The new leader ${subjectAt(trace, event).name} lacks an acknowledged record, but is itself down. The record counts as lost only when a running leader lacks it.`,
   }
 }
+
+export const partitionStaysWritable: PartitionEntry = ({ blockedIntervals }) => {
+  if (blockedIntervals.length > 0)
+    return { text: 'Writes are blocked only until a leader runs again, with enough in-sync replicas for a write.' }
+  return { text: 'After each step, a leader is running or can be elected, and enough replicas are left for a write.' }
+}
+
+export const isrStaysLargeEnough: PartitionEntry = () => ({
+  text: 'A write fails only if the ISR becomes too small while the leader waits for it. That does not happen in these steps.',
+})

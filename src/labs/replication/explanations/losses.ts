@@ -5,15 +5,16 @@ import { letterOf } from '../../../base/core/text/letter.ts'
 import { causeOf, type EventIndex, eventsOfKind, fieldOf, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
-import { effectiveRule, isUncleanElection, wasFetchedBefore } from '../results/history.ts'
+import { effectiveRule, isUncleanElection, lastEventOfKind, wasFetchedBefore } from '../results/history.ts'
 import { isrBefore } from '../trace/isr.ts'
-import type { PartitionEntry, PartitionFacts } from './facts.ts'
+import { ELR, LAG_MAX, MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
 
 export const noLeaderReceivesRecord: PartitionEntry = ({ trace }) => {
   const event = eventsOfKind(trace, kind.SENT_TO_NOBODY).at(0)
   if (event === undefined) return undefined
   return {
     text: `With acks=0, the producer does not wait for a response. So it does not notice that no leader is running when it sends m${fieldOf(trace, event, 'record')}.`,
+    suspects: ['acks'],
   }
 }
 
@@ -24,6 +25,7 @@ export const lastInSyncReplicaLosesRecord: PartitionEntry = ({ trace, loss }) =>
   if (isr.length !== 1 || letterOf(isr[0]) !== leader) return undefined
   return {
     text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. ${leader} is the last in-sync replica, so the controller still elects it when it is back.`,
+    suspects: ELR,
   }
 }
 
@@ -33,6 +35,7 @@ export const lastKnownLeaderLosesRecord: PartitionEntry = ({ trace, loss }) => {
   const { id, leader } = loss
   return {
     text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. Neither an in-sync replica nor another safe (eligible) replica is left, so the controller elects its last known leader, ${leader}.`,
+    suspects: ELR,
   }
 }
 
@@ -41,6 +44,7 @@ export const crashLosesRecord: PartitionEntry = ({ loss }) => {
   const { id, leader } = loss
   return {
     text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. ${leader} later becomes the leader without m${id}.`,
+    suspects: ELR,
   }
 }
 
@@ -49,6 +53,7 @@ export const epochLookupTruncatesRecord: PartitionEntry = ({ loss }) => {
   const { id, leader } = loss
   return {
     text: `Before KIP-279, a follower asks the leader only once where to truncate its log, and can remove too much. ${leader} removes m${id} that way, and then becomes the leader.`,
+    suspects: ['truncation'],
   }
 }
 
@@ -57,6 +62,7 @@ export const watermarkTruncatesRecord: PartitionEntry = ({ loss }) => {
   const { id, leader } = loss
   return {
     text: `Before KIP-101, a follower removes all records that it does not know to be committed, and it learns of each commit late. ${leader} removes m${id} that way, and then becomes the leader.`,
+    suspects: ['truncation', 'fetch'],
   }
 }
 
@@ -65,6 +71,7 @@ export const producerDoesNotWait: PartitionEntry = ({ config, loss }) => {
   const { id, leader } = loss
   return {
     text: `With acks=0, the producer treats the record m${id} as sent without waiting for any broker. ${leader} then becomes the leader without m${id}.`,
+    suspects: ['acks'],
   }
 }
 
@@ -73,6 +80,7 @@ export const leaderDoesNotWait: PartitionEntry = ({ config, loss }) => {
   const { id, leader } = loss
   return {
     text: `With acks=1, the leader acknowledges the record m${id} before any follower has it. ${leader} then becomes the leader without m${id}.`,
+    suspects: ['acks'],
   }
 }
 
@@ -81,6 +89,7 @@ export const leaderWaitsForSomeReplicas: PartitionEntry = ({ config, loss }) => 
   const { id, leader } = loss
   return {
     text: `With acks=${config.acks}, the leader acknowledges the record m${id} when ${config.acks} replicas have it. The controller does not compare logs, so it elects ${leader}, which does not have m${id}.`,
+    suspects: ['acks'],
   }
 }
 
@@ -94,6 +103,7 @@ export const leaderConfirmsAlone: PartitionEntry = (facts) => {
   if (!isConfirmedAlone(facts)) return undefined
   return {
     text: 'acks=all waits only for the replicas that are in sync. Both followers have fallen behind, so the leader confirms a write that no other broker has.',
+    suspects: [MIN_ISR],
   }
 }
 
@@ -106,6 +116,7 @@ export const uncleanElectionLosesRecord: PartitionEntry = ({ loss }) => {
   const { id, leader } = loss
   return {
     text: `No in-sync replica is running, and unclean election is allowed. So the controller elects ${leader}, which is out of sync and does not have m${id}.`,
+    suspects: [UNCLEAN],
   }
 }
 
@@ -120,6 +131,7 @@ export const followerJoinsTooEarly: PartitionEntry = ({ trace, config, loss }) =
   if (loss.removedBy !== undefined || !eventsOfKind(trace, kind.IN_SYNC).some(joinsWithoutRecord)) return undefined
   return {
     text: `Before KAFKA-7128, a follower only needs the records that the leader knows to be committed, and a new leader may not know them all. So ${leader} joins the ISR without m${id}, and is then elected.`,
+    suspects: ['join'],
   }
 }
 
@@ -127,9 +139,11 @@ export const smallIsrConfirmsRecord: PartitionEntry = ({ trace, loss }) => {
   if (!loss) return undefined
   const isrSize = isrBefore(trace, loss.ackedEvent).length
   if (isrSize >= REPLICAS) return undefined
+  const lagsByRecords = lastEventOfKind(trace, kind.TOO_FAR_BEHIND, loss.ackedEvent) >= 0
   const { id, leader } = loss
   return {
     text: `The ISR has only ${formatCount(isrSize, 'replica')} when m${id} is acknowledged. ${leader} later becomes the leader without m${id}.`,
+    suspects: lagsByRecords ? [...LAG_MAX, MIN_ISR] : [MIN_ISR],
   }
 }
 
@@ -138,6 +152,7 @@ export const newLeaderLacksRecord: PartitionEntry = ({ loss }) => {
   const { id, leader } = loss
   return {
     text: `The controller does not compare logs, so it elects ${leader}, which does not have m${id}. The leader’s log decides which records the partition has.`,
+    suspects: ['join'],
   }
 }
 
@@ -148,6 +163,7 @@ export const readableRecordIsLost: PartitionEntry = ({ trace, records }) => {
   if (isUncleanElection(trace, causeOf(trace, record.unseen)))
     return {
       text: `Consumers could already read m${record.id}, although it was not acknowledged. An unclean election then makes ${leader} the leader, which does not have m${record.id}.`,
+      suspects: [UNCLEAN],
     }
   return {
     text: `Consumers could already read m${record.id}, although it was not acknowledged. ${leader} then becomes the leader without m${record.id}.`,

@@ -1,18 +1,32 @@
-// The written explanations of a partition's run, in the order in which they are tried.
-//
-// The measure that the headline starts with comes first. If it shows no problem, the line tells the worst other thing
-// that happens, or else why the records are safe.
+// The written explanations of a partition's run. Lost records are explained by their most frequent cause. The lists have
+// the entries of a measure in the order in which they are tried: why it occurs, or else why it does not.
 
-import {
-  type DrawnRun,
-  findExplanation,
-  type WrittenExplanation,
-} from '../../../analysis/results/explanations/table.ts'
+import { countedEpisode, type Episode } from '../../../analysis/results/explanations/makeup.ts'
+import { type ExplanationTable, findExplanation } from '../../../analysis/results/explanations/table.ts'
+import { timeOf } from '../../../base/core/trace/trace.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
-import { type PartitionEntry, partitionFactsOf } from './facts.ts'
+import { type Loss, listLosses, type PartitionEntry, type PartitionFacts, partitionFactsOf } from './facts.ts'
 import * as failed from './failedWrites.ts'
 import * as kept from './keptRecords.ts'
 import * as lost from './losses.ts'
+
+type LossEpisode = Episode & { readonly loss: Loss }
+
+export const explanations: ExplanationTable<PartitionFacts, LossEpisode> = {
+  factsOf: ({ trace, scenario, measure }) => partitionFactsOf(trace, scenario, measure),
+  episodesOf: ({ trace, measure }) =>
+    (measure === 'lost' ? listLosses(trace) : []).map((loss) => {
+      const mechanism = loss.removedBy ?? `election ${loss.electionEvent}`
+      return { ...countedEpisode(mechanism, loss.lostEvent, timeOf(trace, loss.lostEvent)), loss }
+    }),
+  explainPortion: (facts, { main }) => findExplanation(losses, { ...facts, loss: main.loss }),
+  mention: (_, { main: { loss } }) => ({
+    text: `The partition also loses m${loss.id} when ${loss.leader} is elected.`,
+  }),
+  explainWhole: (facts) => findExplanation(entriesByMeasure[facts.measure] ?? [], facts),
+  listSideReasons: (facts) =>
+    [...(sideEntriesByMeasure[facts.measure] ?? []), ...protections].map((entry) => entry(facts)),
+}
 
 const losses: readonly PartitionEntry[] = [
   lost.lastInSyncReplicaLosesRecord,
@@ -47,36 +61,74 @@ const noWriteSucceeds: PartitionEntry = (facts) =>
     ? undefined
     : findExplanation([...unansweredWrites, failed.writeFindsNoLeader], facts)
 
-const entriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] | undefined } = {
-  blocked: [writesStayBlocked],
-  paused: blockedWrites,
-  visible: [lost.readableRecordIsLost],
-  rejected: [failed.leaderRejectsWrite, noWriteSucceeds, kept.leaderAcceptsWriteAlone, kept.leaderAcceptsEveryWrite],
-  failed: [failed.writeFailsAfterAppend, failed.writeWaitsForLargerIsr, kept.writeWaitsInsteadOfFailing],
-  leaderless: [failed.writeFindsNoLeader],
-}
+/** Why no record is acknowledged, if none is. */
+const nothingIsAcknowledged: PartitionEntry = (facts) =>
+  ackedRecords(facts.trace).length > 0
+    ? undefined
+    : findExplanation(
+        [failed.leaderRejectsWrite, failed.writeFailsAfterAppend, noWriteSucceeds, kept.noRecordIsSent],
+        facts,
+      )
 
-const entriesForAnyMeasure: readonly PartitionEntry[] = [
-  ...losses,
+/** What keeps records safe. A write that is refused, and a partition that waits for its last in-sync replica, do that too. */
+const safeguards: readonly PartitionEntry[] = [
   lost.noLeaderReceivesRecord,
+  nothingIsAcknowledged,
   failed.leaderRejectsWrite,
   kept.electionSkipsLaggingFollower,
   kept.recordSurvivesSeveralElections,
-  writesStayBlocked,
-  failed.writeFailsAfterAppend,
-  noWriteSucceeds,
   kept.eligibleReplicaIsElected,
-  lost.readableRecordIsLost,
-  ...blockedWrites,
-  kept.noRecordIsSent,
+  failed.restartedReplicaIsNotInSync,
+  failed.partitionWaitsForInSyncReplica,
   kept.leaderNeverChanges,
-  ...unansweredWrites,
   kept.recordsComeAfterElection,
   kept.newLeaderHasRecords,
   kept.newLeaderIsDown,
 ]
 
-export function explain({ trace, scenario, measure }: DrawnRun): WrittenExplanation | undefined {
-  const table = [...(entriesByMeasure[measure] ?? []), ...entriesForAnyMeasure]
-  return findExplanation(table, partitionFactsOf(trace, scenario, measure))
+const entriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] | undefined } = {
+  lost: safeguards,
+  acked: [...losses, ...safeguards],
+  blocked: [writesStayBlocked, kept.eligibleReplicaIsElected, kept.partitionStaysWritable],
+  paused: [...blockedWrites, kept.eligibleReplicaIsElected, kept.partitionStaysWritable],
+  visible: [lost.readableRecordIsLost, ...safeguards],
+  rejected: [
+    failed.leaderRejectsWrite,
+    noWriteSucceeds,
+    kept.leaderAcceptsWriteAlone,
+    kept.leaderAcceptsEveryWrite,
+    kept.noRecordIsSent,
+  ],
+  failed: [
+    failed.writeFailsAfterAppend,
+    failed.writeWaitsForLargerIsr,
+    kept.writeWaitsInsteadOfFailing,
+    nothingIsAcknowledged,
+    kept.isrStaysLargeEnough,
+  ],
+  leaderless: [failed.writeFindsNoLeader, kept.noRecordIsSent, kept.partitionStaysWritable],
 }
+
+/** Several settings usually act in one loss, and another value of any of them can prevent it. */
+const lossFactors: readonly PartitionEntry[] = [
+  lost.crashLosesRecord,
+  lost.epochLookupTruncatesRecord,
+  lost.watermarkTruncatesRecord,
+  lost.uncleanElectionLosesRecord,
+  lost.producerDoesNotWait,
+  lost.leaderDoesNotWait,
+  lost.leaderWaitsForSomeReplicas,
+  lost.followerJoinsTooEarly,
+  lost.smallIsrConfirmsRecord,
+]
+
+const sideEntriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] | undefined } = {
+  lost: lossFactors,
+  visible: lossFactors,
+  blocked: [failed.laggingFollowersCannotLead],
+  paused: [failed.laggingFollowersCannotLead],
+  leaderless: [failed.electionIsNotAllowed, failed.noReplicaIsEligible],
+}
+
+/** What a newer release does differently. */
+const protections: readonly PartitionEntry[] = [kept.eligibleReplicaIsElected, kept.followerMustReachEpoch]

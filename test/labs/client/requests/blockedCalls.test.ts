@@ -1,7 +1,7 @@
 // The explanation of a call of partitionsFor().
 
 import { expect, test } from 'vitest'
-import { writtenExplanationOf } from '../../../../src/analysis/results/explanations/lines.ts'
+import { writtenExplanationOf } from '../../../../src/analysis/results/explanations/written.ts'
 import { fromValue } from '../../../../src/base/scenario/file.ts'
 import { runOf } from '../../../support/run.ts'
 

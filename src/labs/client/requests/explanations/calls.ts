@@ -12,23 +12,19 @@ import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
+import { mainSetbackIn } from '../../explanations/episodes.ts'
 import { describeSetback } from '../../explanations/setbackSentences.ts'
-import { faultPeriodsOf, mainSetbackIn } from '../../explanations/setbacks.ts'
+import { faultPeriodsOf } from '../../explanations/setbacks.ts'
 import { readCallerOutcome } from '../headline/outcome.ts'
 import { findLongestCall } from '../headline/readings.ts'
 import { NO_RECORD } from '../headline/records.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
+import { consumerCallsOf } from '../scenario/editCalls.ts'
 import { MISSING_TOPIC } from './obstacles.ts'
 
 /** The scenario of a drawn run has only one variant. */
 const ONLY_VARIANT = 0
-
-export const FORCED_CLOSE =
-  'When the timeout of close() expires, the producer fails the records that still wait, and close() returns.'
-
-export const describeWaitForRecords = (callName: string): string =>
-  `${callName} waits until every record has succeeded or failed.`
 
 /** Explains the call of a consumer or an admin client: what holds it up, and how it ends. */
 export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExplanation | undefined {
@@ -45,29 +41,51 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExpla
   const allTimers = clientTimers(scenario, ONLY_VARIANT)
   const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
   const ending = toPlainText(text)
-  return { text: obstacle ? `${obstacle} ${ending}` : ending, timers: namedTimers.map(({ id }) => id) }
+  const ofArguments = consumerCallsOf(scenario).map((_, index) => `call.${index + 1}.timeout`)
+  return {
+    text: obstacle ? `${obstacle} ${ending}` : ending,
+    timers: namedTimers.map(({ id }) => id),
+    suspects: [...namedSettings, 'call.timeout', ...ofArguments],
+    about: ['faults'],
+  }
 }
 
 /** Explains the longest call of a producer, if the result is about that call and it is not a send(). */
 export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   const { trace, scenario, measure, readings } = run
   const { calls, record, status } = readCallerOutcome(trace, scenario)
-  // A run with records is explained by one of them, unless the headline is about a call that blocks for a notable time.
-  const isAboutBlocking = measure === 'blocked' && readings.blocked?.severity !== 'none'
+  // A run with records is explained by one of them, unless the result is the time for which a call blocks.
   const hasRecords = record !== NO_RECORD
-  if (hasRecords && !isAboutBlocking) return undefined
+  if (hasRecords && measure !== 'blocked') return undefined
+  if (hasRecords && readings.blocked?.severity === 'none')
+    return {
+      text: 'send() only puts a record into the buffer, and returns. It waits only for metadata or for free memory.',
+    }
 
   // `calls` does not include send(). If that is the longest call, the explanations of its record apply.
   const longestCallEvent = findLongestCall(trace)?.event
   const call = calls.find(({ event: startEvent }) => startEvent === longestCallEvent)
   if (!call) return undefined
   // `isForced` marks a close() whose timeout has expired.
-  if (call.isForced) return { text: FORCED_CLOSE, timers: ['close'] }
+  if (call.isForced) return closeGivesUp(run)
   if (call.name === 'partitionsFor()') return explainFailedPartitionsFor(run, call)
   // If a record does not succeed, the reason for that also explains why flush() or close() waits. So this leaves the
   // run to the explanations of records.
   if (hasRecords && status !== 'ok') return undefined
-  return { text: describeWaitForRecords(call.name) }
+  return { text: `${call.name} waits until every record has succeeded or failed.` }
+}
+
+/** Fits if the timeout of close() expires. */
+export function closeGivesUp({ trace, scenario }: DrawnRun): WrittenExplanation | undefined {
+  const { workload } = scenario.world
+  const isForced = readCallerOutcome(trace, scenario).calls.some((call) => call.isForced)
+  if (!isForced || workload.kind !== 'produce') return undefined
+  return {
+    text: 'When the timeout of close() expires, the producer fails the records that still wait, and close() returns.',
+    timers: ['close'],
+    suspects: [...workload.calls.map((_, index) => `call.${index + 1}.timeout`), 'producer.boundedClose'],
+    about: ['faults'],
+  }
 }
 
 /**

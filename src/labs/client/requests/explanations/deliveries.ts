@@ -2,15 +2,14 @@
 
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
-import { code, type RichText, toPlainText } from '../../../../base/core/text/richText.ts'
+import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import { eventsOfKind, hasRule, subjectAt, timeOf } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
-import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { DROPPED } from '../../../../simulation/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, HELD_BY_LINGER } from '../../../../simulation/client/trace/producerRules.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, settingInForce } from '../../../shared/client/events/settingValue.ts'
+import { nameSetting, settingInForce } from '../../../shared/client/events/settingValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { faultPeriodsOf, setbacksOf } from '../../explanations/setbacks.ts'
@@ -25,56 +24,53 @@ const IDEMPOTENCE = 'enable.idempotence'
 /** From this round trip on, in ms, the network is worth naming. */
 const SLOW_ROUND_TRIP_MS = 100
 
-/** `hasTimedOut`: the first request ends with the request timeout. */
-export function describeDuplicate(scenario: Scenario, hasTimedOut: boolean): RichText {
-  const setting = formatSettingAsCode(scenario, 0, settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries')
-  const retry = hasTimedOut
-    ? [
-        'The producer retries after ',
-        formatSettingAsCode(scenario, 0, REQUEST),
-        ', but the first request is written too.',
-      ]
-    : ['The producer retries without knowing that the broker has written the first request.']
-  return [...retry, ' The broker cannot recognize the retry (', setting, ').']
-}
-
-export const describeIgnoredRetry = (scenario: Scenario): RichText => [
-  'The producer sends the record again. The broker recognizes the retry by its sequence number, and does not write it twice (',
-  formatSettingAsCode(scenario, 0, IDEMPOTENCE),
-  ').',
-]
-
-export const describeSingleRetry = (scenario: Scenario): RichText => [
-  'With ',
-  formatSettingAsCode(scenario, 0, IDEMPOTENCE),
-  ', the producer retries only one batch at a time.',
-]
-
-export const UNACKNOWLEDGED: RichText = [
-  'With ',
-  code('acks=0'),
-  ', the producer does not wait for a response. It reports success although the broker has not written the record.',
-]
-
-export function retryDuplicatesRecord({ scenario, status, intervals }: RecordFacts): Explanation {
+export function retryDuplicatesRecord(facts: RecordFacts): Explanation {
+  const { scenario, status, intervals } = facts
   if (status !== 'duplicated') return undefined
+  const key = settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries'
+  const cannotRecognize = `The broker cannot recognize the retry (${nameSetting(facts, key)}).`
   const hasTimedOut = intervals.find(({ what }) => what === 'in flight')?.rule.setting === REQUEST
-  return { text: toPlainText(describeDuplicate(scenario, hasTimedOut)), timers: hasTimedOut ? ['request'] : [] }
+  if (!hasTimedOut)
+    return {
+      text: `The producer retries without knowing that the broker has written the first request. ${cannotRecognize}`,
+      suspects: [key, 'retries'],
+      about: ['faults'],
+    }
+  return {
+    text: `The producer retries after ${nameSetting(facts, REQUEST)}, but the first request is written too. ${cannotRecognize}`,
+    timers: ['request'],
+    suspects: [REQUEST, key, 'retries'],
+    about: ['faults'],
+  }
 }
 
-export function brokerIgnoresRetry({ trace, scenario, measure, status }: RecordFacts): Explanation {
+export function brokerIgnoresRetry(facts: RecordFacts): Explanation {
+  const { trace, measure, status } = facts
   if (measure !== 'duplicated' || status !== 'ok') return undefined
-  const isRecognized = recordIndexOf(trace).knownAgain.some((event) => event >= 0)
-  return isRecognized ? { text: toPlainText(describeIgnoredRetry(scenario)) } : undefined
+  if (recordIndexOf(trace).knownAgain.every((event) => event < 0)) return undefined
+  return {
+    text: `The producer sends the record again. The broker recognizes the retry by its sequence number, and does not write it twice (${nameSetting(facts, IDEMPOTENCE)}).`,
+    suspects: [IDEMPOTENCE],
+  }
 }
 
-export const successIsNotAcknowledged = ({ status }: RecordFacts): Explanation =>
-  status === 'unwritten' ? { text: toPlainText(UNACKNOWLEDGED) } : undefined
+export function successIsNotAcknowledged({ status }: RecordFacts): Explanation {
+  if (status !== 'unwritten') return undefined
+  return {
+    text: 'With acks=0, the producer does not wait for a response. It reports success although the broker has not written the record.',
+    suspects: ['acks'],
+    about: ['faults'],
+  }
+}
 
-export function retryWaitsForItsTurn({ scenario, status, intervals, setback }: RecordFacts): Explanation {
+export function retryWaitsForItsTurn(facts: RecordFacts): Explanation {
+  const { status, intervals, setback } = facts
   if (status !== 'ok' || setback || !intervals.some(({ rule }) => rule === rules[HELD_BY_EARLIER_BATCH]))
     return undefined
-  return { text: `${toPlainText(describeSingleRetry(scenario))} So the record waits for the retries before it.` }
+  return {
+    text: `With ${nameSetting(facts, IDEMPOTENCE)}, the producer retries only one batch at a time. So the record waits for the retries before it.`,
+    suspects: [IDEMPOTENCE],
+  }
 }
 
 export function retrySucceeds({ status, sendEvents }: RecordFacts): Explanation {

@@ -9,8 +9,9 @@ import { SEND } from '../../../../simulation/client/trace/events.ts'
 import type { WaitInterval } from '../../../shared/client/results/batchIntervals.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
-import { mainSetbackIn, type Setback } from '../../explanations/setbacks.ts'
-import { chooseExplainedRecord, readCallerOutcome } from '../headline/outcome.ts'
+import { mainSetbackIn } from '../../explanations/episodes.ts'
+import type { Setback } from '../../explanations/setbacks.ts'
+import { chooseExplainedRecord } from '../headline/outcome.ts'
 import { findLongestCall } from '../headline/readings.ts'
 import { type DeliveryStatus, statusOf } from '../headline/records.ts'
 import { endRule, responseErrorsOf } from '../results/recordEnds.ts'
@@ -29,23 +30,25 @@ export type RecordFacts = DrawnRun & {
   readonly errors: readonly string[]
   /** What ended it. Undefined if it is pending. */
   readonly ending: Rule | undefined
+  /** The names of the brokers that it waits for. Undefined if any broker will do. */
+  readonly neededBrokers: ReadonlySet<string> | undefined
   /** The problem with a connection that takes most of the wait. */
   readonly setback: Setback | undefined
 }
 
-/** Returns undefined if the run has no record. */
-export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
-  const { trace, scenario, readings } = drawn
-  // If the caller is hardly blocked, what happens to the records says more.
-  const isBrief = drawn.measure === 'blocked' && readings.blocked?.severity === 'none'
-  const measure = isBrief ? readCallerOutcome(trace, scenario).status : drawn.measure
-  const record = chooseExplainedRecord(trace, scenario, measure)
+/** Returns the facts about a record, by default the one that the measure is about. Returns undefined if the run has none. */
+export function recordFactsOf(
+  drawn: DrawnRun,
+  record = chooseExplainedRecord(drawn.trace, drawn.scenario, drawn.measure),
+): RecordFacts | undefined {
+  const { trace, measure } = drawn
   if (record < 0) return undefined
   const { batch, ended, eventsOf } = recordIndexOf(trace)
   const wait = (measure === 'blocked' && blockedTimeOf(trace, record)) || recordLifetimeOf(trace, record)
   const intervals = recordIntervalsOf(trace, record).filter(({ from }) => from < wait.to)
   const batchEvents = eventsOf(batch[record])
   const sendEvents = batchEvents.filter((event) => hasKind(trace, event, SEND))
+  const neededBrokers = neededBrokersOf(trace, intervals, sendEvents)
   return {
     ...drawn,
     record,
@@ -56,7 +59,8 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
     sendEvents,
     errors: responseErrorsOf(trace, batchEvents),
     ending: ended[record] < 0 ? undefined : endRule(trace, ended[record]),
-    setback: mainSetbackIn(trace, wait, neededBrokersOf(trace, intervals, sendEvents)),
+    neededBrokers,
+    setback: mainSetbackIn(trace, wait, neededBrokers),
   }
 }
 

@@ -24,12 +24,14 @@ import { RECEIVE } from '../../../../simulation/client/trace/events.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { failingLimitOf } from '../../../shared/client/results/deadline.ts'
+import { lacksProducerId } from '../../../shared/client/results/producerId.ts'
 import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { asPart } from '../../../shared/client/results/recordTime.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
 import { endingInputOf } from '../../explanations/facts.ts'
 import { describeSetback } from '../../explanations/setbackSentences.ts'
 import { faultBehind, faultPeriodsOf } from '../../explanations/setbacks.ts'
+import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { describeRecordEnd } from '../results/recordEnds.ts'
 import type { RecordFacts } from './facts.ts'
 
@@ -39,8 +41,6 @@ const ONLY_VARIANT = 0
 export const MISSING_TOPIC = 'The topic does not exist, so the brokers have no metadata for it.'
 
 const BACKLOG = 'Records arrive faster than the broker answers, so they queue up.'
-
-export const describeErrorResponse = (error: string): string => `The broker rejects the record with ${error}.`
 
 /** Explains a record that has failed, or that still waits at the end of the run. */
 export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | undefined {
@@ -77,8 +77,9 @@ export function producerReconnects(facts: RecordFacts): WrittenExplanation | und
     return {
       text: `${reconnects} Until then, send() waits for metadata, so max.block.ms limits the wait and the delivery timeout has not started.`,
       timers: ['max-block', 'delivery'],
+      suspects: [],
     }
-  return { text: `${reconnects} The record waits in the producer until then.`, timers: ['delivery'] }
+  return { text: `${reconnects} The record waits in the producer until then.`, timers: ['delivery'], suspects: [] }
 }
 
 /** Explains a record that is delivered although any other obstacle has held it up. */
@@ -89,6 +90,7 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
     return {
       text: `The buffer is full (${keyFor(trace, 'buffer.memory')}), so send() blocks until earlier records free their memory.`,
       timers: ['max-block'],
+      suspects: [],
     }
   const obstacle = describeObstacle(facts)
   if (!obstacle) return undefined
@@ -105,6 +107,7 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
     return {
       text: `${obstacle} send() blocks until the metadata arrives, which is within max.block.ms.`,
       timers: ['max-block'],
+      suspects: [],
     }
   if (attemptCount > 1)
     return { text: `${obstacle} The producer sends the record again, and attempt ${attemptCount} succeeds.` }
@@ -129,6 +132,9 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   // The sentence about the ending already says that the buffer is full.
   if (mainInterval?.what === 'memory') return undefined
   if (lacksTopic(trace, wait)) return MISSING_TOPIC
+  const startsWithoutTopic = faultPeriodsOf(trace).some(({ kind, from }) => kind === 'no topic' && from <= wait.from)
+  if (startsWithoutTopic && !setback && mainInterval?.what === 'metadata')
+    return 'The topic does not exist at first, so the producer has no metadata for it yet.'
 
   const waitsForLeader = mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER]
   if (waitsForLeader && !setback) return 'The partition has no leader, so the producer has nowhere to send the record.'
@@ -136,7 +142,8 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   const lastError = errors.at(-1)
   // If brokers reject every attempt, the error says more than a problem with a connection.
   const isEveryAttemptRejected = errors.length === sendEvents.length
-  if (lastError !== undefined && (!setback || isEveryAttemptRejected)) return describeErrorResponse(lastError)
+  if (lastError !== undefined && (!setback || isEveryAttemptRejected))
+    return `The broker rejects the record with ${lastError}.`
 
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
   if (setback) return describeSetback(trace, setback)
@@ -180,7 +187,16 @@ function explainEnding(facts: RecordFacts): WrittenExplanation {
   const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
   const endEvent = recordIndexOf(trace).ended[record]
   const expiredLimit = endEvent === NO_EVENT ? undefined : failingLimitOf(trace, allTimers, endEvent)
+  const suspects = [...namedSettings]
+  // `retries` alone does not say why or when a record fails.
+  const lastTimeout = facts.intervals.findLast(({ what }) => what === 'in flight')?.rule.setting
+  if (lastTimeout && facts.ending === rules[producerRule.RETRIES_EXHAUSTED]) suspects.unshift(lastTimeout)
+  if (lacksProducerId(trace)) suspects.push('enable.idempotence')
+  if (recordIndexOf(trace).memory[record] >= 0) suspects.push('buffer.memory')
+  if (lastQueuedReadAt(trace, scenario.world.service, endEvent) > facts.wait.to) suspects.push('service')
   return {
+    suspects: [...suspects, 'producer.batchExpiry'],
+    about: ['faults'],
     text: toPlainText(text),
     timers: namedTimers.map(({ id }) => id),
     // `endedBy` names the setting that has ended the measured wait. Only the measure `slowest` is the wait of this

@@ -32,11 +32,16 @@ const timeoutOf = (trace: Trace, sendEvent: EventIndex): number =>
 
 export function idleConnectionWasDropped({ scenario, setback, intervals, wait }: RecordFacts): Explanation {
   if (setback?.problem !== 'idle drop') return undefined
+  // The suspect is the timeout that ends the wait for the lost request.
+  const key = intervals.find(({ from, to, rule }) => rule.setting && from <= setback.from && setback.from < to)?.rule
+    .setting
+  const tested = { suspects: key ? [key] : [], about: ['faults'] } as const
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
   if (lateMs > LATE_SHARE * lengthOf(wait))
     return {
       text: `The load balancer has silently dropped the idle connection. The producer notices the request timeout ${formatResultDuration(lateMs)} late, when its network poll returns.`,
       timers: ['request', 'idle-limit'],
+      ...tested,
     }
   const fault = scenario.world.faults.find(
     ({ on, kind, node }) => on && kind === 'drop idle' && node === setback.attempt.host,
@@ -47,27 +52,28 @@ export function idleConnectionWasDropped({ scenario, setback, intervals, wait }:
   return {
     text: `The load balancer silently drops an idle connection after ${formatDuration(droppedAfterMs)}, but the producer keeps it for ${formatDuration(keptForMs)} (connections.max.idle.ms). So the next request is lost.`,
     timers: ['idle-limit', 'idle'],
+    ...tested,
   }
 }
 
 export function onlyTcpCouldNotice({ status, intervals, setback }: RecordFacts): Explanation {
   const last = intervals.at(-1)
   if (status !== 'pending' || last?.what !== 'in flight' || last.rule !== rules[UNBOUNDED_WAIT]) return undefined
-  const timers = ['request', 'tcp-retries']
+  const tested = { timers: ['request', 'tcp-retries'], suspects: [], about: ['faults', 'unbounded'] } as const
   if (setback?.problem === 'frozen')
     return {
       text: 'The producer relies on TCP to notice a failure. A frozen broker’s kernel still acknowledges packets, so TCP never gives up.',
-      timers,
+      ...tested,
     }
   if (setback?.problem === 'mute')
     return {
       text: 'The producer relies on TCP to notice a failure. The broker never answers this request, but its kernel still acknowledges packets, so TCP never gives up.',
-      timers,
+      ...tested,
     }
   if (setback?.problem !== 'lost') return undefined
   return {
     text: 'The producer relies on TCP to notice a failure. Linux is still sending the lost request again when the simulation ends.',
-    timers,
+    ...tested,
   }
 }
 
@@ -76,7 +82,11 @@ export function tcpGivesUp(facts: RecordFacts): Explanation {
   if (mainInterval?.what !== 'in flight' || mainInterval.rule !== rules[DATA_GAVE_UP] || !setback) return undefined
   const endsRecord = ending === rules[RETRIES_EXHAUSTED] && sendEvents.length === 1
   if (!endsRecord) return undefined
-  const about = { timers: ['request', 'tcp-retries'], endedBy: endingInputOf(facts, 'tcp_retries2') }
+  const about = {
+    timers: ['request', 'tcp-retries'],
+    endedBy: endingInputOf(facts, 'tcp_retries2'),
+    suspects: ['tcp_retries2', 'retries'],
+  }
   if (Number.isFinite(timeoutOf(trace, sendEvents[0])))
     return {
       ...about,
@@ -105,20 +115,20 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   if (ending !== rules[RETRIES_EXHAUSTED] || last?.rule.setting !== REQUEST || !setback) return undefined
   const key = keyFor(trace, REQUEST)
   const retries = toPlainText([formatSettingAsCode(scenario, 0, 'retries')])
-  const timers = ['request']
+  const tested = { timers: ['request'], suspects: [REQUEST, 'retries'], about: ['faults'] } as const
   const error = errorPhrase(recordOutcomeOf(trace, facts.record) ?? '')
   if (last.collateralOf !== undefined || (facts.measure === 'failed' && failsWithEarlierRequest(trace)))
     return {
       text: `One request times out (${key}), and the producer closes the connection. So the other requests on that connection fail too, with ${error}.`,
-      timers,
+      ...tested,
     }
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
   if (lateMs > LATE_SHARE * lengthOf(wait))
     return {
       text: `The producer checks ${key} only when its network poll returns, so it notices the timeout ${formatResultDuration(lateMs)} late.`,
-      timers,
+      ...tested,
     }
-  const about = { timers, endedBy: endingInputOf(facts, REQUEST) }
+  const about = { ...tested, endedBy: endingInputOf(facts, REQUEST) }
   const problem = describeSetback(trace, setback)
   const timedOut = intervals.filter(({ what, rule }) => what === 'in flight' && rule.setting === REQUEST)
   if (sendEvents.length > 1 && timedOut.length === sendEvents.length)

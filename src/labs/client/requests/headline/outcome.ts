@@ -6,16 +6,14 @@
 // `apiCall`.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
-import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { NO_EVENT, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
+import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { apiCallIn, type CallEvents } from '../results/callIntervals.ts'
-import { recordsByOutcome } from '../results/recordEnds.ts'
 import { findLongestCall } from './readings.ts'
 import { type DeliveryStatus, durationOf, NO_RECORD, slowestRecordOf, statuses, statusOf } from './records.ts'
 
@@ -92,8 +90,7 @@ export function chooseExplainedRecord(trace: Trace, scenario: Scenario, measure:
   // If the measure counts the records of the run’s own status, such as `failed`, the slowest of them is explained, and
   // not the first.
   const usesWorstRecord = measuredRecord === NO_RECORD || measure === outcome.status
-  const record = usesWorstRecord ? outcome.record : measuredRecord
-  return measure === 'failed' ? preferCommonestError(trace, record) : record
+  return usesWorstRecord ? outcome.record : measuredRecord
 }
 
 function findMeasuredRecord(trace: Trace, { records }: CallerOutcome, measure: string): number {
@@ -101,13 +98,4 @@ function findMeasuredRecord(trace: Trace, { records }: CallerOutcome, measure: s
   if (measure === 'blocked') return findLongestCall(trace)?.record ?? NO_RECORD
   // A measure that counts records is named after their status, such as `duplicated`. The first such record is taken.
   return records.indexOf(measure as DeliveryStatus)
-}
-
-/** Returns `record`, unless more records fail with another error. Then it returns the first of those. */
-function preferCommonestError(trace: Trace, record: number): number {
-  const recordsByError = groupBy(recordsByOutcome(trace).failed, (failed) => recordOutcomeOf(trace, failed))
-  const withSameError = recordsByError.get(recordOutcomeOf(trace, record))
-  if (!withSameError) return record
-  const [withCommonestError] = [...recordsByError.values()].sort((a, b) => b.length - a.length)
-  return withSameError.length < withCommonestError.length ? withCommonestError[0] : record
 }

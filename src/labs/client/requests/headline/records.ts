@@ -1,6 +1,7 @@
 // Says what became of each record that a producer sends. For example, a record whose retry is written a second time is
 // `duplicated`. A record is identified by its number, from 0 in the order of the send() calls. The worker uses this too.
 
+import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { hasRule, NO_EVENT, type Trace } from '../../../../base/core/trace/trace.ts'
 import { MEMORY_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
@@ -69,4 +70,11 @@ export function slowestRecordOf(trace: Trace): number {
     slowestMs = durationMs
   }
   return slowestRecord
+}
+
+/** Sending a failed record again would duplicate it if it is in the log. */
+export function describeFailedInLog(trace: Trace): string | undefined {
+  const { batch, written } = recordIndexOf(trace)
+  const { length } = batch.filter((each, record) => statusOf(trace, record) === 'failed' && written[each] >= 0)
+  return length > 0 ? `${formatCount(length, 'failed record')} ${length === 1 ? 'is' : 'are'} in the log.` : undefined
 }

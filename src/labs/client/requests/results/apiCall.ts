@@ -4,7 +4,6 @@
 //
 // A consumer can make several calls. The main call is the one with the worst outcome, and the longest of those.
 
-import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
@@ -27,6 +26,7 @@ import { attemptsBefore, describeCallOutcome } from '../../../shared/client/even
 import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
+import { type NamedLimit } from './recordEnds.ts'
 
 /** Returns the result of the call. Its `headline` is the time at which the call ends, with the `event` that ends it. */
 export function apiCallResult(trace: Trace): VariantResult {
@@ -110,7 +110,7 @@ function tallyAttempts(trace: Trace, beforeEvent: EventIndex): AttemptTally {
 }
 
 /** Returns a sentence about what ends the call, or would end it in a longer run. Its `suspects` are the inputs that it names. */
-export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): Statement {
+export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): NamedLimit {
   const startEvent = findMainCallStart(trace)
   const endEvent = findMainCallEnd(trace)
   if (hasRule(trace, endEvent, NOT_ASSIGNED))

@@ -1,6 +1,5 @@
 // Says where to look if a fault that no timeout can fix has caused a bad result, and when a disconnect is harmless.
 
-import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
 import { code, type RichText } from '../../../../base/core/text/richText.ts'
 import { type EventIndex, eventsOfKind, hasRule, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
@@ -53,10 +52,6 @@ const describeKeptOpen = (trace: Trace): RichText => [
 /** Whether metadata updates keep a connection so busy that a load balancer does not drop it. */
 export const staysInUse = (trace: Trace, scenario: Scenario, variant: number): boolean =>
   refreshesInTime(scenario, variant) && eventsOfKind(trace, LOST).length === 0
-
-/** Why a load balancer does not drop a connection. The scenario has 1 variant. */
-export const aboutKeptConnection = (trace: Trace, scenario: Scenario): Statement[] =>
-  staysInUse(trace, scenario, 0) ? [{ suspects: [], text: describeKeptConnection(scenario) }] : []
 
 export const describeKeptConnection = (scenario: Scenario): RichText => [
   'The regular metadata update (',

@@ -1,6 +1,5 @@
 // Explains which setting ended a record, or would end it.
 
-import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { code, linkedNumber, type RichText, type TextPiece } from '../../../../base/core/text/richText.ts'
@@ -60,8 +59,11 @@ export function attemptCountOf(trace: Trace, record: number): number {
   return eventsOf(batch[record] ?? -1).filter((event) => kindOf(trace, event) === kind.SEND).length
 }
 
+/** A sentence about what ends a record or a call. `suspects` are the inputs that it names. */
+export type NamedLimit = { readonly suspects: readonly string[]; readonly text: RichText }
+
 /** Describes the setting or other cause that failed a record. For an unfinished record, describes what would end it. */
-export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
+export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): NamedLimit {
   const event = recordIndexOf(trace).ended[record] ?? -1
   if (event < 0) return describeExpectedEnd(scenario, trace, variant, record)
   const by = endRule(trace, event)
@@ -175,7 +177,7 @@ export function endRule(trace: Trace, ended: number): Rule {
 }
 
 /** Describes what would end a record that is unfinished at the end of the run. */
-function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
+function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): NamedLimit {
   const { awaits: metadata, memory, appended, batch, opened } = recordIndexOf(trace)
   const value = (key: string) => formatSettingAsCode(scenario, variant, key)
   if ((appended[record] ?? -1) < 0) {

@@ -71,17 +71,6 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
   return parts
 }
 
-/** Returns the parts, the one that decides most first. A timer counts from its start, because it runs during the parts before it. */
-export function byReadInfluence(parts: readonly ReadPart[]): ReadPart[] {
-  return parts.toSorted((a, b) => measureInfluenceMs(b) - measureInfluenceMs(a))
-}
-
-function measureInfluenceMs(part: ReadPart): number {
-  // A part of the group can have a `timer`, and one of the producer can have a `wait` for a broker.
-  const timerStartAt = isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from
-  return part.to - (timerStartAt ?? part.from)
-}
-
 /** Returns whether a part is a wait for the group itself, and not for the cluster or the producer. */
 export const isConsumerPart = (part: ReadPart): part is ConsumerPart => isConsumerState(part.kind)
 
@@ -142,7 +131,7 @@ function findEndingRule(trace: Trace, part: ConsumerPart, expiredKey: string | u
 }
 
 /** Returns the words that follow "waits for", such as `a response from broker 1`. */
-function describeAwaited(trace: Trace, part: ConsumerPart): string {
+export function describeAwaited(trace: Trace, part: ConsumerPart): string {
   if (isOldMemberPart(trace, part)) return `the old session of ${consumerName(trace, part.consumer)}`
   switch (part.kind) {
     case 'reading':

@@ -8,23 +8,20 @@ import { perform, runScenario } from '../../../src/analysis/results/runScenario.
 import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
 import { findKeyEvent } from '../../../src/analysis/results/view.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
+import { reasonsIn } from '../../support/reasons.ts'
 import { editedPreset, latestScenario } from '../../support/run.ts'
 
 const file = (name: string, folder = 'cases') =>
   parse(readFileSync(new URL(`${folder}/${name}.json`, import.meta.url)), { onWarning() {} })
 
-function statementsOf(scenario, measure: string) {
-  const { model, traces } = runScenario(scenario)
-  return model.statements(traces[0], variantAlone(scenario, 0), measure)
-}
+const reasonsOf = (scenario, measure: string) => reasonsIn(runScenario(scenario), measure)
 
 const suspectsOf = (scenario, measure: string) => [
-  ...new Set(statementsOf(scenario, measure).flatMap(({ suspects }) => suspects)),
+  ...new Set(reasonsOf(scenario, measure).flatMap(({ suspects }) => suspects)),
 ]
 
-describe('the first statement', () => {
+describe('the first reason', () => {
   test.each([
     ['hang-blames-minimum-session', 'removals', 'max.poll.interval.ms', /never finishes its batch/],
     ['idle-drop-blames-metadata-age', 'slowest', 'tcp_retries2', /dropped the idle connection.*kernel gives up/],
@@ -53,32 +50,28 @@ describe('the first statement', () => {
     ['no-spare-consumer', 'lagGrowth', 'nodes', /cannot keep up.*7 consumers/],
     ['two-data-centers', 'failed', 'delivery.timeout.ms', /The controllers have no majority/],
   ])('of %s about %s suspects %s', (name, measure, suspect, text) => {
-    const [first] = statementsOf(file(name), measure)
+    const [first] = reasonsOf(file(name), measure)
     expect(first.suspects[0]).toBe(suspect)
-    expect(toPlainText(first.text)).toMatch(text)
+    expect(first.text).toMatch(text)
   })
 
   test('is about the whole batch if the only consumer hangs', () => {
-    const [{ suspects, text }] = statementsOf(file('only-consumer-hangs'), 'readGap')
-    expect(toPlainText(text)).toBe(
-      'Consumer 1 processes a batch for 360 s, and does not poll for new records in that time.',
-    )
+    const [{ suspects, text }] = reasonsOf(file('only-consumer-hangs'), 'readGap')
+    expect(text).toBe('Consumer 1 processes a batch for 360 s, and does not poll for new records in that time.')
     expect(suspects[0]).not.toBe('max.poll.interval.ms')
   })
 
   test('ends that batch if the only consumer crashes', () => {
     const hangs = JSON.parse(readFileSync(new URL('cases/only-consumer-hangs.json', import.meta.url), 'utf8'))
     const faults = [...hangs.world.faults, { kind: 'crash', consumer: 1, at: '330 s', until: '340 s' }]
-    const [{ text }] = statementsOf(parse({ ...hangs, world: { ...hangs.world, faults } }), 'readGap')
-    expect(toPlainText(text)).toBe(
-      'Consumer 1 processes a batch for 320 s, and does not poll for new records in that time.',
-    )
+    const [{ text }] = reasonsOf(parse({ ...hangs, world: { ...hangs.world, faults } }), 'readGap')
+    expect(text).toBe('Consumer 1 processes a batch for 320 s, and does not poll for new records in that time.')
   })
 
   test('is about a dropped connection, also if a rebootstrap follows', () => {
     const scenario = fromLink('#c1.idle.2')
-    const [{ suspects, text }] = statementsOf(scenario, 'slowest')
-    expect([suspects, toPlainText(text)]).toEqual([['request.timeout.ms'], expect.stringContaining('has dropped')])
+    const [{ suspects, text }] = reasonsOf(scenario, 'slowest')
+    expect([suspects, text]).toEqual([['request.timeout.ms'], expect.stringContaining('has dropped')])
     const { model, traces } = runScenario(scenario)
     const long = model.waits(traces[0], scenario, 0)[0].parts.filter(({ from, to }) => to - from > 1000)
     expect(long.map(({ label, rule }) => `${label}: ${rule.setting}`)).toEqual([
@@ -91,7 +84,7 @@ describe('the first statement', () => {
     [100, /waits 500 ms before it answers a Fetch\. The network adds 200 ms/],
     [250, /^A round trip between a follower and the leader takes 500 ms/],
   ])('with a latency of %i ms matches %s', (latency, text) =>
-    expect(toPlainText(statementsOf(editedPreset('kip-1236-readings', { latency }), 'timeouts')[0].text)).toMatch(text),
+    expect(reasonsOf(editedPreset('kip-1236-readings', { latency }), 'timeouts')[0].text).toMatch(text),
   )
 })
 
@@ -173,9 +166,7 @@ test('a consumer is removed after its session, even if its heartbeats are the fi
     world: { workload: { consumers: 2 }, faults: [{ kind: 'pause consumer', consumer: 1, at: 5000, until: 25_000 }] },
     variants: [{ kafka: '3.9', config: { 'session.timeout.ms': 8000, 'heartbeat.interval.ms': 5000 } }],
   })
-  const [{ suspects, text }] = statementsOf(scenario, 'rebalances')
+  const [{ suspects, text }] = reasonsOf(scenario, 'rebalances')
   expect(suspects[0]).toBe('heartbeat.interval.ms')
-  expect(toPlainText(text)).toBe(
-    'The coordinator removes consumer 1 after session.timeout.ms=8000 without a heartbeat.',
-  )
+  expect(text).toBe('The coordinator removes consumer 1 after session.timeout.ms=8000 without a heartbeat.')
 })

@@ -1,0 +1,45 @@
+// Explains why a problem does not occur, although the clients notice a fault. harmless.ts has the runs in which they do not.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { lengthOf } from '../../../base/core/range.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { eventsOfKind } from '../../../base/core/trace/trace.ts'
+import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
+import { isElection } from '../trace/queries.ts'
+import type { Facts } from './facts.ts'
+
+export function noRecordIsLost({ trace, input, outages, setting }: Facts): WrittenExplanation | undefined {
+  if (outages.length === 0) return undefined
+  if (!eventsOfKind(trace, PARTITION).some((event) => isElection(trace, event)))
+    return { text: 'No other broker becomes the leader in this run, so the acknowledged records stay in the log.' }
+  if (input.config.waitsForIsr)
+    return {
+      text: 'With acks=all, the leader acknowledges a record only when every in-sync replica has it. So the next leader has all acknowledged records.',
+    }
+  return {
+    text: `With ${setting('acks')}, a new leader can lack acknowledged records. In this run, it happens to have fetched all of them in time.`,
+  }
+}
+
+export function noRecordFails({ outages, longest }: Facts): WrittenExplanation | undefined {
+  if (outages.length === 0 || !longest) return undefined
+  if (!longest.next)
+    return { text: 'Writes have stopped, but the run ends before the producer gives up on a record that waits.' }
+  return {
+    text: `Writes resume after ${formatResultDuration(lengthOf(longest))}, before the producer gives up on a record. Until then, it keeps its records and retries.`,
+  }
+}
+
+export function noRetryIsWritten({ outages }: Facts): WrittenExplanation | undefined {
+  if (outages.length === 0) return undefined
+  return {
+    text: 'A duplicate needs a retry of a batch that is already in the log. In this run, no leader gets such a retry.',
+  }
+}
+
+export function bufferHasRoom({ outages, setting }: Facts): WrittenExplanation | undefined {
+  if (outages.length === 0) return undefined
+  return {
+    text: `The records that wait for the leader fit into ${setting('buffer.memory')}, so send() returns at once.`,
+  }
+}

@@ -1,0 +1,33 @@
+// The notes below the headline of a quorum's run.
+
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { findLimitEvent } from '../trace/queries.ts'
+import { quorumWorldOf } from './variantWorlds.ts'
+import { leaderlessTime } from './workingLeader.ts'
+
+export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
+  if (findLimitEvent(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
+  if (leaderlessTime(trace, quorumWorldOf(scenario, variant)) > 0) return []
+  return followerRemarks(scenario).map((text) => ({ text, needsAll: true }))
+}
+
+/** People count nodes from 1, and then fail a follower in place of the leader. */
+function followerRemarks(scenario: Scenario): RichText[] {
+  const faults = scenario.world.faults.filter(({ on }) => on)
+  const [{ node } = { node: 0 }] = faults
+  const isOfProcess = faults.every(
+    (fault) => fault.node === node && ['pause', 'stop', 'shut down'].includes(fault.kind),
+  )
+  const leader = scenario.world.nodes.findIndex(({ observer }) => !observer)
+  return faults.length > 0 && isOfProcess && node !== leader && sourcePresetOf(scenario) === undefined
+    ? [
+        [
+          `n${node + 1} is not the leader. To apply the fault to the leader, choose n${leader + 1}, which is "node": ${leader} in a file.`,
+        ],
+      ]
+    : []
+}
