@@ -24,6 +24,8 @@ export const thresholds = {
   reduced: { factor: 1.25, ms: 0 },
   /** For runs with other seeds or fault times. These can differ by the interval of a heartbeat. */
   otherCase: { factor: 1.5, ms: 3000 },
+  /** For the drawn run and the median of all runs. A shorter difference is only a few round trips. */
+  lucky: { factor: 2, ms: 100 },
   /** For a wait that is so much longer in other runs that it must have another cause. */
   otherCause: { factor: 10, ms: 5000 },
 } as const satisfies { readonly [purpose: string]: Threshold }

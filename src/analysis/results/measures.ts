@@ -177,15 +177,23 @@ export function columnNameOf({ scenario, readings }: Results, id: string): strin
 
 /** From this length on, a time is shown in seconds even if its milliseconds matter. */
 const SHORTEST_IN_SECONDS_MS = 10_000
+/** The same for a time that depends on chance. */
+const SHORTEST_RANDOM_IN_SECONDS_MS = 1000
 
 /** Returns whether the lab's times are shown in milliseconds. */
 export const isExactIn = (scenario: Scenario): boolean =>
   Object.values(labOf(scenario).measures).some(({ isExact }) => isExact)
 
-/** Returns whether a measure is shown in milliseconds. All variants use the same unit. */
+/**
+ * Returns whether a measure is shown in milliseconds. All variants use the same unit. `3436 ms` would suggest a fixed
+ * result, so a time that depends on chance reads `3.4 s`. The run itself says so, and other runs do not change the text.
+ */
 export function isInMillis({ scenario, readings }: Results, id: string): boolean {
   if (!labOf(scenario).measures[id].isExact) return false
-  return readings.every((variantReadings) => (variantReadings[id]?.value ?? 0) < SHORTEST_IN_SECONDS_MS)
+  return readings.every((variantReadings) => {
+    const { value = 0, dependsOnChance } = variantReadings[id] ?? {}
+    return value < (dependsOnChance ? SHORTEST_RANDOM_IN_SECONDS_MS : SHORTEST_IN_SECONDS_MS)
+  })
 }
 
 /** Returns the amount of a measure in a variant: `2 elections`, `at least 25 s`. */

@@ -59,6 +59,8 @@ export type Reading<WordingId extends string = string> = {
   readonly atLeast?: boolean
   /** A count that can be off by `ROUGH_FACTOR`, unless it is 0. */
   readonly isRough?: boolean
+  /** Random timers decide this time, so it is rounded even if the milliseconds of its measure matter. */
+  readonly dependsOnChance?: true
   /** It covers only the start of a wait that another measure has in full. So it gets no column and no advice by itself. */
   readonly isPartial?: boolean
   /** The wait ends in an error. */
@@ -91,19 +93,22 @@ export type Reading<WordingId extends string = string> = {
   readonly name?: string
   /** Another name that its sentences have a slot for, such as that of an exception. */
   readonly detail?: string | undefined
-  /** The value is the largest of several that differ, so its sentences say "up to". */
+  /** The value is the largest of all runs that were made, so its clause says "up to". A single run cannot know that. */
   readonly isUpperBound?: boolean
   /** It is 0 and another measure says the same, so it has no figure. */
   readonly hasNoFigure?: boolean
   /** The name of its lane, if the measure's `column` does not fit this run: `Record`, if only one record matters. */
   readonly column?: string | undefined
-  /** The part of a large system that has this result: `10 of 300 partitions`. */
-  readonly scope?: string | undefined
+  /** The partitions that have this wait, if there are several. */
+  readonly scope?: Scope | undefined
   /** What a count counts, in the singular: `election`. It is part of the amount. */
   readonly noun?: string
   /** The color of a count, in place of that of its severity, or of a time that has no parts. */
   readonly tone?: 'kernel' | 'setting' | 'plain'
 }
+
+/** Numbers of partitions. `longest` have about the wait of the reading, and `shorter` have a shorter one that is still notable. */
+export type Scope = { readonly longest: number; readonly shorter: number; readonly total: number }
 
 /** By the id of the measure. A measure that does not apply to a run is undefined. */
 export type Readings<Declared = Measures, WordingId extends string = string> = {

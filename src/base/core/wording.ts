@@ -43,7 +43,7 @@ export type Wording = {
   readonly clause: Clause
   /** Replaces `clause` if the value is 0. */
   readonly clauseIfZero?: Clause
-  /** A few words that stand alone, in a lane or a card: `3436 ms without a leader`. The default is the amount. */
+  /** A few words that stand alone, in a lane or a card: `3.4 s without a leader`. The default is the amount. */
   readonly figure?: Clause
   /** About two variants that both have this wording. */
   readonly pair?: PairClause

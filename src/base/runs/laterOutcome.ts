@@ -44,8 +44,9 @@ export function withLaterOutcome(
     // The longer run has not settled. Nothing is endless unless it has lasted as long as the lab finds worth trying.
     const isLongEnough = progress.tryUntil !== 0 && laterRun.until >= progress.tryUntil
     return mapReadings(readings, (reading, id) => {
-      const isEndless = isLongEnough && goesOn(reading, laterReadings[id] ?? reading, addedMs) && !mayEnd(variant, id)
-      return isEndless ? { ...reading, isEndless: true } : reading
+      const laterReading = laterReadings[id] ?? reading
+      const isEndless = isLongEnough && goesOn(reading, laterReading, addedMs) && !mayEnd(variant, id)
+      return isEndless ? markAsEndless(reading, laterReading) : reading
     })
   })
 }
@@ -53,6 +54,12 @@ export function withLaterOutcome(
 /** Work that the end of the run cuts off is no failure. It is at most the problem that it turns out to be. */
 function markAsCutOff(reading: Reading, laterReading: Reading): Reading {
   return { ...reading, isCutOff: true, severity: laterReading.severity === 'problem' ? 'problem' : 'ordinary' }
+}
+
+/** A short run can have too few repetitions for the lab to see that they never stop. It then gets the longer run's words. */
+function markAsEndless(reading: Reading, { endlessWording }: Reading): Reading {
+  const endless: Reading = { ...reading, isEndless: true }
+  return endlessWording && !reading.endlessWording ? { ...endless, endlessWording } : endless
 }
 
 /** Returns whether a count or a wait continues through a run that is `addedMs` longer. */

@@ -88,9 +88,9 @@ export const connectionWordings = {
     pair: (a, b) => say`the client starts with ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
   },
   'attempt lasts': {
-    clause: ({ amount }) => say`a connection attempt lasts up to ${amount}`,
+    clause: ({ amount }) => say`the longest connection attempt lasts ${amount}`,
     figure: ({ amount }) => say`${amount} per attempt`,
-    pair: (a, b) => say`a connection attempt lasts up to ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the longest connection attempt lasts ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
   },
   'no failed attempt': {
     clause: ({ mark }) => say`the client ${mark('has no failed attempt')}`,

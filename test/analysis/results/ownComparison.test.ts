@@ -106,7 +106,7 @@ describe('the headline', () => {
   test('of an old link names the result that differs, and its explanations become one', () => {
     const run = drawn(decode(CUT_OFF_CONTROLLERS).scenario)
     expect(headline(run)).toBe(
-      'The quorum has no leader for 3884 ms with fetch timeout 2 s, and for 6884 ms with fetch timeout 5 s',
+      'The quorum has no leader for 3.9 s with fetch timeout 2 s, and for 6.9 s with fetch timeout 5 s',
     )
     expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
   })

@@ -17,6 +17,7 @@ import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from '.
 import type { NamedVariant } from './comparedNames.ts'
 import type { HeadlineHarm } from './harm.ts'
 import { wordingIdOf } from './readingWords.ts'
+import { withScopes } from './scopes.ts'
 
 /** `joint` stands between the earlier words and these: a period, or "but". */
 export type Addition = { readonly joint: string; readonly words: Headline['sentence'] }
@@ -30,7 +31,8 @@ export function describeHarm(
 ): Addition {
   const harmedVariants = variants.filter(({ index }) => harm.variants.includes(index))
   const isOtherVariantSpared = harmedVariants.length < variants.length
-  const sentence = stateHarm(run, harm.id, harmedVariants, isOtherVariantSpared)
+  const statement = stateHarm(run, harm.id, harmedVariants, isOtherVariantSpared, followsOneClause)
+  const sentence = withScopes(run, statement, harm.id, harmedVariants)
   const contradictsHeadline = followsOneClause && harmedVariants.every(({ index }) => isGoodNews(run, index))
   if (contradictsHeadline) return { joint: ', but ', words: colorAmountsAsBad(sentence) }
   return { joint: '. ', words: colorAmountsAsBad(capitalized(sentence)) }
@@ -66,16 +68,21 @@ function stateHarm(
   measureId: string,
   harmedVariants: readonly NamedVariant[],
   isOtherVariantSpared: boolean,
+  followsOneClause: boolean,
 ): Sentence {
   // A single harmed variant is compared with itself, so its clause is always true of both.
   const [first, second = first] = harmedVariants
   const clause = clauseOf(run, measureId, first.index)
   const isTrueOfBoth = joinWords(clause) === joinWords(clauseOf(run, measureId, second.index))
-  if (isTrueOfBoth) return isOtherVariantSpared ? [...clause, ` ${first.phrase}`] : clause
+  if (isTrueOfBoth && isOtherVariantSpared) return [...clause, ` ${first.phrase}`]
+  // After a sentence that contrasts the variants, a bare clause would seem to be about the last of them.
+  const needsSubject = harmedVariants.length > 1 && !followsOneClause
+  const start = needsSubject ? ['in both variants, '] : []
+  if (isTrueOfBoth) return [...start, ...clause]
 
   // Two more amounts make the headline long, which is worth it only if they really differ.
   if (areNearlyEqual(run.readings[first.index][measureId], run.readings[second.index][measureId])) {
-    return clauseOf(run, measureId, first.index, `about ${roundedAmountOf(run, measureId, first.index)}`)
+    return [...start, ...clauseOf(run, measureId, first.index, `about ${roundedAmountOf(run, measureId, first.index)}`)]
   }
   return pairOf(run, measureId, first, second)
 }
@@ -83,7 +90,7 @@ function stateHarm(
 /** Returns whether two readings have the same words around almost the same amount, and neither is a bound. */
 function areNearlyEqual(a: Reading | undefined, b: Reading | undefined): boolean {
   if (!a || !b) return false
-  if (a.atLeast || b.atLeast || a.isUpperBound || b.isUpperBound) return false
+  if (a.atLeast || b.atLeast) return false
   if (gradeDifference(a, b) !== NOT_DIFFERENT) return false
   return wordingIdOf(a) === wordingIdOf(b) && a.name === b.name && a.detail === b.detail && a.noun === b.noun
 }

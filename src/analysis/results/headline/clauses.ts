@@ -7,7 +7,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { ResultWords } from '../../../base/core/wording.ts'
-import { formatCounted, formatMeasureAmount, isExactIn, type Results } from '../measures.ts'
+import { formatCounted, formatMeasureAmount, isInMillis, type Results } from '../measures.ts'
 import type { NamedVariant } from './comparedNames.ts'
 import { type PairHalf, writeClause, writePair } from './readingWords.ts'
 
@@ -24,13 +24,6 @@ export const clauseOf = (
   variant: number,
   amount = formatMeasureAmount(results, id, variant),
 ): Sentence => toSentence(writeClause(results.scenario, readingOf(results, id, variant), amount), id, variant)
-
-/** Returns the clause of the variant with the largest amount, so that it covers all: `writes stop for up to 31 s`. */
-export function boundingClauseOf(results: Results, id: string, variants: readonly number[]): Sentence {
-  const [largest] = variants.toSorted((a, b) => readingOf(results, id, b).value - readingOf(results, id, a).value)
-  const reading = { ...readingOf(results, id, largest), isUpperBound: true }
-  return toSentence(writeClause(results.scenario, reading, formatMeasureAmount(results, id, largest)), id, largest)
-}
 
 /** Returns the sentence about two variants. If the lab has none for their outcomes, their clauses stand side by side. */
 export function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant): Sentence {
@@ -62,7 +55,7 @@ function writtenPairOf(results: Results, id: string, first: NamedVariant, second
 export function roundedAmountOf(results: Results, id: string, variant: number): string {
   const { value, noun } = readingOf(results, id, variant)
   const rounded = Number(value.toPrecision(2))
-  return noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isExactIn(results.scenario))
+  return noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isInMillis(results, id))
 }
 
 /** Returns a sentence with a capital first letter. */

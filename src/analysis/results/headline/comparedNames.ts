@@ -21,7 +21,7 @@ import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import { compareVersions } from '../../../base/kafka/versions.ts'
-import { phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
+import { listNameParts, phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -29,7 +29,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { findProposalPhrase } from '../comparison/proposal.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { NO_FAULT } from './faultNames.ts'
-import { pairDifferencesOf } from './pairDifferences.ts'
+import { type PairDifference, pairDifferencesOf } from './pairDifferences.ts'
 import { asHeading, composedNamesOf, describeValue, type NamePart } from './variantNames.ts'
 
 export type NamedVariant = ComparedVariant & {
@@ -70,9 +70,10 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
 
   // Two kinds of differences need no place in the names: a setting that only one of the releases has (`isOfRelease`),
   // and the release itself, if the phrase adds it.
-  let differencesToState = differences.filter(({ isOfRelease }) => !isOfRelease).length
-  if (addsRelease) differencesToState--
-  const areNamesComplete = hasProposal || stateAllDifferences(names, differencesToState)
+  const differencesToState = differences.filter(
+    ({ id, isOfRelease }) => !isOfRelease && !(addsRelease && id === 'kafka'),
+  )
+  const areNamesComplete = hasProposal || stateAllDifferences(scenario, names, differencesToState)
 
   const variants = names.map((name) => {
     const usualPhrase = areNamesComplete ? writePhrase(name) : `in ${quoteName(name)}`
@@ -123,16 +124,30 @@ function mustAddRelease(names: readonly ShortName[]): boolean {
   return names.every(({ distinctParts }) => writeAfterWith(distinctParts))
 }
 
-/** Returns whether two names state this many differences. `acks=1` next to `min ISR 2` states neither of them for both. */
-function stateAllDifferences(names: readonly ShortName[], differenceCount: number): boolean {
-  if (differenceCount <= 1) return true
+/** Returns whether two names state these differences. `acks=1` next to `min ISR 2` states neither of them for both. */
+function stateAllDifferences(
+  scenario: Scenario,
+  names: readonly ShortName[],
+  differences: readonly PairDifference[],
+): boolean {
+  if (differences.length <= 1) return true
+  if (differences.every(({ id }) => names.every((name) => statesInput(scenario, name, id)))) return true
+
+  // Not each phrase has an input, as `a freeze` shows. Names with such phrases need the same topics, and enough parts.
   const topicLists = new Set<string>()
   for (const { distinctParts } of names) {
     const topics = distinctParts.map(({ topic }) => topic).filter((topic) => topic !== undefined)
     if (topics.length > 0) topicLists.add(topics.join())
   }
   const haveSameTopics = topicLists.size <= 1
-  return haveSameTopics && names.some(({ distinctParts }) => distinctParts.length >= differenceCount)
+  return haveSameTopics && names.some(({ distinctParts }) => distinctParts.length >= differences.length)
+}
+
+/** Returns whether a name states the variant's value of an input. One phrase, such as `eager rebalancing`, can state several. */
+function statesInput(scenario: Scenario, name: ShortName, inputId: string | undefined): boolean {
+  if (inputId === 'kafka') return statesRelease(name)
+  const phrases = listNameParts(scenario, name.index).filter(({ topic }) => topic === inputId)
+  return phrases.some(({ text }) => hasPart(name.distinctParts, text))
 }
 
 /** Returns the parts that only the compared variants share, after their release if that is an old one. */

@@ -8,15 +8,16 @@
 //
 //   The log has no duplicates, but the record fails after 120 s
 //
+// It also says if the run is too short for its comparison (openComparison.ts), or is a lucky one (typicalResult.ts).
 // Any other second measure gets a sentence for the line below the headline.
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { chooseMainMeasure, isBad, type Results } from '../measures.ts'
-import { findHeadlineOdds, toOtherRunAction } from '../notes/oddsNote.ts'
+import { chooseMainMeasure, isBad } from '../measures.ts'
+import { findHeadlineOdds, type Odds, toOtherRunAction } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
-import { endsBeforeFaults, isTested } from '../notes/untested.ts'
+import { endsBeforeFaults, isTested, untestedIn } from '../notes/untested.ts'
 import type { Compared, Headline, HeadlineLink } from '../result.ts'
 import type { Run } from '../run.ts'
 import { type Addition, describeHarm, describeOdds } from './additions.ts'
@@ -24,26 +25,35 @@ import type { Sentence } from './clauses.ts'
 import { type NamedVariant, nameCompared } from './comparedNames.ts'
 import { findHarm, type HeadlineHarm } from './harm.ts'
 import { describeNoResult, describeUntested } from './noResult.ts'
+import { findUnprovenWinner } from './openComparison.ts'
 import { describeNoFailure } from './otherOutcomes.ts'
 import { hasAmount, neverEnds } from './readingWords.ts'
 import { chooseResultTone } from './resultTone.ts'
 import { mainStatementOf, secondStatementOf } from './sentences.ts'
+import { describeTypicalResult } from './typicalResult.ts'
 import { withWorstVariant } from './worstVariant.ts'
 
 /** A headline that is being written. "But" can follow it only as long as it is one clause about a result. */
-type Draft = { readonly headline: Headline; readonly isOneClause: boolean }
+type Draft = {
+  readonly headline: Headline
+  readonly isOneClause: boolean
+  /** The measure that it states, unless the run has no result or has not tested it. */
+  readonly measureId?: string
+}
 
 /** Returns the headline about the selected variants, without its last period. A worse variant can replace one of them. */
 export function headlineOf(run: Run, selected: Compared): Headline {
   const compared = withWorstVariant(run, selected)
   const { variants } = nameCompared(run.scenario, compared)
-  const { headline, isOneClause } = withNoFailure(run, describeThisRun(run, compared, variants), variants)
-
   // The odds say how often runs with other seeds end differently.
   const odds = findHeadlineOdds(run, variants)
-  if (!odds) return headline
-  const addition = describeOdds(run, odds, variants, isOneClause)
-  return appendLinkedWords(headline, addition, toOtherRunAction(odds))
+  const draft = withNoFailure(run, describeThisRun(run, compared, variants, odds), variants)
+  const headline = odds
+    ? appendLinkedWords(draft.headline, describeOdds(run, odds, variants, draft.isOneClause), toOtherRunAction(odds))
+    : draft.headline
+
+  const typicalResult = draft.measureId && describeTypicalResult(run, draft.measureId, variants, odds)
+  return typicalResult ? appendSentence(headline, typicalResult) : headline
 }
 
 /**
@@ -68,8 +78,13 @@ export function secondResultOf(
 /** Returns a headline as plain text. */
 export const headlineText = ({ sentence }: Headline | { readonly sentence: Sentence }): string => joinWords(sentence)
 
-/** Returns the headline about the run on the screen, before other seeds are considered. */
-function describeThisRun(run: Run, compared: Compared, variants: readonly NamedVariant[]): Draft {
+/** Returns the headline about the run on the screen, without what other seeds add to it. */
+function describeThisRun(
+  run: Run,
+  compared: Compared,
+  variants: readonly NamedVariant[],
+  odds: Odds | undefined,
+): Draft {
   // Some runs have no result to state, and get a sentence that says why.
   const noResult = describeNoResult(run, variants)
   if (noResult) return { headline: { sentence: noResult }, isOneClause: false }
@@ -82,14 +97,17 @@ function describeThisRun(run: Run, compared: Compared, variants: readonly NamedV
   const statement = mainStatementOf(run, compared, runLength).sentence
 
   const harm = findHarm(run, compared)
-  const coloredStatement = colorAmounts(run, statement, findVariantsInTrouble(run, indexes, harm, isOneClause))
+  const unprovenWinner = isOneClause ? undefined : findUnprovenWinner(run, measureId, indexes)
+  const variantsInTrouble =
+    unprovenWinner === undefined ? findVariantsInTrouble(run, indexes, harm, isOneClause) : indexes
+  const coloredStatement = colorAmounts(run, statement, variantsInTrouble)
 
   // A run without a problem proves nothing if it ends before the faults, or does not test the variants.
   const isAllClear = indexes.every((variant) => !Object.values(run.readings[variant]).some(isBad))
   if (isAllClear && indexes.every((variant) => endsBeforeFaults(run, variant))) {
     return { headline: { sentence: [...coloredStatement, ', before any fault starts'] }, isOneClause: false }
   }
-  const untestedVariants = variants.filter(({ index }) => !isTested(run, index))
+  const untestedVariants = variants.filter(({ index }) => !isTested(run, index) && !isOnlyLucky(run, index, odds))
   if (isAllClear && untestedVariants.length > 0) {
     const warning = describeUntested(run, untestedVariants, variants.length)
     // A run with a `question` has a picture. Above that, the headline always starts with the measure that is drawn. All
@@ -98,25 +116,33 @@ function describeThisRun(run: Run, compared: Compared, variants: readonly NamedV
     return { headline: { sentence: [...start, ...warning] }, isOneClause: true }
   }
 
-  const scope = describeScope(run, indexes, measureId)
-  const headline = { sentence: [...coloredStatement, scope].filter((part) => part !== '') }
+  const stated = { sentence: coloredStatement.filter((part) => part !== '') }
+  const headline =
+    unprovenWinner === undefined ? stated : appendSentence(stated, 'The run is too short to compare the variants')
   // If the statement is already about the harm, there is nothing to add.
-  if (!harm || harm.id === measureId) return { headline, isOneClause }
+  if (!harm || harm.id === measureId) return { headline, isOneClause, measureId }
   const addition = describeHarm(run, harm, variants, isOneClause)
-  return { headline: appendLinkedWords(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
+  const withHarm = appendLinkedWords(headline, addition, { kind: 'measure', measure: harm.id })
+  return { headline: withHarm, isOneClause: false, measureId }
+}
+
+/** Returns whether the drawn run of a variant has only missed its faults by chance, and the odds say what other runs show. */
+function isOnlyLucky(run: Run, variant: number, odds: Odds | undefined): boolean {
+  if (!odds || odds.isShown) return false
+  const { faults, isUnfinished } = untestedIn(run, variant)
+  return !isUnfinished && faults.every(({ dependsOnRun }) => dependsOnRun)
 }
 
 /** Returns the headline about a proposal with `No record fails or is lost`, if its waits could suggest otherwise. */
 function withNoFailure(run: Run, draft: Draft, variants: readonly NamedVariant[]): Draft {
-  const { sentence, linkedWords } = draft.headline
   const mainId = chooseMainMeasure(run)
   const isWait = labOf(run.scenario).measures[mainId]?.unit === 'ms'
   const isLongWait = isWait && variants.some(({ index }) => isBad(run.readings[index][mainId]))
   const hasProposal = variants.some(({ index }) => isProposal(run.scenario.variants[index]))
-  if (!isLongWait || !hasProposal || linkedWords) return draft
+  if (!isLongWait || !hasProposal || draft.headline.linkedWords) return draft
   const [text, otherText = text] = variants.map(({ index }) => describeNoFailure(run, index))
   if (text === '' || text !== otherText) return draft
-  return { headline: { sentence: [...sentence, `. ${text}`] }, isOneClause: false }
+  return { ...draft, headline: appendSentence(draft.headline, text), isOneClause: false }
 }
 
 /** Returns the variants that have harm in another measure, or a problem that depends on the seed. */
@@ -144,6 +170,10 @@ function colorAmounts(run: Run, sentence: Sentence, variantsInTrouble: readonly 
   })
 }
 
+function appendSentence(headline: Headline, text: string): Headline {
+  return { ...headline, sentence: [...headline.sentence, `. ${text}`] }
+}
+
 /** Returns the headline with more words at its end. A click on them performs the action. */
 function appendLinkedWords(headline: Headline, { joint, words }: Addition, action: HeadlineLink['action']): Headline {
   const { sentence, linkedWords = [] } = headline
@@ -161,12 +191,4 @@ function describeRunLength(run: Run, variants: readonly number[], measureId: str
   // "Within 30 min, the group never stops rebalancing" would contradict itself.
   if (variants.some((variant) => neverEnds(run.readings[variant][measureId]))) return undefined
   return variants.some(statesGrowingCount) ? formatRunLength(run.until) : undefined
-}
-
-/** Returns ` in 10 of 300 partitions`, if the variants agree on the part of a large system that has the result. */
-function describeScope({ readings }: Results, variants: readonly number[], measureId: string): string {
-  const scopes = new Set(variants.map((variant) => readings[variant][measureId]?.scope).filter(Boolean))
-  if (scopes.size !== 1) return ''
-  const [scope] = scopes
-  return variants.length > 1 ? `, in ${scope}` : ` in ${scope}`
 }

@@ -30,7 +30,7 @@ export type HeadContent = {
   /** The release, unless the name has it. */
   readonly release: string
   readonly figures: readonly HeadFigure[]
-  /** The scope of the result, or that nothing fails. In a lab without timers, what decides the result. */
+  /** That nothing fails. In a lab without timers, what decides the result. */
   readonly remark: string
 }
 
@@ -100,13 +100,6 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
 function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
-  const mainId = chooseMainMeasure(run)
-  const measureName = columnNameOf(run, mainId)
-
-  // A scope is a part of a large system: `10 of 300 partitions`. If the variants share it, the headline has it.
-  const scopes = run.readings.map((readings) => readings[mainId]?.scope)
-  const doScopesDiffer = new Set(scopes.filter(Boolean)).size > 1
-  if (scopes[variant] && doScopesDiffer) return `${measureName}: ${scopes[variant]}`
   if (hasResultLane) return describeNoFailure(run, variant)
 
   // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
@@ -115,6 +108,7 @@ function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions):
   const { decidedBy, causeSentences } = tableOf(run).rows[variant]
   const [firstCause] = decidedBy
   if (!firstCause) return toPlainText(causeSentences[0] ?? [])
+  const measureName = columnNameOf(run, chooseMainMeasure(run))
   const isAboutOtherProblem = firstCause.problem && firstCause.problem !== measureName
   const label = isAboutOtherProblem ? firstCause.problem : 'Decided by'
   return `${label}: ${toPlainText(firstCause.cause)}`

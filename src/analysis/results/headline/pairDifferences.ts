@@ -19,8 +19,10 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changedSwitches, switchNamed, switchValue } from '../../../base/scenario/switches.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 
-type PairDifference = {
+export type PairDifference = {
   readonly text: string
+  /** The id of the input that differs, which is `kafka` for the release. Faults and switches have none. */
+  readonly id?: string
   /** Only one of the two releases has the setting. */
   readonly isOfRelease?: boolean
 }
@@ -45,7 +47,7 @@ function findDifferences(scenario: Scenario, first: number, second: number): Pai
   const b = scenario.variants[second]
   const differences: PairDifference[] = []
   if (a.kafka !== b.kafka) {
-    differences.push({ text: `the release (${releaseName(a.kafka)} and ${releaseName(b.kafka)})` })
+    differences.push({ id: 'kafka', text: `the release (${releaseName(a.kafka)} and ${releaseName(b.kafka)})` })
   }
 
   const inputDifferences = findInputDifferences(scenario, first, second)

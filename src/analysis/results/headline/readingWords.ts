@@ -70,8 +70,8 @@ export function writePair(scenario: Scenario, first: PairHalf, second: PairHalf)
 
   const wouldRepeatNoun = a.noun === b.noun && b.value > 0 && wordingIdOf(a) === wordingIdOf(b)
   const secondAmount = wouldRepeatNoun ? second.shortAmount : second.amount
-  const firstSlots = fillSlots(a, markUpperBound(a, first.amount))
-  const secondSlots = fillSlots(b, markUpperBound(b, secondAmount), true)
+  const firstSlots = fillSlots(a, first.amount)
+  const secondSlots = fillSlots(b, secondAmount, true)
   return template({ ...firstSlots, name, variant: first.variant }, { ...secondSlots, name, variant: second.variant })
 }
 

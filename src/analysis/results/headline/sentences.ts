@@ -14,9 +14,10 @@ import { isFailure } from '../compare.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure, formatMeasureAmount, gradeDifference, type Results, rankSeverity } from '../measures.ts'
 import type { Compared } from '../result.ts'
-import { boundingClauseOf, capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
+import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
 import { formatVariantPrefix, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { wordingIdOf } from './readingWords.ts'
+import { withScopes } from './scopes.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
 /** A sentence, and the id of the measure that it is about. */
@@ -32,7 +33,8 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
   const owner = findOnlyOwner(results, variants)
   if (owner) {
     const id = chooseMainMeasure(results)
-    const sentence = [label, ...capitalized(clauseOf(results, id, owner.index)), ` ${owner.phrase}`]
+    const clause = withScopes(results, clauseOf(results, id, owner.index), id, [owner])
+    const sentence = [label, ...capitalized(clause), ` ${owner.phrase}`]
     return { id, sentence, isOneClause: false }
   }
   const topics = topicsOf(results, indexesOf(variants))
@@ -45,7 +47,7 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
     isOneClause && results.readings.length > 2 && describeAllVariants(results, topics, variants[0].index) !== undefined
   const sentence = [
     isAboutOthersToo && !isLabelOfAll ? '' : label,
-    ...capitalized(stateMain(results, topics, variants, period)),
+    ...capitalized(withScopes(results, stateMain(results, topics, variants, period), topics.main, variants)),
   ]
   return { id: topics.main, sentence, isOneClause }
 }
@@ -64,19 +66,21 @@ export function secondStatementOf(results: Results, compared: Compared): Stateme
   const topics = topicsOf(results, indexesOf(variants))
   if (!topics) return undefined
   const { main, contrasted } = topics
-  if (contrasted === undefined) return stateFailure(results, topics, chooseStated(results, main, variants))
+  if (contrasted === undefined) return stateFailure(results, topics, variants)
   if (contrasted !== main) {
     // Two counts that never stop growing differ in their values, but not in their words.
     const [ofA, ofB] = [a, b].map(({ index }) => joinWords(clauseOf(results, contrasted, index)))
     if (ofA === ofB) return undefined
-    return { id: contrasted, sentence: capitalized(pairOf(results, contrasted, a, b)) }
+    const pair = withScopes(results, pairOf(results, contrasted, a, b), contrasted, variants)
+    return { id: contrasted, sentence: capitalized(pair) }
   }
 
   const drawback = findDrawback(results, topics, indexesOf(variants))
   if (!drawback) return undefined
   const { id, variant } = drawback
-  const { phrase } = variant === a.index ? a : b
-  return { id, sentence: capitalized([`${phrase}, `, ...clauseOf(results, id, variant)]) }
+  const harmed = variant === a.index ? a : b
+  const clause = withScopes(results, clauseOf(results, id, variant), id, [harmed])
+  return { id, sentence: capitalized([`${harmed.phrase}, `, ...clause]) }
 }
 
 const indexesOf = (variants: readonly NamedVariant[]): number[] => variants.map(({ index }) => index)
@@ -97,7 +101,6 @@ function stateMain(results: Results, topics: Topics, variants: readonly NamedVar
 function sharedClauseOf(results: Results, { main, isSame }: Topics, variants: readonly NamedVariant[]): Sentence {
   const stated = chooseStated(results, main, variants)
   if (isSame) return clauseOf(results, main, stated)
-  if (results.readings[stated][main]?.isUpperBound) return boundingClauseOf(results, main, indexesOf(variants))
   return clauseOf(results, main, stated, `about ${roundedAmountOf(results, main, stated)}`)
 }
 
@@ -135,12 +138,18 @@ function describeAllVariants(results: Results, { main, isSame }: Topics, variant
 }
 
 /** Returns the sentence about a failure in another measure. That is stated even if the user has chosen the main one. */
-function stateFailure(results: Results, { main, others }: Topics, variant: number): Statement | undefined {
+function stateFailure(
+  results: Results,
+  { main, others }: Topics,
+  variants: readonly NamedVariant[],
+): Statement | undefined {
+  const variant = chooseStated(results, main, variants)
   const readings = results.readings[variant]
   const { fails, atLeast, noun } = readings[main] ?? {}
   const isPlainWait = !fails && !atLeast && noun === undefined
   const id = others
     .filter((each) => isFailure(readings[each]))
     .find((each) => isPlainWait || rankSeverity(readings[each]) > rankSeverity(readings[main]))
-  return id === undefined ? undefined : { id, sentence: capitalized(clauseOf(results, id, variant)) }
+  if (id === undefined) return undefined
+  return { id, sentence: capitalized(withScopes(results, clauseOf(results, id, variant), id, variants)) }
 }

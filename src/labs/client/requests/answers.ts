@@ -6,9 +6,12 @@ export const answers: PresetAnswers = {
   'no-response': [
     {
       when: ['v1.failed > 0', 'v1.duplicated > 0'],
-      text: 'Records fail after up to {v1.slowest}, and there are duplicates.',
+      text: 'Records fail, and there are duplicates. The slowest record takes {v1.slowest}.',
     },
-    { when: ['v1.failed > 0'], text: 'Records fail after up to {v1.slowest}, and there are no duplicates.' },
+    {
+      when: ['v1.failed > 0'],
+      text: 'Records fail, and there are no duplicates. The slowest record takes {v1.slowest}.',
+    },
     { when: ['v1.pending > 0'], text: 'Records are still waiting when the simulation ends, and have not failed.' },
     { when: ['v1.duplicated > 0'], text: 'No record fails, but there are duplicates.' },
     { when: [], text: 'No record fails, and there are no duplicates.' },

@@ -7,9 +7,9 @@
 // a list such as `run.lost` has an event for each simulated record, and `run.counts.lost` is the number of real ones.
 // Some counts are then only rough (`isRough`).
 
-import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
+import { countReading, type Progress, type Reading, type Readings, type Scope } from '../../../base/core/measure.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
-import { formatNumber } from '../../../base/core/text/number.ts'
+import { sum } from '../../../base/core/sum.ts'
 import {
   type EventIndex,
   eventsOfKind,
@@ -98,7 +98,7 @@ function readOutage({ longest, outages, usualWait, input }: FailoverRun): Failov
     severity: isNotable ? severityIfNotable : 'ordinary',
     wording: 'writes stop',
     endlessWording: 'writes never resume',
-    scope: describeAffectedPartitions(input, outages),
+    scope: countAffectedPartitions(input, outages, usualWait),
   }
 }
 
@@ -166,31 +166,25 @@ export function saturatesLink(input: FailoverInput): boolean {
   )
 }
 
-/** For a topic with fewer partitions, their number says little. */
-const MANY_PARTITIONS = 6
-/** A partition counts as affected if it waits at least this share of the longest wait. */
-const AFFECTED_SHARE = 0.75
+/** A partition waits about as long as the worst one if it waits at least this share of that time. */
+const LONGEST_SHARE = 0.75
 
-/**
- * Returns how many partitions wait about as long as the worst one: `10 of 300 partitions`. Undefined for a small topic.
- */
-export function describeAffectedPartitions(
+/** Returns how many real partitions have these waits. Undefined if none has, or if the topic has only one. */
+export function countAffectedPartitions(
   { scale }: FailoverInput,
   waits: readonly (Range & { readonly partition: number })[],
-): string | undefined {
-  const longestMs = waits.reduce((most, wait) => Math.max(most, lengthOf(wait)), 0)
-  const longWaits = waits.filter((wait) => lengthOf(wait) >= AFFECTED_SHARE * longestMs)
-  const affectedPartitions = new Set(longWaits.map(({ partition }) => partition))
-
-  let affectedCount = 0
-  let totalCount = 0
-  for (const [partition, realPartitionCount] of scale.partitions.entries()) {
-    totalCount += realPartitionCount
-    if (affectedPartitions.has(partition)) affectedCount += realPartitionCount
+  usualMs: number,
+): Scope | undefined {
+  function countWaitingFor(leastMs: number): number {
+    const partitions = new Set(waits.filter((wait) => lengthOf(wait) >= leastMs).map(({ partition }) => partition))
+    return sum(scale.partitions.filter((_, partition) => partitions.has(partition)))
   }
-  if (totalCount < MANY_PARTITIONS || affectedCount === 0) return undefined
-  if (affectedCount < totalCount) return `${formatNumber(affectedCount)} of ${formatNumber(totalCount)} partitions`
-  return `all ${formatNumber(totalCount)} partitions`
+  const total = sum(scale.partitions)
+  const longMs = LONGEST_SHARE * waits.reduce((most, wait) => Math.max(most, lengthOf(wait)), 0)
+  const longest = countWaitingFor(longMs)
+  if (total === 1 || longest === 0) return undefined
+  const affected = countWaitingFor(Math.min(longMs, usualMs + NOTABLE_MS))
+  return { longest, shorter: affected - longest, total }
 }
 
 /** A run shows this much of the recovered cluster. */

@@ -85,7 +85,7 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
   const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOf(trace, rebalances.event)
   // Another notable gap at a different time changes the sentence.
   const stopsAgain = gaps.some((gap) => isNotable(gap) && measureOverlap(gap, longestGap) <= 0)
-  const { count, isUpperBound } = countUnreadPartitions(gaps, longestGap)
+  const { count, isUneven } = countUnreadPartitions(gaps, longestGap)
   const partitions = formatCount(count, 'partition')
   return {
     value: lengthOf(longestGap),
@@ -96,8 +96,7 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
     outcome: partitions,
     wording: stopsAgain ? 'reading stops repeatedly' : 'reading stops',
     endlessWording: 'reading never resumes',
-    detail: partitions,
-    isUpperBound,
+    detail: isUneven && count > 1 ? `the slowest of ${partitions}` : partitions,
     isHealthy: isStartup ? true : undefined,
   }
 }
@@ -109,17 +108,17 @@ const measureOverlap = (a: Gap, b: Gap): number => Math.min(a.to, b.to) - Math.m
 
 /**
  * Counts the partitions that are unread for more than half of the longest gap. If some of them are unread for a visibly
- * shorter time, its length is only an upper bound, and the sentence says "up to".
+ * shorter time, the stop `isUneven`, and its length is only that of the slowest partition.
  */
-function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: number; isUpperBound: boolean } {
+function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: number; isUneven: boolean } {
   const mainGaps = gaps.filter((gap) => measureOverlap(gap, longest) > lengthOf(longest) / 2)
   const lengthsDiffer = mainGaps.some((gap) => amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
-  const isUpperBound = lengthsDiffer && longest.endEvent !== NO_EVENT
+  const isUneven = lengthsDiffer && longest.endEvent !== NO_EVENT
 
-  // "Up to" also covers the partitions that are unread for a smaller part of that time.
-  const furtherGaps = isUpperBound ? gaps.filter((gap) => isNotable(gap) && measureOverlap(gap, longest) > 0) : []
+  // An uneven stop also includes the partitions that are unread for a smaller part of that time.
+  const furtherGaps = isUneven ? gaps.filter((gap) => isNotable(gap) && measureOverlap(gap, longest) > 0) : []
   const partitions = new Set([...mainGaps, ...furtherGaps].flatMap((gap) => gap.partitions))
-  return { count: partitions.size, isUpperBound }
+  return { count: partitions.size, isUneven }
 }
 
 function readRemovals({ timeouts }: GroupRun, rebalancesForever: boolean): GroupReading {

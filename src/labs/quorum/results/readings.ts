@@ -94,6 +94,8 @@ function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading 
     atLeast: lastsToEnd,
     severity: isLost ? 'failure' : 'problem',
     wording: 'no leader',
+    // An election draws its timeouts and backoffs at random.
+    dependsOnChance: true,
     // This sentence replaces the other one if the gap turns out to outlast all timers.
     endlessWording: isLost ? 'never a leader' : undefined,
     value,
@@ -150,6 +152,7 @@ function readObserverRecovery(trace: Trace, world: QuorumWorld): QuorumReading |
     severity: 'ordinary',
     tone: 'setting',
     wording: 'observer follows',
+    dependsOnChance: true,
   }
 }
 

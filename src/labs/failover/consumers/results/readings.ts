@@ -32,7 +32,7 @@ import { longestLatencyOf } from '../../../../simulation/network/zones.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { skippedReadingOf } from '../../../shared/group/skippedRecords.ts'
 import type { failoverMeasures } from '../../measures.ts'
-import { describeAffectedPartitions, NOTABLE_MS, progressOf, TAIL_MS } from '../../results/readings.ts'
+import { countAffectedPartitions, NOTABLE_MS, progressOf, TAIL_MS } from '../../results/readings.ts'
 import { roundedCount } from '../../trace/queries.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
 import { type ReadGap, type ReadRun, usualGapOf } from './readRun.ts'
@@ -63,7 +63,7 @@ export function groupReadingsOf({
     readGap: gapReading(longestGap, usualGap, 'reads go on', {
       wording: 'reads stop',
       endlessWording: 'reads never resume',
-      scope: describeAffectedPartitions(input, gaps),
+      scope: countAffectedPartitions(input, gaps, usualGap),
     }),
     // If the writes continue, it would only repeat the gap.
     unread:

@@ -1,0 +1,77 @@
+// Adds to a sentence about a wait which partitions have it. "Writes never resume" would be false of a topic in which 3 of
+// 4 partitions still work.
+//
+//   Writes never resume in 1 of 4 partitions
+//   Writes stop for 10 s with a crash, and for 31 s with a freeze, in 2 of 6 partitions
+//   Writes stop for 10 s in 3 of 6 partitions with a crash, and for 31 s in 1 of 6 (2 more wait less) with a freeze
+//
+// The last line counts the shorter waits too. Without them, the crash would seem to affect more partitions.
+
+import { isEqual } from '../../../base/core/isEqual.ts'
+import type { Reading, Scope } from '../../../base/core/measure.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import type { Results } from '../measures.ts'
+import type { Sentence } from './clauses.ts'
+import type { NamedVariant } from './comparedNames.ts'
+
+/** For a topic with fewer partitions, their number is no news if all of them wait. */
+const MANY_PARTITIONS = 6
+
+/** Returns a sentence about the measure `id` in these variants, with the partitions that it is true of. */
+export function withScopes(
+  { readings }: Results,
+  sentence: Sentence,
+  id: string,
+  variants: readonly NamedVariant[],
+): Sentence {
+  const scopeOf = (variant: number): Scope | undefined => readings[variant][id]?.scope
+  const scopes = variants.map(({ index }) => scopeOf(index))
+  const first = scopes.at(0)
+  const second = scopes.at(-1)
+  const isShared = first !== undefined && isEqual(first, second)
+  const isOfLargeTopic = isShared && first.total >= MANY_PARTITIONS
+  if (!isOfLargeTopic && !variants.some(({ index }) => sparesPartitions(readings[index][id]))) return sentence
+
+  if (variants.length === 1) return insertScopes(sentence, scopeOf)
+  const isPair = new Set(listStatedVariants(sentence)).size > 1
+  if (isShared) return [...sentence, `${isPair ? ',' : ''} in ${describeScope(first)}`]
+  if (isPair || !first || !second) return insertScopes(sentence, scopeOf)
+
+  // One amount stands for both variants, so each scope needs the name of its own.
+  const [a, b] = variants
+  return [...sentence, `, in ${describeScope(first)} ${a.phrase} and in ${describeScope(second, '')} ${b.phrase}`]
+}
+
+/** Returns whether some partitions do not wait, or have recovered from a wait that goes on in the others. */
+function sparesPartitions(reading: Reading | undefined): boolean {
+  if (!reading?.scope) return false
+  const { longest, shorter, total } = reading.scope
+  const affected = reading.atLeast ? longest : longest + shorter
+  return affected < total
+}
+
+function listStatedVariants(sentence: Sentence): number[] {
+  return sentence.filter((part) => typeof part !== 'string').map(({ variant }) => variant)
+}
+
+/** Puts each scope right after the amount of its variant. Only the first one has the noun. */
+function insertScopes(sentence: Sentence, scopeOf: (variant: number) => Scope | undefined): Sentence {
+  const parts: Sentence[number][] = []
+  let noun: string | undefined
+  for (const part of sentence) {
+    parts.push(part)
+    const scope = typeof part === 'string' ? undefined : scopeOf(part.variant)
+    if (!scope) continue
+    parts.push(` in ${describeScope(scope, noun)}`)
+    noun = ''
+  }
+  return parts
+}
+
+/** Returns `all 6 partitions`, `1 of 6 partitions`, or `1 of 6 partitions (2 more wait less)`. */
+function describeScope({ longest, shorter, total }: Scope, noun = ' partitions'): string {
+  if (longest === total) return total === 2 ? `both${noun}` : `all ${formatNumber(total)}${noun}`
+  const share = `${formatNumber(longest)} of ${formatNumber(total)}${noun}`
+  if (shorter === 0) return share
+  return shorter === 1 ? `${share} (1 more waits less)` : `${share} (${formatNumber(shorter)} more wait less)`
+}
