@@ -7,6 +7,7 @@ import { reportOf } from '../../../src/analysis/export/report.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { Baseline } from '../../../src/analysis/trials/compare.ts'
 import { findFirstFix } from '../../../src/analysis/trials/fix.ts'
+import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
 import { setKafkaRelease, setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
@@ -55,8 +56,8 @@ test('a change that ends a wait by failing the record is rejected', () => {
 
 test('the cost of a longer fetch timeout has the numbers of the run that it opens', () => {
   const { text, scenario } = costOf(fixWith(controllers([pause]), { [FETCH]: 4000 }).costs[0])
-  const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => leaderless.value)
-  expect(text).toBe(`If the leader is killed, the quorum has no leader for ${after} ms instead of ${before} ms.`)
+  const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => formatResultDuration(leaderless.value))
+  expect(text).toBe(`If the leader is killed, the quorum has no leader for ${after} instead of ${before}.`)
 })
 
 test('a cost that keeps growing states the length of its run', () => {

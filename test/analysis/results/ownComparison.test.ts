@@ -113,7 +113,7 @@ describe('the headline', () => {
 
   test('adds both values of another problem, and no "up to"', () => {
     const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
-    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3884 ms .* 6884 ms /)
+    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3\.9 s .* 6\.9 s /)
   })
 
   test('is followed by a line if the variants are identical', () => {

@@ -8,6 +8,7 @@ import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { applyChange } from '../../../src/app/state/edits.ts'
 import { uniform } from '../../../src/base/core/random.ts'
+import { setKafkaRelease } from '../../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
@@ -112,8 +113,14 @@ describe('a result that depends on chance', () => {
 })
 
 describe('a wait of some partitions', () => {
-  function withOneReplica(nodes: number, partitions: number, kind: string, variant: object = {}): Scenario {
-    const workload = { partitions, replicas: 1, keys: false, rate: '4/s' }
+  function withOneReplica(
+    nodes: number,
+    partitions: number,
+    kind: string,
+    keys: boolean,
+    variant: object = {},
+  ): Scenario {
+    const workload = { partitions, replicas: 1, keys, rate: '4/s' }
     const world = { nodes, workload, faults: [{ kind, node: 0, at: '5 s' }] }
     return fromJson({
       lab: 'failover',
@@ -125,7 +132,7 @@ describe('a wait of some partitions', () => {
   }
 
   test('says so in a small topic', () =>
-    expect(textOf(pageRunOf(withOneReplica(4, 4, 'shut down', { client: 'librdkafka' })))).toMatch(
+    expect(textOf(pageRunOf(withOneReplica(4, 4, 'shut down', false, { client: 'librdkafka' })))).toMatch(
       /^Writes never resume in 1 of 4 partitions/,
     ))
 
@@ -133,7 +140,8 @@ describe('a wait of some partitions', () => {
     const { pick } = diceOf('partitions', number)
     const nodes = pick([3, 4, 5])
     const partitions = pick([2, 3, 4, 5, 6, 8])
-    const headline = textOf(pageRunOf(withOneReplica(nodes, partitions, pick(['kill', 'shut down']))))
+    // With keys, each partition gets records.
+    const headline = textOf(pageRunOf(withOneReplica(nodes, partitions, pick(['kill', 'shut down']), true)))
     const [, affected, total] = /^Writes [^.]*? in (\d+) of (\d+) partitions/.exec(headline) ?? []
     expect(Number(total), headline).toBe(partitions)
     expect(Number(affected), headline).toBeLessThanOrEqual(Math.ceil(partitions / nodes))
@@ -180,10 +188,10 @@ test('a second problem of both variants says that it is about both', () =>
   expect(textOf(pageRunOf(latestScenario('all-dead')))).toMatch(/\. In both variants, the client never gets metadata$/))
 
 test.each([
-  ['slow-member', '3.9', /with Kafka 3\.9 \(eager rebalancing\), and never stop with Kafka 4\.4 \(cooperative/],
-  ['client-limit-kernel-limit', '2.6', /^[^“]*$/],
-])('the names in %s need no quotation marks after a change to Kafka %s', (id, release, expected) => {
+  ['slow-member', '3.9', 0, /with Kafka 3\.9 \(eager rebalancing\), and never stop with Kafka 4\.4 \(cooperative/],
+  ['client-limit-kernel-limit', '2.6', 1, /^[^“]*$/],
+])('the names in %s need no quotation marks after a change to Kafka %s', (id, release, variant, expected) => {
   const before = latestScenario(id)
-  const scenario = applyChange(before, () => inputOf(before, 'kafka').set(before, [0], release))
+  const scenario = applyChange(before, () => setKafkaRelease(before, variant, release))
   expect(textOf(pageRunOf(scenario), [0, 1])).toMatch(expected)
 })

@@ -95,7 +95,7 @@ const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, 
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^Reading stops .* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000/],
   ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch.*leaves the group only after max.poll.interval.ms=300000.*This happens only in a longer run/],
-  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Reading stops for 59 s with eager rebalancing, and for 59 s with cooperative/],
+  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Reading stops for 59 s on the slowest of 4 partitions with eager rebalancing, and on 1 partition with cooperative/],
 ]
 
 test.each(ownScenarios)('a scenario without a preset: %s', (_, id, change, expected) => {

@@ -82,7 +82,8 @@ function stateHarm(
 
   // Two more amounts make the headline long, which is worth it only if they really differ.
   if (areNearlyEqual(run.readings[first.index][measureId], run.readings[second.index][measureId])) {
-    return [...start, ...clauseOf(run, measureId, first.index, `about ${roundedAmountOf(run, measureId, first.index)}`)]
+    const roughClause = clauseOf(run, measureId, first.index, `about ${roundedAmountOf(run, measureId, first.index)}`)
+    return needsSubject ? [...start, ...roughClause] : [...roughClause, ' in each variant']
   }
   return pairOf(run, measureId, first, second)
 }

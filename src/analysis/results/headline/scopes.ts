@@ -37,7 +37,9 @@ export function withScopes(
   if (isShared) return [...sentence, `${isPair ? ',' : ''} in ${describeScope(first)}`]
   if (isPair || !first || !second) return insertScopes(sentence, scopeOf)
 
-  // One amount stands for both variants, so each scope needs the name of its own.
+  // One amount stands for both variants. If as many partitions have it in each, their shorter waits are only a detail.
+  const isLongestShared = first.longest === second.longest && first.total === second.total
+  if (isLongestShared) return [...sentence, ` in ${describeScope({ ...first, shorter: 0 })}`]
   const [a, b] = variants
   return [...sentence, `, in ${describeScope(first)} ${a.phrase} and in ${describeScope(second, '')} ${b.phrase}`]
 }
