@@ -64,7 +64,9 @@ describe('a headline', () => {
     expect(headlineTextsOf(scenario, comparedOf(runOf(scenario))).sentence).toBe(
       'With a killed zone and with a killed consumer, reads stop for about 48 s in 1 of 3 partitions. Writes stop for 13 s with a killed zone, and do not stop with a killed consumer',
     )
-    expect(headlineTextsOf(scenario, [1, 2]).sentence).toMatch(/^Reads stop for 48 s with a killed zone/)
+    expect(headlineTextsOf(scenario, [1, 2]).sentence).toMatch(
+      /^Reads stop for 48 s in 1 of 3 partitions .* with a killed zone/,
+    )
   })
 })
 
