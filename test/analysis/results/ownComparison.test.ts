@@ -106,14 +106,14 @@ describe('the headline', () => {
   test('of an old link names the result that differs, and its explanations become one', () => {
     const run = drawn(decode(CUT_OFF_CONTROLLERS).scenario)
     expect(headline(run)).toBe(
-      'The quorum has no leader for 3884 ms with fetch timeout 2 s, and for 6884 ms with fetch timeout 5 s',
+      'The quorum has no leader for 3.9 s with fetch timeout 2 s, and for 6.9 s with fetch timeout 5 s',
     )
     expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
   })
 
   test('adds both values of another problem, and no "up to"', () => {
     const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
-    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3884 ms .* 6884 ms /)
+    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3\.9 s .* 6\.9 s /)
   })
 
   test('is followed by a line if the variants are identical', () => {
