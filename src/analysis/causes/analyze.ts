@@ -6,10 +6,11 @@ import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { adviceFor } from './advice.ts'
 import { type TestedTable, testTable } from './testTable.ts'
+import type { VariantTest } from './variantTest.ts'
 
 export function* withAdvice(run: Run, { table, variants }: TestedTable): Experiment<Analysis> {
-  function* adviceOf(isTested: boolean, index: number): Experiment<Advice[]> {
-    return isTested ? yield* adviceFor(run, index, table.answers[index]) : []
+  function* adviceOf(test: VariantTest | undefined, index: number): Experiment<Advice[]> {
+    return test ? yield* adviceFor(run, index, table.answers[index]) : []
   }
   return { ...table, advice: yield* together(variants.map(adviceOf)) }
 }

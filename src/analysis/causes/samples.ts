@@ -16,30 +16,33 @@ export type Sample = Case & {
   readonly readings: Readings
   /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
   readonly hasHostTiming?: boolean
+  /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
+  readonly isOfRace?: boolean
   /** Whether it has jitter although the scenario has none. */
   readonly addsJitter?: boolean
   arrange(scenario: Scenario): Scenario
 }
 
+/** A sample before it has run. */
+export type PlannedSample = Omit<Sample, 'readings'>
+
 /** The seed matters if it changes a measure by more than this fraction. */
 const NOTABLE_SPREAD = 0.1
 
 /** A scenario in the case of a sample. */
-export const toTrialInSample = (
-  { arrange, seed, delay }: Omit<Sample, 'readings'>,
-  scenario: Scenario,
-): TrialRequest => ({
+export const toTrialInSample = ({ arrange, seed, delay }: PlannedSample, scenario: Scenario): TrialRequest => ({
   scenario: arrange(scenario),
   seed,
   delay,
 })
 
-/** Adds the next cases, until `count` are tried. */
+/** Adds the next cases, until `count` are tried. `adapt` changes each of them before it runs. */
 export function* addSamples(
   cases: Cases,
   tester: Tester,
   known: readonly Sample[],
   count: number,
+  adapt: (planned: PlannedSample) => PlannedSample = (same) => same,
 ): Experiment<readonly Sample[]> {
   const added = cases
     .first(count)
@@ -51,6 +54,7 @@ export function* addSamples(
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
     }))
     .slice(known[known.length - 1].index + 1, count)
+    .map(adapt)
   const results = yield* tester.measure(added.map((each) => toTrialInSample(each, cases.scenario)))
   return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
 }
@@ -60,9 +64,10 @@ const HOST_EFFECT = 0.25
 
 /**
  * Whether the share of `some` in all `samples` says how likely they are. It does not if the timing of the hosts decides
- * it, because the number of cases with each such timing is arbitrary.
+ * it, because the number of cases with each such timing is arbitrary. The same goes for the delays of `select()` in a race.
  */
 export function hasOdds(some: readonly Sample[], samples: readonly Sample[]): boolean {
+  if (samples.some(({ isOfRace }) => isOfRace)) return false
   const [apart, allApart] = [some, samples].map((list) => list.filter(({ hasHostTiming }) => hasHostTiming).length)
   if (allApart === 0) return true
   return Math.abs(apart / allApart - (some.length - apart) / (samples.length - allApart)) < HOST_EFFECT
@@ -142,7 +147,9 @@ export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Meas
     unequal.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
   )
   const all = pairs.map(([x]) => x)
-  return { runs: all.length, wins: [won[0].length, won[1].length], hasOdds: won.every((some) => hasOdds(some, all)) }
+  const hasRace = b.some(({ isOfRace }) => isOfRace)
+  const areOddsKnown = !hasRace && won.every((some) => hasOdds(some, all))
+  return { runs: all.length, wins: [won[0].length, won[1].length], hasOdds: areOddsKnown }
 }
 
 /** The runs of the same cases. */

@@ -125,7 +125,9 @@ function findBadLuck(run: Run, samples: readonly Sample[]): PartialProblem | und
   const succeedingRuns = samples.filter(({ readings }) =>
     Object.values(readings).every((reading) => reading?.severity !== 'failure'),
   )
-  if (failureId && succeedingRuns.length > samples.length / 2) {
+  // In a race, nobody knows which outcome is the usual one.
+  const succeedsInRace = succeedingRuns.some(({ isOfRace }) => isOfRace)
+  if (failureId && (succeedsInRace || succeedingRuns.length > samples.length / 2)) {
     const failingRuns = samples.filter(({ readings }) => isFailure(readings[failureId]))
     return { id: failureId, runsWith: failingRuns, runsWithout: succeedingRuns }
   }

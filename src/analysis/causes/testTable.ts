@@ -17,6 +17,7 @@ import { Tester } from '../trials/tester.ts'
 import { badShareOf, describeChanceIn, describeRoleOfChance } from './chance.ts'
 import { judgeComparison } from './comparison/verdict.ts'
 import { explainGap, type GapDifference, judgeGap, type VariantGap } from './gap.ts'
+import { RACE_TEXT } from './race.ts'
 import { hasSameClients, releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
 import { findOccasionalProblem } from './sometimes.ts'
@@ -28,8 +29,8 @@ const LEAST_GAP_RUNS = 8
 /** The compared variants share a budget, and each other variant gets this fraction of it. */
 const OTHER_SHARE = 0.25
 
-/** `variants` says for each whether it could be tested. */
-export type TestedTable = { readonly table: Analysis; readonly variants: readonly boolean[] }
+/** `variants` has the test of each variant, or undefined if it could not be tested. */
+export type TestedTable = { readonly table: Analysis; readonly variants: readonly (VariantTest | undefined)[] }
 
 /** Analyzes all variants of a run for the answer's table. `onPart` gets the causes before the ranges are ready, and those before the verdict. */
 export function* testTable(
@@ -59,21 +60,22 @@ export function* testTable(
   const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
   const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap, findMainOdds(answers, variants))
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
+  const hasRace = sides.some(({ samples }) => samples.some(({ isOfRace }) => isOfRace))
+  const method = `${hasRace ? RACE_TEXT : ''} ${scope}`.trim()
   const table = {
     answers,
     difference: gap && describeChanceIn(gap),
-    tested: { ...rest, chance: `${chance} ${scope}`.trim() },
+    tested: { ...rest, chance: `${chance} ${method}`.trim(), method },
   }
-  const testedVariants = tests.map(Boolean)
   const pair = findOwnComparison(run.scenario, indexes)
-  if (!pair) return { table, variants: testedVariants }
+  if (!pair) return { table, variants: tests }
 
   onPart?.(table)
   const verdict = yield* judgeComparison(run, pair, tests)
   // A gap counts as chance if a few seeds reverse it, and must not contradict a verdict that has weighed them all.
   const isGapReal = gap?.holds === 'chance' && verdict?.confirmedMeasure === gap.measure
   const difference = isGapReal ? undefined : table.difference
-  return { table: { ...table, difference, verdict: verdict?.text }, variants: testedVariants }
+  return { table: { ...table, difference, verdict: verdict?.text }, variants: tests }
 }
 
 function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<VariantGap> {

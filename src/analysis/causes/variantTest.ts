@@ -1,9 +1,11 @@
 // The runs that test one variant, in the order in which their results are needed.
 
+import { memoize } from '../../base/core/memoize.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
 import { statedMeasures } from '../results/headline/topics.ts'
+import type { ForcedChoice } from '../results/labModel.ts'
 import { comparedOf, isBad, rankSeverity } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
@@ -11,8 +13,9 @@ import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import { type CauseFinding, findCause } from './cause.ts'
 import { writeCauseExplanation } from './explanation.ts'
+import { detectRace, joinRace } from './race.ts'
 import { findFixedBehavior } from './releases.ts'
-import { addSamples, isWide, type Sample, worstOf } from './samples.ts'
+import { addSamples, isWide, type PlannedSample, type Sample, worstOf } from './samples.ts'
 import {
   type CauseSubject,
   isMinorWait,
@@ -24,9 +27,12 @@ import {
 } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
-const BUDGET = { seeds: 600_000, cause: 1_000_000 }
-/** A large variant gets at least this many runs instead: for its ranges, for a main cause, and for that of another problem. */
-const LEAST_RUNS = { seeds: 11, cause: 40, sideCause: 8 }
+const BUDGET = { seeds: 600_000, cause: 1_000_000, race: 50_000 }
+/** A large variant gets at least this many runs instead: for its ranges, for a main cause, for that of another problem, and for a race. */
+const LEAST_RUNS = { seeds: 11, cause: 40, sideCause: 8, race: 2 }
+
+/** The number of runs without a forced choice, if the budget allows them. Their counts then read as percentages. */
+const RELEASED_RUNS = 100
 
 /** The search for a cause chooses the seeds that confirm its results from this many. */
 const SEARCH_SEEDS = 12
@@ -40,6 +46,7 @@ export class VariantTest {
   private readonly findings = new Map<string, CauseFinding>()
   private ofOtherRuns: VariantAnswer['explanations'] = {}
   private readonly cases: Cases
+  private hasRace = false
 
   /** `subjects` are by the id of the measure in the table. */
   private constructor(
@@ -69,6 +76,7 @@ export class VariantTest {
     const test = new VariantTest(run, subjects, share)
     yield* test.addSeeds(SEARCH_SEEDS)
     yield* test.findCauses()
+    yield* test.lookForRace()
     return test
   }
 
@@ -82,7 +90,44 @@ export class VariantTest {
   }
 
   *addSeeds(count: number = seedsFor(this.subject.cost)): Experiment<void> {
-    this.samples = yield* addSamples(this.cases, this.testers.seeds, this.samples, count)
+    this.samples = yield* addSamples(
+      this.cases,
+      this.testers.seeds,
+      this.samples,
+      count,
+      this.hasRace ? joinRace : undefined,
+    )
+  }
+
+  /** Returns further runs, in which Kafka makes the choice that the scenario forces. They have a budget of their own. */
+  *sampleWithout(forced: ForcedChoice): Experiment<readonly Sample[]> {
+    const { cost } = this.subject
+    const count = RELEASED_RUNS * cost <= BUDGET.seeds ? RELEASED_RUNS : this.samples.length
+    const tester = this.createTester(Math.max(BUDGET.seeds, count * cost))
+    const release = memoize(forced.release)
+    const adapt = (planned: PlannedSample): PlannedSample => {
+      const released: PlannedSample = { ...planned, arrange: (scenario) => planned.arrange(release(scenario)) }
+      return this.hasRace ? joinRace(released) : released
+    }
+    // The shown run has the forced choice, so it is not one of them.
+    const [, ...samples] = yield* addSamples(this.cases, tester, [this.samples[0]], count + 1, adapt)
+    return samples
+  }
+
+  /** Returns a tester for runs like the samples, with a budget of its own in events. */
+  private createTester(budget: number): Tester {
+    const { model, length, cost } = this.testers.seeds
+    return new Tester(model, length, cost, budget)
+  }
+
+  /** If two deadlines race, the samples start again, with both delays of `select()`. */
+  private *lookForRace(): Experiment<void> {
+    const { samples, cases, subject } = this
+    const tester = this.createTester(Math.max(BUDGET.race, LEAST_RUNS.race * subject.cost))
+    this.hasRace = yield* detectRace(cases.scenario, samples, tester)
+    if (!this.hasRace) return
+    this.samples = samples.slice(0, 1)
+    this.testers.seeds.allowAtLeast(LEAST_RUNS.seeds)
   }
 
   /** Starts from the run with the longest wait, since that has the smallest margin. */

@@ -145,6 +145,8 @@ export type Analysis = {
   readonly tested?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string
+    /** The sentences of `chance` that are about the method, and not about the results. May be empty. */
+    readonly method?: string
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
     /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */

@@ -1,7 +1,7 @@
 // Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
 // If they would leave much of the space empty, they grow, and so does their text.
-// Only a presentation, whose text is large, first does without the timers of the variant that it is not telling,
-// or else without the lanes of state.
+// Only a presentation, whose text is large, first does without the other runs, then without the timers of the variant that
+// it is not telling, or else without the lanes of state.
 
 import type { TimelineChoice, TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
@@ -13,6 +13,7 @@ export type Fit = {
   readonly spacing: Spacing
   readonly resultsFirst: boolean
   readonly hidesState?: boolean
+  readonly hidesOtherRuns?: boolean
   /** The variant that a presentation is telling, if the others have only their result. */
   readonly told?: number
   /** The factor by which the lanes and their text are enlarged. By default, 1. */
@@ -78,9 +79,10 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
 }
 
 /** Returns the lanes of a variant that a fit has room for. */
-export function lanesWithin({ hidesState, told }: Fit, group: LaneGroup, variant: number): LaneGroup {
+export function lanesWithin({ hidesState, hidesOtherRuns, told }: Fit, group: LaneGroup, variant: number): LaneGroup {
   if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
-  return hidesState ? withLanesWhere(group, ({ id }) => id !== 'state') : group
+  if (!hidesState && !hidesOtherRuns) return group
+  return withLanesWhere(group, ({ id, kind }) => kind !== 'runs' && !(hidesState && id === 'state'))
 }
 
 function withLanesWhere(group: LaneGroup, isKept: (lane: Lane) => boolean): LaneGroup {
@@ -99,10 +101,12 @@ function presentedFitOf(lanes: TimelineLanes, room: Room, shownUntil: readonly n
     widestFitOf({ ...lanes, groups: lanes.groups.map((group, variant) => lanesWithin(fit, group, variant)) }, room)
   const whole = widestFitOf(lanes, room)
   if (whole !== SCROLLING) return whole
+  const withoutOtherRuns = widestWith({ ...SCROLLING, hidesOtherRuns: true })
+  if (withoutOtherRuns !== SCROLLING) return { ...withoutOtherRuns, hidesOtherRuns: true }
   const told = toldVariantOf(shownUntil)
   if (told !== undefined) {
-    const ofTold = widestWith({ ...SCROLLING, told })
-    if (ofTold !== SCROLLING) return { ...ofTold, told }
+    const ofTold = widestWith({ ...SCROLLING, told, hidesOtherRuns: true })
+    if (ofTold !== SCROLLING) return { ...ofTold, told, hidesOtherRuns: true }
   }
   const { spacing } = widestWith({ ...SCROLLING, hidesState: true })
   return FITS_WITHOUT_STATE[SPACINGS.indexOf(spacing)]

@@ -11,16 +11,20 @@ import { NoteView } from './NoteView.tsx'
 
 type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly close: () => void }
 
-/** The seeds, the budget and the recordings behind the answer. */
+/** The method, the budget and the recordings behind the answer. */
 export default function HowSimulated({ run, isEditable, close }: Props) {
   const analysis = useAnalysis((state) => state.analysis)
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const worst = analysis?.tested?.worst
+  const tested = analysis?.tested
+  // With a forced choice, the lane of other runs can have a worse run than this one.
+  const worst = run.model.forcedChoiceIn?.(run.scenario) ? undefined : tested?.worst
+  // That lane has the figures of the runs, so only the sentences about the method are left for this list.
+  const withoutFigures = analysis && tested && { ...analysis, tested: { ...tested, chance: tested.method ?? '' } }
   return (
     <div className="how-simulated">
       <p>{withNonBreakingSpaces(run.model.describe(run.scenario).join(' '))}</p>
       <p>The picture shows one run. Each cause was found by changing one input at a time and running again.</p>
-      {notesOf({ ...run, analysis }, compared)
+      {notesOf({ ...run, analysis: withoutFigures }, compared)
         .filter(isMethod)
         .map((note) => (
           <p key={toPlainText(note.text)}>

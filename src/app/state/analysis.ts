@@ -1,6 +1,7 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it, and playback holds it.
 
 import { create } from 'zustand'
+import type { OtherRuns } from '../../analysis/causes/otherRuns/otherRuns.ts'
 import type { TestedTable } from '../../analysis/causes/testTable.ts'
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import type { Compared } from '../../analysis/results/result.ts'
@@ -19,6 +20,8 @@ const GESTURE_PAUSE_MS = 200
 type AnalysisState = {
   /** That of the run and the compared variants that are shown. It arrives in parts. */
   readonly analysis: Analysis | undefined
+  /** The runs for the lane below each variant's result. They arrive after the table. */
+  readonly otherRuns?: readonly OtherRuns[] | undefined
   readonly isTesting: boolean
   readonly error: string | undefined
 }
@@ -59,7 +62,7 @@ export function analyzeRuns(): () => void {
     // A review has taken the place of the run.
     if (before.run && !run) {
       current.abort()
-      return useAnalysis.setState({ analysis: undefined, isTesting: false })
+      return useAnalysis.setState({ analysis: undefined, otherRuns: undefined, isTesting: false })
     }
     if (edits !== before.edits) current.abort()
     const wasWaiting = showsSafeRange(before) || (isDrag(before.gesture) && !isDrag(gesture))
@@ -71,7 +74,7 @@ export function analyzeRuns(): () => void {
     current.abort()
     current = new AbortController()
     const { signal } = current
-    useAnalysis.setState({ analysis: undefined, isTesting: true, error: undefined })
+    useAnalysis.setState({ analysis: undefined, otherRuns: undefined, isTesting: true, error: undefined })
     useRunCount.setState(0)
     // Trials would take the processor from the runs of the drag.
     if (isDrag(gesture)) return
@@ -100,14 +103,22 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
   try {
     await stateWhere((state) => (!state.playing && !awaitsCurve(state)) || signal.aborted)
     signal.throwIfAborted()
-    const { testTable } = await import('../../analysis/causes/testTable.ts')
+    const [{ testTable }, { otherRunsOf }] = await Promise.all([
+      import('../../analysis/causes/testTable.ts'),
+      import('../../analysis/causes/otherRuns/otherRuns.ts'),
+    ])
     signal.throwIfAborted()
     const tested = known ?? (await performWith(testTable(run, compared, show), runTrials))
+    if (!known) {
+      show(tested.table)
+      const otherRuns = await performWith(otherRunsOf(run, tested), runTrials)
+      signal.throwIfAborted()
+      useAnalysis.setState({ otherRuns })
+    }
     if (!wantsAdvice(run)) {
       awaitingAdvice.set(tested.table, tested)
       return useAnalysis.setState({ analysis: tested.table, isTesting: false })
     }
-    show(tested.table)
     const { withAdvice } = await import('../../analysis/causes/analyze.ts')
     signal.throwIfAborted()
     const analysis = await performWith(withAdvice(run, tested), runTrials)

@@ -24,7 +24,7 @@ import { type StoredRun, useAppState } from '../state/state.ts'
 import { hidesFuture, isLiveRun } from '../state/view/hiddenFuture.ts'
 import { selectTimer, useSelectedTimer } from '../state/view/selectedTimer.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { drawnVariantsIn, visibleLanes } from '../state/view/visibleLanes.ts'
+import { drawnVariantsIn, pageLanes } from '../state/view/visibleLanes.ts'
 import { editSteps } from '../steps/editSteps.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
@@ -41,6 +41,7 @@ import { labFaults } from './tools/faultsOnTimeline.ts'
 import { labGrips } from './tools/timerGrips.ts'
 import { useRoom } from './useRoom.ts'
 import { VariantHead } from './VariantHead.tsx'
+import { WithOtherRuns } from './WithOtherRuns.tsx'
 
 const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
 const MessagesView = lazy(() => loadWithLabs('clusterOf').then(() => import('../messages/MessagesView.tsx')))
@@ -90,7 +91,7 @@ export function LabPicture({ run, isEmbedded }: Props) {
   const { navigation, ...connected } = useConnected(run)
   const { timeline } = connected
   const narrow = useScreenSize() === 'narrow'
-  const lanes = useAppState(visibleLanes)
+  const lanes = useAppState(pageLanes)
   const overlay = useAppState(activeOverlay)
   const room = useAppState((state) => state.room)
   const fit = useAppState(fitIn)
@@ -126,15 +127,18 @@ export function LabPicture({ run, isEmbedded }: Props) {
     </>
   )
   return (
-    <Picture
-      {...connected}
-      {...{ lanes, choice, overlay, room, fit, head, box }}
-      {...(hasGrips && { grips: labGrips, faults: labFaults, onEditSteps: editSteps })}
-      {...(!isEmbedded && { selectedTimer, onTimer: selectTimer })}
-      navigation={isEmbedded ? navigation : { ...navigation, onLane: clickLane, onWhy: narrow ? showWhy : undefined }}
-      tool={toolOf}
-      footer={{ tools: !isEmbedded && <Tools {...{ run, timeline }} />, legend, zoom }}
-    />
+    <>
+      <Picture
+        {...connected}
+        {...{ lanes, choice, overlay, room, fit, head, box }}
+        {...(hasGrips && { grips: labGrips, faults: labFaults, onEditSteps: editSteps })}
+        {...(!isEmbedded && { selectedTimer, onTimer: selectTimer })}
+        navigation={isEmbedded ? navigation : { ...navigation, onLane: clickLane, onWhy: narrow ? showWhy : undefined }}
+        tool={toolOf}
+        footer={{ tools: !isEmbedded && <Tools {...{ run, timeline }} />, legend, zoom }}
+      />
+      {!hasSteps(run) && <WithOtherRuns {...{ run, timeline, overlay }} isEditable={hasGrips} />}
+    </>
   )
 }
 

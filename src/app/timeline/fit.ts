@@ -4,7 +4,7 @@ import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes
 import { isEqual } from '../../base/core/isEqual.ts'
 import { type Fit, fitOf, UNLIMITED } from '../picture/fit.ts'
 import type { AppState, Room, StoredRun } from '../state/state.ts'
-import { visibleLanes } from '../state/view/visibleLanes.ts'
+import { pageLanes } from '../state/view/visibleLanes.ts'
 
 const asked = new WeakMap<StoredRun, StoredRun>()
 
@@ -22,7 +22,7 @@ let last: { readonly lanes: TimelineLanes; readonly room: Room; readonly fit: Fi
 export function fitIn(state: AppState): Fit {
   const { run, baselineRun, room } = state
   if (!run || !room) return UNLIMITED
-  const lanes = visibleLanes(
+  const lanes = pageLanes(
     baselineRun ? { ...state, run: withQuestionOf(run, baselineRun), baselineRun: undefined } : state,
   )
   if (last?.lanes !== lanes || last.room !== room) last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted) }

@@ -140,10 +140,11 @@ function chooseGroupPadding(laneCount: number, isNarrow: boolean): number {
   return laneCount > 1 ? GROUP_PADDING : 0
 }
 
-/** The lanes up to the result, and a real run directly below it, whose note compares the two. */
+/** The lanes up to the result, and those that belong to it: a real run, whose note compares the two, and the other runs. */
 function upToResult(lanes: readonly Lane[]): readonly Lane[] {
   const end = lanes.findIndex(({ kind }) => kind === 'result') + 1 || lanes.length
-  return lanes.slice(0, lanes[end]?.note ? end + 1 : end)
+  const endOfRealRun = lanes[end]?.note ? end + 1 : end
+  return lanes.slice(0, lanes[endOfRealRun]?.kind === 'runs' ? endOfRealRun + 1 : endOfRealRun)
 }
 
 type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }

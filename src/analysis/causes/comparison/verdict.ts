@@ -46,6 +46,7 @@ type Comparison = {
   /** The readings of both variants in each case. The first is the drawn run. */
   readonly cases: readonly CasePair[]
   readonly runs: ProposalRuns
+  readonly hasRace: boolean
 }
 
 const NOT_TESTED = 'These runs do not test the difference between the variants.'
@@ -67,7 +68,8 @@ export function* judgeComparison(
   const cases = samplePairs.map(([before, after]): CasePair => [before.readings, after.readings])
   const proposalSamples = samplePairs.map(([, sample]) => sample)
   const runs = new ProposalRuns(proposal, proposalSamples, changes.length)
-  const comparison: Comparison = { run, pair, changes, cases, runs }
+  const hasRace = samplePairs.flat().some(({ isOfRace }) => isOfRace)
+  const comparison: Comparison = { run, pair, changes, cases, runs, hasRace }
   const effects = findRealEffects(run.scenario, cases)
 
   const sentences: string[] = []
@@ -97,7 +99,7 @@ function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
   const statement = stateIdle(comparison, idle)
   if (idle.areExactlyIdle) return [statement, ...(yield* describeSpareTime(comparison, idle))]
   if (cases.length === 1) return [statement]
-  return [statement, `In ${cases.length} runs, the results differ only by chance.`]
+  return [statement, `In ${describeRuns(comparison, cases.length)}, the results differ only by chance.`]
 }
 
 function* describeEffects(
@@ -121,7 +123,9 @@ function* describeEffects(
   const idle = canFindIdle ? yield* findIdleChanges(runs, today.subject.scenario, changes) : undefined
   if (idle) return [...sentences, stateMattering(comparison, idle), ...(yield* describeSpareTime(comparison, idle))]
   if (!confirmsHeadline || cases.length === 1) return sentences
-  return [`The results differ like this in ${describeShare(mainEffect.count, cases.length)} with random timing.`]
+  const share = describeShare(comparison, mainEffect.count)
+  if (run.model.forcedChoiceIn?.(run.scenario)) return [`The results differ like this in ${share}.`]
+  return [`The results differ like this in ${share} with random timing.`]
 }
 
 /** Returns how the changes move the headline's measure in the drawn run, as far as the reader can see that. */
@@ -135,14 +139,26 @@ function findDrawnDirection({ run, pair }: Comparison): 'better' | 'same' | 'wor
   return compareReadings(labOf(run.scenario).measures[id], before, after, UNEQUAL)
 }
 
-function stateEffect({ run, pair, cases }: Comparison, { id, direction, count }: RealEffect): string {
+function stateEffect(comparison: Comparison, { id, direction, count }: RealEffect): string {
+  const { run, pair } = comparison
   const { variants } = nameCompared(run.scenario, [Math.min(...pair), Math.max(...pair)])
   const phrase = variants.find(({ index }) => index === pair[1])?.phrase
-  return `“${columnNameOf(run, id)}” is ${direction} ${phrase} in ${describeShare(count, cases.length)}.`
+  return `“${columnNameOf(run, id)}” is ${direction} ${phrase} in ${describeShare(comparison, count)}.`
 }
 
-const describeShare = (count: number, runCount: number): string =>
-  count === runCount ? `all ${runCount} runs` : `${count} of ${runCount} runs`
+/** Returns `all 50 runs` or `12 of 50 runs`. In a race of two deadlines, a count would mean nothing. */
+function describeShare(comparison: Comparison, count: number): string {
+  const { cases, hasRace } = comparison
+  const runs = describeRuns(comparison, cases.length)
+  if (count === cases.length) return `all ${runs}`
+  return hasRace ? `some of ${runs}` : `${count} of ${runs}`
+}
+
+/** Returns `100 runs`, or `100 runs that try broker 1 first` if all of them have a forced choice. */
+function describeRuns({ run }: Comparison, count: number): string {
+  const forced = run.model.forcedChoiceIn?.(run.scenario)
+  return forced ? `${count} runs ${forced.qualifier}` : `${count} runs`
+}
 
 /** Returns the sentence that tells the changes that matter from the idle ones. Of two changes, naming one says it of both. */
 function stateMattering(comparison: Comparison, idle: IdleChanges): string {
@@ -174,21 +190,19 @@ function* describeSpareTime(comparison: Comparison, { changes, areExactlyIdle }:
     const input = inputOf(runs.scenario, id)
     if (!timer || timer.isInterval || input?.bounds?.unit !== 'ms') continue
     const spare = yield* findSpareTime(runs, input, timer)
-    if (spare) return [stateSpareTime(spare, timer, runs.samples.length, isNamed)]
+    if (spare) return [stateSpareTime(spare, timer, describeRuns(comparison, runs.samples.length), isNamed)]
   }
   return []
 }
 
-function stateSpareTime({ kind, ms }: SpareTime, timer: Timer, runCount: number, isNamed: boolean): string {
+function stateSpareTime({ kind, ms }: SpareTime, timer: Timer, runs: string, isNamed: boolean): string {
   const time = formatResultDuration(ms)
   const timeout = termWithArticle(timer)
-  if (kind === 'lowest' && isNamed) return `In ${runCount} runs, even ${time} gives the same result.`
-  if (kind === 'lowest') return `In ${runCount} runs, ${timeout} could be as low as ${time}.`
-  if (kind === 'estimated')
-    return `In the worst of ${runCount} runs, ${isNamed ? 'it' : timeout} has about ${time} to spare.`
-  if (isNamed && timer.input === 'delivery.timeout.ms')
-    return `In ${runCount} runs, every record has at least ${time} to spare.`
-  return `In ${runCount} runs, ${timeout} has at least ${time} to spare.`
+  if (kind === 'lowest' && isNamed) return `In ${runs}, even ${time} gives the same result.`
+  if (kind === 'lowest') return `In ${runs}, ${timeout} could be as low as ${time}.`
+  if (kind === 'estimated') return `In the worst of ${runs}, ${isNamed ? 'it' : timeout} has about ${time} to spare.`
+  if (isNamed && timer.input === 'delivery.timeout.ms') return `In ${runs}, every record has at least ${time} to spare.`
+  return `In ${runs}, ${timeout} has at least ${time} to spare.`
 }
 
 function findTimer({ run, pair }: Comparison, inputId: string): Timer | undefined {

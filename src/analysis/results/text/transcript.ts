@@ -128,6 +128,7 @@ function answerLines(
       ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
       ...paragraph(textsOf(notes.filter(isOfHeadline)).join(' ')),
       ...writtenTextsOf(run, compared).flatMap((text) => paragraph(text)),
+      ...paragraph(run.model.forcedChoiceIn?.(scenario)?.text ?? ''),
     ],
     textPictureOf(run, { ...screen, columns: Math.min(screen.columns, PLAIN_SCREEN.columns) }),
     [

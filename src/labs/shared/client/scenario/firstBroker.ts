@@ -4,6 +4,7 @@
 //
 // This file reads those two fields, and declares the inputs with which the user edits them.
 
+import type { ForcedChoice } from '../../../../analysis/results/labModel.ts'
 import { firstBrokerField, inOrderField } from '../../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../../base/scenario/inputs/input.ts'
 import { type Scenario, type Workload, type World, withWorld } from '../../../../base/scenario/scenario.ts'
@@ -16,6 +17,24 @@ export function firstBrokersOf(world: World): number[] {
   const first = firstBrokerOf(world)
   const others = world.inOrder ? initialBrokers(world).filter((index) => index !== first) : []
   return first === undefined ? others : [first, ...others]
+}
+
+/** Returns what the scenario forces. Undefined if the client chooses at random, or has only one broker to choose. */
+export function forcedChoiceIn({ world }: Scenario): ForcedChoice | undefined {
+  const firstBrokers = firstBrokersOf(world)
+  if (firstBrokers.length === 0 || initialBrokers(world).length <= 1) return undefined
+  const { name } = world.nodes[firstBrokers[0]]
+  if (firstBrokers.length === 1) {
+    const text = `A real client picks a broker at random. This scenario forces it to try ${name} first.`
+    return { text, qualifier: `that try ${name} first`, release: withRandomOrder }
+  }
+  const text = `A real client picks brokers at random. This scenario forces it to try them in order, starting with ${name}.`
+  return { text, qualifier: 'that try the brokers in order', release: withRandomOrder }
+}
+
+function withRandomOrder(scenario: Scenario): Scenario {
+  const { firstBroker: _first, inOrder: _order, ...world } = scenario.world
+  return { ...scenario, world }
 }
 
 /** Returns whether the first connection goes to any broker, and not to a leader or to one that the workload names. */
