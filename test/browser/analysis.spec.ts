@@ -1,17 +1,45 @@
 // The tested cause, chance and advice, with real workers.
 
 import { expect } from '@playwright/test'
-import { headline, openLab, reopen, tested } from './lab.ts'
+import { expectAccessible, framesLater, headline, holdTrials, openLab, reopen, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
-test('the start page names its cause, and its worst run opens with a click', async ({ page }) => {
+test('the start page names its cause', async ({ page }) => {
   await openLab(page)
   await expect(await tested(page)).toContainText(
     /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s\(10\ss\).*KIP-601/,
   )
-  await page.getByRole('button', { name: 'How this was simulated' }).click()
-  await page.getByRole('button', { name: 'Show the worst run' }).click()
-  await expect(headline(page)).toContainText(/(524|at least \d+)\ss/)
+})
+
+test('the other runs move nothing when they arrive, and a dot draws its run as an edit', async ({ page }) => {
+  await holdTrials({ page })
+  await openLab(page, '')
+  await framesLater(page)
+  const places = () =>
+    page
+      .locator('h1, .timeline-name, .timeline-header, .story')
+      .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().top))
+  const before = await places()
+  await expect(page.locator('.other-run')).toHaveCount(0)
+  await tested(page)
+  const lane = page.locator('.other-runs').first()
+  await expect(lane.locator('.other-runs-words')).toContainText([/or more/, /^6\sms in 34 runs/, /^127\ss/, /^254\ss/])
+  expect(await places()).toEqual(before)
+  await expectAccessible(page, '.timeline')
+
+  await lane.locator('.other-run').nth(40).click()
+  await expect(headline(page)).toContainText(/127\ss/)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(headline(page)).toContainText(/254\ss/)
+
+  await tested(page)
+  const slider = page.getByRole('slider', { name: /Other runs of Kafka 2.6/ })
+  await slider.press('Home')
+  await expect(slider).toHaveAttribute('aria-valuetext', /^6\sms/)
+  await slider.press('Enter')
+  await expect(headline(page)).toContainText(/6\sms/)
+  await tested(page)
+  await expect(slider).toBeFocused()
 })
 
 test('the change that avoids an election becomes a variant, which a link keeps', async ({ page }) => {

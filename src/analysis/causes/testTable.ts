@@ -61,11 +61,11 @@ export function* testTable(
   const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap, findMainOdds(answers, variants))
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const hasRace = sides.some(({ samples }) => samples.some(({ isOfRace }) => isOfRace))
-  const method = `${hasRace ? RACE_TEXT : ''} ${scope}`.trim()
+  const race = hasRace ? RACE_TEXT : undefined
   const table = {
     answers,
     difference: gap && describeChanceIn(gap),
-    tested: { ...rest, chance: `${chance} ${method}`.trim(), method },
+    tested: { ...rest, chance: [chance, race, scope].filter(Boolean).join(' '), race, scope },
   }
   const pair = findOwnComparison(run.scenario, indexes)
   if (!pair) return { table, variants: tests }

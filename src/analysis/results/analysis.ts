@@ -145,8 +145,10 @@ export type Analysis = {
   readonly tested?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string
-    /** The sentences of `chance` that are about the method, and not about the results. May be empty. */
-    readonly method?: string
+    /** The part of `chance` that says how much was tested. May be empty. */
+    readonly scope?: string
+    /** The part of `chance` that says that two deadlines race, if they do. */
+    readonly race?: string | undefined
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
     /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */

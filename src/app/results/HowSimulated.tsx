@@ -18,8 +18,8 @@ export default function HowSimulated({ run, isEditable, close }: Props) {
   const tested = analysis?.tested
   // With a forced choice, the lane of other runs can have a worse run than this one.
   const worst = run.model.forcedChoiceIn?.(run.scenario) ? undefined : tested?.worst
-  // That lane has the figures of the runs, so only the sentences about the method are left for this list.
-  const withoutFigures = analysis && tested && { ...analysis, tested: { ...tested, chance: tested.method ?? '' } }
+  // That lane has the figures of the runs, so this list only says how much was tested.
+  const withoutFigures = analysis && tested && { ...analysis, tested: { ...tested, chance: tested.scope ?? '' } }
   return (
     <div className="how-simulated">
       <p>{withNonBreakingSpaces(run.model.describe(run.scenario).join(' '))}</p>

@@ -1,6 +1,7 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { paleAfterIn } from '../state/view/hiddenFuture.ts'
@@ -28,9 +29,10 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
     <Steps {...{ label, run, variant, steps, timeLength, paleFrom }} onEvent={(event) => onEvent(variant, event)} />
   )
   const forced = run.model.forcedChoiceIn?.(run.scenario)
+  const race = useAnalysis((state) => state.analysis?.tested?.race)
   return (
     <>
-      {forced && <p className="forced-choice">{forced.text}</p>}
+      {forced && <p className="story-remark">{forced.text}</p>}
       {beginning.length > 0 && (
         <div className="story">
           <p className="why-when">{stories.length > 2 ? 'All' : 'Both'}</p>
@@ -63,6 +65,7 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
           </div>
         )
       })}
+      {race && <p className="story-remark">{race}</p>}
     </>
   )
 }

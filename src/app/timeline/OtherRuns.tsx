@@ -5,8 +5,9 @@ import type { OtherRuns as RunsOfVariant } from '../../analysis/causes/otherRuns
 import { summarizeRuns } from '../../analysis/causes/otherRuns/summary.ts'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
-import { resultMarksOf } from '../../analysis/results/picture/resultMarks.ts'
+import { type ResultMarks, resultMarksOf } from '../../analysis/results/picture/resultMarks.ts'
 import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
+import { lengthOf } from '../../base/core/range.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { OVERLAY_MARKERS } from '../../drawing/timeline/layout.ts'
@@ -53,16 +54,23 @@ export default function OtherRuns({ run, timeline, overlay, isEditable }: OtherR
 function contentOf(run: StoredRun, variant: number, runs: RunsOfVariant): RunsContent {
   const groups = run.variants.map(({ group }) => group)
   const { measure } = questionOf(run, groups)
+  const result = resultMarksOf(run, variant, measure)
+  const longestMark = result.marks.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)
   return {
+    tone: longestMark?.tone ?? 'plain',
     summary: summarizeRuns(runs, measure, labOf(run.scenario).measures[measure]),
-    startAt: findStartOfResult(run, variant, measure),
+    startAt: findStartOfResult(run, variant, measure, result),
     subject: asHeading(variantName(run.scenario, variant)),
   }
 }
 
 /** Returns the time in ms from which the drawn result is measured. Without a result, that is the first fault. */
-function findStartOfResult(run: StoredRun, variant: number, measureId: string): number {
-  const { marks, isInstant } = resultMarksOf(run, variant, measureId)
+function findStartOfResult(
+  run: StoredRun,
+  variant: number,
+  measureId: string,
+  { marks, isInstant }: ResultMarks,
+): number {
   if (marks.length > 0) {
     const value = run.readings[variant][measureId]?.value ?? 0
     return isInstant ? marks[marks.length - 1].to - value : marks[0].from

@@ -56,7 +56,7 @@ const ROW_GAP = 2
 const FAULT_HEIGHT = 22
 /** The space above and below the state of a node. It sets the node apart, and has room for the second line of its name. */
 const MIN_NODE_MARGIN = 7
-/** The other runs need four rows of dots, or two lines of small text. */
+/** The other runs need five rows of dots, or two lines of small text. */
 const RUNS_HEIGHT = 24
 const RACE_HEIGHT = 16
 const LOW_RACE_HEIGHT = 13

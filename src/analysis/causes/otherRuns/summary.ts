@@ -38,6 +38,8 @@ export type RunsSummary = {
   readonly texts: readonly string[]
   /** Returns the result of some runs and their share, such as `127 s` and `in 20 runs`. */
   describe(results: readonly RunResult[]): readonly [result: string, share: string]
+  /** Returns the same for the runs beyond the end of the axis, such as `381 s or more`. They are in order of value. */
+  describeLater(results: readonly RunResult[]): readonly [result: string, share: string]
 }
 
 /** Two waits are in different groups if the time between them is this share of the longer one, */
@@ -61,7 +63,19 @@ export function summarizeRuns(runs: OtherRuns, measureId: string, measure: Measu
   const describeShare = ({ length }: readonly RunResult[]): string =>
     areOddsKnown ? `in ${formatCount(length, 'run')}` : 'in some runs'
   const describe: RunsSummary['describe'] = (some) => [capitalize(formatResults(some, measure)), describeShare(some)]
-  const summary = { name: `In ${samples.length} runs`, varies: describeVariation(runs), groups, describe }
+  const describeLater: RunsSummary['describeLater'] = (later) => {
+    const doAllEnd = later.every(({ ending }) => ending === 'ends')
+    const doAllFail = later.every(({ ending }) => ending === 'fails')
+    if (doAllEnd || doAllFail) return describe(later)
+    return [`${formatResultDuration(later[0].value)} or more`, describeShare(later)]
+  }
+  const summary = {
+    name: `In ${samples.length} runs`,
+    varies: describeVariation(runs),
+    groups,
+    describe,
+    describeLater,
+  }
 
   if (samples.length <= 1) {
     return { ...summary, name: 'Other runs', varies: ['', ''], hasDots: false, texts: ['No other runs could be made'] }
@@ -70,14 +84,24 @@ export function summarizeRuns(runs: OtherRuns, measureId: string, measure: Measu
   const doAllAgree = groups.length === 1 && new Set(results.map((each) => formatResults([each], measure))).size === 1
   if (doAllAgree) return { ...summary, hasDots: false, texts: [`All runs agree: ${whole}`, `All: ${whole}`] }
 
+  const texts = listTexts(groups, measure, describeShare)
+  return { ...summary, hasDots: measure.unit === 'ms', texts: texts.map(capitalize) }
+}
+
+/** Returns the words for runs that do not agree, from long to short. */
+function listTexts(
+  groups: RunsSummary['groups'],
+  measure: Measure,
+  describeShare: (group: readonly RunResult[]) => string,
+): string[] {
+  const whole = formatResults(groups.flat(), measure)
+  const ranges = [`the results range from ${whole}`, `range: ${whole}`]
+  const isPlainTime = measure.unit === 'ms' && groups.every(([{ ending }]) => ending !== 'fails')
+  if (groups.length === 1) return isPlainTime && groups[0][0].ending === 'ends' ? ranges : [whole]
+
   const parts = groups.map((group) => `${formatResults(group, measure)} ${describeShare(group)}`)
-  const texts = groups.length > 1 ? [parts.join(', ')] : [`The results range from ${whole}`]
-  // The worst group says more than the range, if it fails.
-  const hasPlainRange = groups.length === 1 || groups.every(([{ ending }]) => ending !== 'fails')
-  const shortest = hasPlainRange && measure.unit === 'ms' ? whole : parts[parts.length - 1]
-  const isPlain = groups.length === 1 && results[0].ending !== 'ends'
-  const forms = isPlain ? [whole] : [...texts, shortest]
-  return { ...summary, hasDots: measure.unit === 'ms', texts: forms.map(capitalize) }
+  // A range would hide a failure, or how often a count is above 0. The worst group says more then.
+  return [parts.join(', '), ...(isPlainTime ? ranges : parts.slice(-1))]
 }
 
 function resultOf(sample: Sample, measureId: string, { unit }: Measure): RunResult {
@@ -149,7 +173,7 @@ function describeVariation({ samples, isReleased }: OtherRuns): RunsSummary['var
   if (samples.some(({ arrangement }) => arrangement > 0)) sentences.push('Some have another leader.')
 
   const sentence = sentences.join(' ')
-  if (hasRace) return [isReleased ? 'random order and timing' : 'with random timing', sentence]
+  if (hasRace) return [isReleased ? 'order and select() vary' : 'select() delay varies', sentence]
   if (isReleased) return ['random broker order', sentence]
   return [movesFaults ? 'with random timing' : 'with other seeds', sentence]
 }

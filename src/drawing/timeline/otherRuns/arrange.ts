@@ -1,9 +1,9 @@
 // Places the dots and the words of a lane of other runs. Sizes are in pixels at the default font size.
 //
-// A run's dot stands where the result's bar would end in that run. Dots that would cover each other form a block of four
+// A run's dot stands where the result's bar would end in that run. Dots that would cover each other form a block of five
 // rows, which is centered on their values:
 //
-//   ::::. 6 ms in 18 runs        ::: 127 s in 12 runs                    Still waiting after 300 s
+//   ::::. 6 ms in 18 runs        ::: 127 s in 12 runs                                381 s or more
 //   ::::                         :::                                                   in 9 runs ›
 //
 // Each group of runs has its own words if all of them have room. Otherwise, one text for all goes into the widest gap.
@@ -26,9 +26,8 @@ export type Plot = { readonly width: number; readonly xOf: (value: number) => nu
 type Span = { readonly left: number; readonly right: number }
 
 /** The distance between the centers of two dots. */
-export const PITCH = 5.5
-const ROWS = 4
-const TOP_MARGIN = 1
+const PITCH = 4.75
+const ROWS = 5
 /** The space between words and dots. */
 const GAP = 6
 /** `estimateWidth` gives an upper bound for the widest font. Words of 12 px are at most as wide as it says for this size. */
@@ -70,21 +69,21 @@ function stackDots(results: readonly RunResult[], { width, xOf }: Plot): PlacedD
     return block.map((result, n) => ({
       result,
       x: left + (Math.floor(n / ROWS) + 0.5) * PITCH,
-      y: TOP_MARGIN + (ROWS - 0.5 - (n % ROWS)) * PITCH,
+      y: (ROWS - 0.5 - (n % ROWS)) * PITCH,
     }))
   })
 }
 
 /** Returns the words beside each group, and at the edge those for the `later` runs. Undefined if any of them lack room. */
 function placeGroupWords(
-  { groups, describe }: RunsSummary,
+  { groups, describe, describeLater }: RunsSummary,
   dots: readonly PlacedDot[],
   later: readonly RunResult[],
   { width }: Plot,
 ): PlacedWords[] | undefined {
+  if (groups.length === 1) return undefined
   const inView = groups.map((group) => dots.filter(({ result }) => group.includes(result)))
   const drawnGroups = inView.filter((group) => group.length > 0)
-  if (groups.length === 1) return undefined
   const spans = drawnGroups.map(spanOfDots)
   const taken = [...spans]
   const words: PlacedWords[] = []
@@ -102,8 +101,9 @@ function placeGroupWords(
   }
 
   if (later.length > 0) {
-    const [result, share] = describe(later)
-    if (!tryWords([result, `${share} ›`], width, true)) return undefined
+    const [result, share] = describeLater(later)
+    const isPlaced = [result, 'More'].some((text) => tryWords([text, `${share} ›`], width, true))
+    if (!isPlaced) return undefined
   }
   for (const [n, group] of drawnGroups.entries()) {
     const twoLines = describe(group.map(({ result }) => result))
@@ -121,7 +121,7 @@ function placeGroupWords(
 function placeSummary(texts: readonly string[], dots: readonly PlacedDot[], { width, xOf }: Plot): PlacedWords[] {
   if (dots.length === 0) {
     const text = texts.find((each) => widthOf(each) <= width) ?? texts[texts.length - 1]
-    const x = Math.max(Math.min(xOf(0), width - widthOf(text)), 0)
+    const x = Math.max(Math.min(Math.max(xOf(0), 0) + GAP, width - widthOf(text)), 0)
     return [{ lines: [text], x, isAtEnd: false }]
   }
   const { left, right } = spanOfDots(dots)

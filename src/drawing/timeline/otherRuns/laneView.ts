@@ -6,6 +6,7 @@
 
 import type { RunResult, RunsSummary } from '../../../analysis/causes/otherRuns/summary.ts'
 import type { ShownCase } from '../../../analysis/results/analysis.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { LaneBox, Layout } from '../layout.ts'
 import { arrangeRuns, type PlacedDot, type PlacedWords } from './arrange.ts'
@@ -14,6 +15,8 @@ export type RunsContent = {
   readonly summary: RunsSummary
   /** The time in ms at which a result of 0 has its dot. */
   readonly startAt: number
+  /** The color of the drawn result. The dots have it too, unless they fail or have no result. */
+  readonly tone: Tone
   /** The name of the variant. */
   readonly subject: string
   /** In an overlay, the symbol of the variant. */
@@ -118,11 +121,11 @@ export class RunsLaneView {
       this.marks.replaceChildren()
       return
     }
-    const { summary, startAt } = content
+    const { summary, startAt, tone } = content
     const xOf = (value: number): number => findX(axis, startAt + value) / scale
     const { dots, words } = arrangeRuns(summary, { width: this.width, xOf })
     this.dots = dots
-    this.marks.replaceChildren(...dots.map(createDot), ...words.map(createWords))
+    this.marks.replaceChildren(...dots.map((dot) => createDot(dot, tone)), ...words.map(createWords))
     this.renderName(content, words.length > 0)
     if (this.results.length > 0) this.choose(this.chosen)
   }
@@ -196,8 +199,8 @@ function findX(axis: Axis, at: number): number {
   return at > axis.view.to ? Infinity : axis.x(at)
 }
 
-function createDot({ result: { ending, reading }, x, y }: PlacedDot): HTMLElement {
-  const dot = createElement('i', `other-run ${ending} ${reading?.tone ?? 'plain'}`)
+function createDot({ result: { ending }, x, y }: PlacedDot, tone: Tone): HTMLElement {
+  const dot = createElement('i', `other-run ${ending} ${ending === 'none' ? 'plain' : tone}`)
   dot.style.cssText = `--x: ${x}; --y: ${y}`
   return dot
 }

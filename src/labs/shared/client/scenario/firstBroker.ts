@@ -23,12 +23,12 @@ export function firstBrokersOf(world: World): number[] {
 export function forcedChoiceIn({ world }: Scenario): ForcedChoice | undefined {
   const firstBrokers = firstBrokersOf(world)
   if (firstBrokers.length === 0 || initialBrokers(world).length <= 1) return undefined
-  const { name } = world.nodes[firstBrokers[0]]
   if (firstBrokers.length === 1) {
-    const text = `A real client picks a broker at random. This scenario forces it to try ${name} first.`
+    const { name } = world.nodes[firstBrokers[0]]
+    const text = `This scenario forces the client to try ${name} first. A real client picks at random.`
     return { text, qualifier: `that try ${name} first`, release: withRandomOrder }
   }
-  const text = `A real client picks brokers at random. This scenario forces it to try them in order, starting with ${name}.`
+  const text = 'This scenario forces the order of the brokers. A real client picks at random.'
   return { text, qualifier: 'that try the brokers in order', release: withRandomOrder }
 }
 
