@@ -17,7 +17,7 @@ export type PlacedDot = { readonly result: RunResult; readonly x: number; readon
 export type PlacedWords = { readonly lines: readonly string[]; readonly x: number; readonly isAtEnd: boolean }
 
 /** Without any words, the lane has no room for them. */
-export type Arrangement = { readonly dots: readonly PlacedDot[]; readonly words: readonly PlacedWords[] }
+export type PlacedRuns = { readonly dots: readonly PlacedDot[]; readonly words: readonly PlacedWords[] }
 
 /** `xOf` returns the position of a value, which can be outside the plot. */
 export type Plot = { readonly width: number; readonly xOf: (value: number) => number }
@@ -33,7 +33,7 @@ const GAP = 6
 /** `estimateWidth` gives an upper bound for the widest font. Words of 12 px are at most as wide as it says for this size. */
 const ESTIMATED_FONT_SIZE = 11.5
 
-export function arrangeRuns(summary: RunsSummary, plot: Plot): Arrangement {
+export function arrangeRuns(summary: RunsSummary, plot: Plot): PlacedRuns {
   if (!summary.hasDots) return { dots: [], words: placeSummary(summary.texts, [], plot) }
   const results = summary.groups.flat().sort((a, b) => a.value - b.value)
   const earlier = results.filter(({ value }) => plot.xOf(value) < -PITCH)

@@ -98,8 +98,11 @@ export class RunsLaneView {
     plot.classList.remove('pointed')
     // While the next runs are made, the slider stays, so that it keeps the focus.
     if (!content && document.activeElement === plot) return
-    for (const name of plot.getAttributeNames()) if (name !== 'class' && name !== 'style') plot.removeAttribute(name)
-    if (!content?.onPick || results.length === 0) return
+    if (!content?.onPick || results.length === 0) {
+      // Without dots to choose, it is no control. The next render gives it its style again.
+      for (const name of plot.getAttributeNames()) if (name !== 'class') plot.removeAttribute(name)
+      return
+    }
     plot.tabIndex = 0
     plot.setAttribute('role', 'slider')
     plot.setAttribute('aria-label', `Other runs of ${content.subject}. Enter draws the chosen run.`)
