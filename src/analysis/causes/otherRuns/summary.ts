@@ -37,7 +37,7 @@ export type RunsSummary = {
   /** The words for all runs, from long to short. */
   readonly texts: readonly string[]
   /** Returns the result of some runs and their share, such as `127 s` and `in 20 runs`. */
-  describe(results: readonly RunResult[]): readonly [result: string, share: string]
+  describeGroup(results: readonly RunResult[]): readonly [result: string, share: string]
   /** Returns the same for the runs beyond the end of the axis, such as `381 s or more`. They are in order of value. */
   describeLater(results: readonly RunResult[]): readonly [result: string, share: string]
 }
@@ -62,18 +62,21 @@ export function summarizeRuns(runs: OtherRuns, measureId: string, measure: Measu
   })
   const describeShare = ({ length }: readonly RunResult[]): string =>
     areOddsKnown ? `in ${formatCount(length, 'run')}` : 'in some runs'
-  const describe: RunsSummary['describe'] = (some) => [capitalize(formatResults(some, measure)), describeShare(some)]
+  const describeGroup: RunsSummary['describeGroup'] = (some) => [
+    capitalize(formatResults(some, measure)),
+    describeShare(some),
+  ]
   const describeLater: RunsSummary['describeLater'] = (later) => {
     const doAllEnd = later.every(({ ending }) => ending === 'ends')
     const doAllFail = later.every(({ ending }) => ending === 'fails')
-    if (doAllEnd || doAllFail) return describe(later)
+    if (doAllEnd || doAllFail) return describeGroup(later)
     return [`${formatResultDuration(later[0].value)} or more`, describeShare(later)]
   }
   const summary = {
     name: `In ${samples.length} runs`,
     varies: describeVariation(runs),
     groups,
-    describe,
+    describeGroup,
     describeLater,
   }
 

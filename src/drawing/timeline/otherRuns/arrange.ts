@@ -76,7 +76,7 @@ function stackDots(results: readonly RunResult[], { width, xOf }: Plot): PlacedD
 
 /** Returns the words beside each group, and at the edge those for the `later` runs. Undefined if any of them lack room. */
 function placeGroupWords(
-  { groups, describe, describeLater }: RunsSummary,
+  { groups, describeGroup, describeLater }: RunsSummary,
   dots: readonly PlacedDot[],
   later: readonly RunResult[],
   { width }: Plot,
@@ -106,7 +106,7 @@ function placeGroupWords(
     if (!isPlaced) return undefined
   }
   for (const [n, group] of drawnGroups.entries()) {
-    const twoLines = describe(group.map(({ result }) => result))
+    const twoLines = describeGroup(group.map(({ result }) => result))
     const { left, right } = spans[n]
     const forms = [[twoLines.join(' ')], twoLines]
     const isPlaced =

@@ -167,7 +167,7 @@ export class RunsLaneView {
     if (!content?.onPick) return
     this.chosen = Math.min(Math.max(index, 0), results.length - 1)
     const result = results[this.chosen]
-    const [text] = content.summary.describe([result])
+    const [text] = content.summary.describeGroup([result])
     plot.setAttribute('aria-valuenow', String(this.chosen + 1))
     plot.setAttribute('aria-valuetext', text)
 
