@@ -24,7 +24,7 @@ const suspectsOf = (scenario, measure: string) => [
 describe('the first reason', () => {
   test.each([
     ['hang-blames-minimum-session', 'removals', 'max.poll.interval.ms', /never finishes its batch/],
-    ['idle-drop-blames-metadata-age', 'slowest', 'tcp_retries2', /dropped the idle connection.*kernel gives up/],
+    ['idle-drop-blames-metadata-age', 'slowest', 'tcp_retries2', /drops an idle connection.*next request is lost/],
     ['burst-after-stall', 'readGap', 'max.poll.interval.ms', /does not poll within/],
     [
       'stalled-follower',
@@ -71,7 +71,7 @@ describe('the first reason', () => {
   test('is about a dropped connection, also if a rebootstrap follows', () => {
     const scenario = fromLink('#c1.idle.2')
     const [{ suspects, text }] = reasonsOf(scenario, 'slowest')
-    expect([suspects, text]).toEqual([['request.timeout.ms'], expect.stringContaining('has dropped')])
+    expect([suspects, text]).toEqual([['request.timeout.ms'], expect.stringContaining('drops an idle connection')])
     const { model, traces } = runScenario(scenario)
     const long = model.waits(traces[0], scenario, 0)[0].parts.filter(({ from, to }) => to - from > 1000)
     expect(long.map(({ label, rule }) => `${label}: ${rule.setting}`)).toEqual([
@@ -81,7 +81,7 @@ describe('the first reason', () => {
   })
 
   test.each([
-    [100, /waits 500 ms before it answers a Fetch\. The network adds 200 ms/],
+    [100, /waits 500 ms before it answers a Fetch\..*on any network/],
     [250, /^A round trip between a follower and the leader takes 500 ms/],
   ])('with a latency of %i ms matches %s', (latency, text) =>
     expect(reasonsOf(editedPreset('kip-1236-readings', { latency }), 'timeouts')[0].text).toMatch(text),
@@ -139,7 +139,9 @@ describe('an explanation', () => {
   )
 
   test('does not deny a value that is above 0', () =>
-    expect(explain(latestScenario('killed-or-shut-down'), {}, 1).text).toBe('This value is in the normal range.'))
+    expect(explain(latestScenario('killed-or-shut-down'), {}, 1).text).toMatch(
+      /^A broker that shuts down tells the controller/,
+    ))
 
   test('names the fault behind a count that is no problem', () =>
     expect(explain(file('expired-session-no-problem', 'untested'), {})).toMatchObject({

@@ -9,6 +9,7 @@ import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { whyOf } from '../../../src/analysis/results/story/why.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 import { editedPreset, runOf, withLanes } from '../../support/run.ts'
@@ -31,7 +32,9 @@ test('the portions of a wait count each millisecond once, and the first is the l
   ))
 
 function screenOf(scenario) {
-  const run = withLanes({ ...runOf(scenario), question: scenario.view?.question })
+  // The page keeps the measure of the example that a link was edited from.
+  const measure = scenario.view?.question?.measure ?? sourcePresetOf(scenario)?.measure ?? 'lost'
+  const run = withLanes({ ...runOf(scenario), question: { measure, timers: [] } })
   const compared = comparedOf(run)
   const why = whyOf(run, compared, compared[0])
   return {

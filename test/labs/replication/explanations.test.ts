@@ -28,7 +28,8 @@ test.each([
   ['4.4', { acks: '0' }, 'c A; p', 'lost', 'does not notice that no leader is running'],
   ['4.4', { acks: '1' }, 'p; f B; c A; d A', 'lost', 'The new leader B happens to have every acknowledged record'],
   ['4.4', { acks: '1' }, 'p; c B; c A; d A', 'acked', 'is itself down'],
-  ['4.4', { acks: '1' }, 'p', 'rejected', 'min.insync.replicas applies only to acks=all'],
+  ['4.4', { acks: '1' }, 'p', 'rejected', 'But consumers cannot read it'],
+  ['3.6', { acks: '1' }, 'p', 'rejected', 'min.insync.replicas applies only to acks=all'],
   ['4.4', {}, 'p; f B; f C; f B; f C', 'rejected', 'The ISR is large enough'],
   ['4.4', {}, 'c A; p', 'leaderless', 'no leader is running when the producer wants to send'],
   ['4.4', {}, 'c A; c B; c C', 'blocked', 'All three brokers are down'],
@@ -58,7 +59,7 @@ test.each([
   ['stale-watermark-join', 0, 'lost', 'Before KAFKA-7128'],
   ['stale-watermark-join', 1, 'lost', 'Since KAFKA-7128'],
   ['kafka-1555-case-3-1', 0, 'acked', 'only when it has all committed records'],
-  ['not-enough-after-append', 1, 'failed', 'a retry can store it twice'],
+  ['not-enough-after-append', 1, 'failed', 'a retry without idempotence stores it twice'],
   ['not-enough-after-append', 2, 'failed', 'waits, instead of failing'],
   ['rolling-crashes', 1, 'blocked', 'must fetch from a leader'],
 ])('variant %s %i explains %s: %s', (id, variant, measure, text) => {

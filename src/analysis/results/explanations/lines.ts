@@ -13,13 +13,12 @@
 // that includes texts which differ only in the value of a compared time.
 
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
 import { changesBetween } from '../comparison/changes.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
 import { findHarm } from '../headline/harm.ts'
 import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
-import { isProblem, measuresBySeverity } from '../measures.ts'
+import { gradeDifference, isBad, measuresBySeverity, NOT_DIFFERENT, rankSeverity } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
@@ -104,16 +103,29 @@ export function explainHeadlineIn(
 }
 
 /**
- * Returns the measure that the headline starts with, unless that is fine and the headline goes on with a problem. In "The
- * group has no rebalances, but reading never resumes", the second half needs the explanation.
+ * Returns the measure that the headline starts with, unless it goes on with a worse problem. In "The group has no rebalances,
+ * but reading never resumes", the second half needs the explanation.
  */
 export function chooseExplainedMeasure(run: Run, compared: Compared, variant: number): string {
   const measureId = storyMeasureOf(run, compared)
-  const reading = run.readings[variant][measureId]
-  if (!reading) return measuresBySeverity(run, [variant]).at(0) ?? measureId
-  if (reading.hasNothingToCount || isProblem(labOf(run.scenario).measures[measureId], reading)) return measureId
-  const harm = findHarm(run, withWorstVariant(run, compared))
-  return harm?.variants.includes(variant) ? harm.id : measureId
+  const readings = run.readings[variant]
+  const main = readings[measureId]
+  const [worstId = measureId] = measuresBySeverity(run, [variant])
+  if (!main) return worstId
+  const isLongWait = main.noun === undefined && isBad(main)
+  // If no write succeeds, the headline says that first.
+  if (isLongWait || Object.values(readings).some((reading) => reading?.hasNothingToCount)) return measureId
+
+  const pair = withWorstVariant(run, compared)
+  // The headline always states a wait that does not end.
+  const harm = readings[worstId]?.atLeast ? { id: worstId, variants: [variant] } : findHarm(run, pair)
+  if (!harm?.variants.includes(variant) || rankSeverity(readings[harm.id]) <= rankSeverity(main)) return measureId
+
+  // A difference between the variants is the point of the headline, unless only the better one has to pay for it.
+  const [first, second = first] = pair
+  const differs = gradeDifference(run.readings[first][measureId], run.readings[second][measureId]) !== NOT_DIFFERENT
+  const isOwnDrawback = harm.variants.length === 1 && main.value === 0
+  return differs && !isOwnDrawback ? measureId : harm.id
 }
 
 /** Returns a line's text, after the name of its variant in bold. */

@@ -75,7 +75,7 @@ function amountOf(episodes: readonly Episode[]): number {
 
 function rankGroup({ group, share }: { readonly group: readonly Episode[]; readonly share: number }): number {
   if (group.some(({ isEndless }) => isEndless)) return Number.MAX_VALUE
-  return group[0].isOrdinary ? Math.min(share, NOTABLE_SHARE) : share
+  return group.every(({ isOrdinary }) => isOrdinary) ? Math.min(share, NOTABLE_SHARE) : share
 }
 
 function findLargest<Own extends Episode>(group: readonly Own[]): Own {

@@ -22,7 +22,7 @@ const MAX_MENTIONS = 2
 const getMakeups = memoize((_: DrawnRun['readings']) => new Map<string, readonly Portion[]>())
 
 /** Returns the portions of a result, the main one first. */
-function makeupOf({ explanations }: LabModel, drawn: DrawnRun): readonly Portion[] {
+export function makeupOf({ explanations }: LabModel, drawn: DrawnRun): readonly Portion[] {
   const known = getMakeups(drawn.readings)
   const makeup = known.get(drawn.measure) ?? findMakeup(explanations.episodesOf(explanations.factsOf(drawn)))
   known.set(drawn.measure, makeup)
@@ -41,7 +41,7 @@ export function explainResult(model: LabModel, drawn: DrawnRun): ResultExplanati
   const main = table.explainPortion(facts, first)
   if (!main) return undefined
 
-  const portions = [first, ...others.filter((portion) => main.alsoCovers?.includes(portion.main.mechanism))]
+  const portions = [first, ...others.filter((portion) => covers(main, portion))]
   const sentences = [main]
   for (const portion of others) {
     if (portions.includes(portion) || sentences.length > MAX_MENTIONS) continue
@@ -56,6 +56,9 @@ export function explainResult(model: LabModel, drawn: DrawnRun): ResultExplanati
   const timers = [...new Set(sentences.flatMap((sentence) => sentence.timers ?? []))]
   return { ...withSuspects(model, drawn, main), text, timers, portions }
 }
+
+const covers = ({ alsoCovers = [] }: WrittenExplanation, { main }: Portion): boolean =>
+  alsoCovers === 'all' || alsoCovers.includes(main.mechanism)
 
 const coveredShareOf = (portions: readonly Portion[]): number => portions.reduce((sum, { share }) => sum + share, 0)
 

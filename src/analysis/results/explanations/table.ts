@@ -47,7 +47,7 @@ export type WrittenExplanation = {
   /** The id of an input, if the text says that this setting ended the measured wait. A test changes it and expects another wait. */
   readonly endedBy?: string | undefined
   /** The mechanisms of further portions that the text describes, which then need no sentence of their own. */
-  readonly alsoCovers?: readonly string[]
+  readonly alsoCovers?: readonly string[] | 'all'
   /**
    * The ids of the inputs and the names of the switches that act in what it describes, in the order to test. By default,
    * they are the settings of `timers`. A setting that only limits another one, such as group.min.session.timeout.ms, is no

@@ -15,6 +15,8 @@ import type { WaitPart } from '../waits/wait.ts'
 import { eventAt, type Milestone } from './milestones.ts'
 import { isBefore, type StorySubject } from './storySubject.ts'
 
+/** The causes of this many of the largest portions of a result are followed. */
+const MAX_FOLLOWED_PORTIONS = 4
 /** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
 const MIN_INTERVAL_SHARE = 0.3
 /** A result that links to no event is explained by the first milestones of the run, up to this many. */
@@ -22,7 +24,7 @@ const MAX_FIRST_MILESTONES = 12
 
 /** Returns the milestones behind the outcome and behind the parts of its wait. They are unsorted, and can repeat. */
 export function findMilestonesLeadingTo(subject: StorySubject, outcome: Milestone | undefined): Milestone[] {
-  const { run, variant, measureId, trace, parts, explainedEvents } = subject
+  const { run, variant, measureId, trace, parts, makeup } = subject
   // Event 0 is only the start of the run.
   const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.eventCount
   // A reading links to the event that shows it, such as the first failed record.
@@ -36,9 +38,10 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
     .map((part) => markEndOfInterval(subject, part))
     .filter((milestone) => milestone !== undefined)
 
-  // Follow the chains of the outcome, the reading, the event that the picture opens with, and what the explanation describes.
+  // Follow the chains of the outcome, the reading, the event that the picture opens with, and the largest portions.
   const keyEvent = findKeyEvent(run, variant, measureId)
-  const followedEvents = new Set([outcome?.event ?? readingEvent, readingEvent, keyEvent, ...explainedEvents])
+  const portionEvents = makeup.slice(0, MAX_FOLLOWED_PORTIONS).map(({ main }) => main.event)
+  const followedEvents = new Set([outcome?.event ?? readingEvent, readingEvent, keyEvent, ...portionEvents])
   const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
 
   // The ends of the other parts can be milestones too, but their causes are not followed.

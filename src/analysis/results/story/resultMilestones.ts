@@ -6,13 +6,14 @@
 // instead: a failure that another measure reports, or else the timer that comes closest to expiring.
 
 import { labOf } from '../../../base/scenario/labs.ts'
+import { makeupOf } from '../explanations/reasons.ts'
 import { drawnRunOf, writtenExplanationOf } from '../explanations/written.ts'
 import { addedLossOf } from '../headline/losses.ts'
 import type { OutlineStep } from '../labModel.ts'
 import { isProblem } from '../measures.ts'
 import { checksIn } from '../picture/checkLanes.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
-import { waitsIn } from '../run.ts'
+import { isStopped, waitsIn } from '../run.ts'
 import type { ShownRun } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { findCauses, findMilestonesLeadingTo, findRelevantFaults, findTriggers } from './causeMilestones.ts'
@@ -47,11 +48,13 @@ type Ending = Pick<ResultMilestones, 'outcome' | 'explained'> & {
 export function resultMilestonesOf(run: ShownRun, variant: number, measureId: string): ResultMilestones {
   const trace = run.traces[variant]
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measureId)?.parts ?? []
-  const portions = writtenExplanationOf(run, variant, measureId)?.portions ?? []
-  const explainedEvents = portions.map(({ main }) => main.event).filter((event) => event > 0)
-  const subject = { run, variant, measureId, trace, milestones: milestonesIn(run, variant), parts, explainedEvents }
+  const drawn = drawnRunOf(run, variant, measureId)
+  const makeup = isStopped(run, variant) ? [] : makeupOf(run.model, drawn)
+  const explained = writtenExplanationOf(run, variant, measureId)?.portions ?? []
+  const explainedEvents = explained.map(({ episodes }) => episodes[0].event).filter((event) => event > 0)
+  const subject = { run, variant, measureId, trace, milestones: milestonesIn(run, variant), parts, makeup }
   // A lab can choose the steps of a story itself.
-  const outline = run.model.outlineOf?.(drawnRunOf(run, variant, measureId), explainedEvents)
+  const outline = run.model.outlineOf?.(drawn, explainedEvents)
   const selected = outline ? followOutline(subject, outline) : selectFromRun(subject)
   return withFirstCheckAction(subject, selected)
 }

@@ -1,7 +1,8 @@
 // What the files that select the events of a story share. A story explains one measure in one variant, such as the 31 s
 // for which writes stop in Kafka 4.0. It is told in milestones: important events, such as a fault or a timeout.
 
-import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { Portion } from '../explanations/makeup.ts'
 import type { ShownRun } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { inOrder, type Milestone, type Milestones } from './milestones.ts'
@@ -15,8 +16,8 @@ export type StorySubject = {
   readonly milestones: Milestones
   /** The parts of the measured wait, in order of time. Empty if the measure has no wait. */
   readonly parts: readonly WaitPart[]
-  /** An event for each portion of the result that the line below the headline describes. */
-  readonly explainedEvents: readonly EventIndex[]
+  /** What the result is made of, the main portion first. The line below the headline is about the same portions. */
+  readonly makeup: readonly Portion[]
 }
 
 /** Returns whether a milestone comes before another. Without that other one, nothing is too late. */

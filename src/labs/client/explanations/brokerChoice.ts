@@ -16,7 +16,7 @@ import { nameSetting, settingInForce } from '../../shared/client/events/settingV
 import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
-import { faultPeriodsOf, type Setback } from './setbacks.ts'
+import { type Setback } from './setbacks.ts'
 
 type Explanation = WrittenExplanation | undefined
 
@@ -75,6 +75,7 @@ export function explainMissingRebootstrap(run: DrawnRun): Explanation {
   return {
     text: `The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (${nameSetting(run, RECOVERY_STRATEGY)}).`,
     suspects: [RECOVERY_STRATEGY],
+    alsoCovers: 'all',
     about: ['faults'],
   }
 }
@@ -94,27 +95,30 @@ export function noBrokerWorks({ trace, scenario, measure, hasEnded }: Connection
     return {
       text: `The client can only ask ${nodes[0].name} for metadata, and that broker does not work. So no timeout can help.`,
       about: ['faults'],
+      alsoCovers: 'all',
     }
   }
   return {
     text: 'None of the brokers works, so no timeout can help. Whichever broker the client tries, it does not get metadata.',
     about: ['faults'],
+    alsoCovers: 'all',
   }
 }
 
 /** Fits if timeouts only fill the time until a broker is back, which is most of the wait for metadata. */
-export function noBrokerWorksYet({ trace, scenario, analysis, setback, hasEnded, wait }: ConnectionFacts): Explanation {
+export function noBrokerWorksYet({ scenario, analysis, setback, hasEnded, wait }: ConnectionFacts): Explanation {
   const endsByTimeout = setback !== undefined && ['setup timeout', 'request timeout', 'kernel'].includes(setback.end)
   if (analysis.goal !== 'metadata' || !hasEnded || !endsByTimeout) return undefined
-  const faults = faultPeriodsOf(trace).filter(({ kind, from }) => BLOCKING_KINDS.includes(kind) && from <= wait.from)
+  const faults = scenario.world.faults.filter((fault) => blocksBroker(fault) && fault.at <= wait.from)
   const returnTimes = scenario.world.nodes.map((_, broker) =>
-    Math.max(0, ...faults.filter(({ host }) => host === broker).map(({ to }) => to)),
+    Math.max(0, ...faults.filter(({ node }) => node === broker).map(({ until = Infinity }) => until)),
   )
   const backAt = Math.min(...returnTimes)
   if (backAt > wait.to || backAt - wait.from < MOSTLY * lengthOf(wait)) return undefined
   return {
     text: `No broker works until ${formatDuration(backAt)}, so no timeout can get the client its metadata before that.`,
     about: ['faults'],
+    alsoCovers: 'all',
   }
 }
 

@@ -87,6 +87,7 @@ export function sessionIsShorterThanHeartbeat(facts: Facts): WrittenExplanation 
   if (expiries.length <= input.brokers.length) return undefined
   return {
     text: `Brokers send a heartbeat only every ${formatResultDuration(heartbeatInterval)}, and ${setting(keys.session)} is shorter than that. So the controller keeps treating healthy brokers as failed.`,
+    alsoCovers: 'all',
     timers: timersOf(keys.session),
   }
 }

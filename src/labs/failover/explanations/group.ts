@@ -102,8 +102,12 @@ function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: Group
 
 /** `event` is the POLL_TIMEOUT. */
 export function consumerMissesPoll({ trace, input, setting }: GroupFacts, event: EventIndex): WrittenExplanation {
+  const lateness = `${capitalize(subjectAt(trace, event).name)} does not poll within ${setting(keys.maxPollInterval)}`
+  const isStatic = input.group.world.consumers[0].instance !== undefined
   return {
-    text: `${capitalize(subjectAt(trace, event).name)} does not poll within ${setting(keys.maxPollInterval)}, so it leaves the group.`,
+    text: isStatic
+      ? `${lateness}, so it stops its heartbeats. A static member does not leave, so it is removed only after its session expires.`
+      : `${lateness}, so it leaves the group.`,
     timers: ['poll'],
     suspects: suspectsOf('poll timeout', input.group.world),
   }

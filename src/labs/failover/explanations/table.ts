@@ -11,9 +11,8 @@ import {
 } from '../../../analysis/results/explanations/table.ts'
 import { isBad } from '../../../analysis/results/measures.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { eventsOfKind, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
+import { wordAt } from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
-import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
 import { oldestRecordOf } from '../consumers/results/age.ts'
 import { handoversOf, outageWithoutLeader } from '../results/failoverRun.ts'
 import { hasConsumers } from '../scenario/types.ts'
@@ -24,7 +23,6 @@ import { listFailureEpisodes, outageOfFailure, recordsFail } from './failedRecor
 import {
   brokerHoldsFetch,
   consumerCommitsTooEarly,
-  consumerMissesPoll,
   consumersAreTooSlow,
   consumersFindNewCoordinator,
   groupCountReasonsOf,
@@ -109,7 +107,10 @@ const isOfWait = (portion: Portion): portion is Portion<WaitEpisode> => 'stall' 
 
 function explainPortion(facts: DrawnFacts, portion: Portion): WrittenExplanation | undefined {
   if (!isOfWait(portion)) return recordsFail(facts, portion.episodes[0].event)
-  const explanation = explainWaitEpisode(facts, facts.group, portion.main)
+  const { main } = portion
+  // What the producer does after the election is no part of the time without a leader.
+  const episode = facts.measure === 'leaderless' ? { ...main, stall: { ...main.stall, parts: [main.part] } } : main
+  const explanation = explainWaitEpisode(facts, facts.group, episode)
   // The age of a record and the time without a leader overlap that wait, but do not end with it.
   const isMeasuredWait = facts.measure !== 'age' && facts.measure !== 'leaderless'
   return isMeasuredWait ? explanation : withoutEnd(explanation)
@@ -168,19 +169,12 @@ function faultsAreHarmless(facts: DrawnFacts): WrittenExplanation | undefined {
 
 /** Returns a reason for each part of the wait behind a result, the longest first, and for what disturbs the group in it. */
 function listWaitsBehind(facts: DrawnFacts): Reasons {
-  const { trace, measure, group, outages } = facts
+  const { measure, group, outages } = facts
   const isOfReads = group !== undefined && READ_WAITS.includes(measure)
   const followsOutage = outages.length > 0 && ['outage', 'blocked', 'duplicates', ...FAILURES].includes(measure)
   if (!isOfReads && !followsOutage) return []
   const episodes = listWaitEpisodes(facts).sort((a, b) => b.to - b.from - (a.to - a.from))
   const ofParts = episodes.map((episode) => explainWaitEpisode(facts, group, episode))
   if (!isOfReads) return [FAILURES.includes(measure) ? sendBlocks(facts) : undefined, ...ofParts]
-
-  // A consumer that misses its poll causes the rebalances that follow.
-  const { from = 0, to = 0 } = episodes.at(0)?.stall ?? {}
-  const missed = eventsOfKind(trace, POLL_TIMEOUT).find(
-    (event) => from < timeOf(trace, event) && timeOf(trace, event) < to,
-  )
-  const ofPoll = missed === undefined ? undefined : consumerMissesPoll(group, missed)
-  return [...ofParts, ofPoll, ...restartReasonsOf(group)]
+  return [...ofParts, ...restartReasonsOf(group)]
 }

@@ -4,10 +4,11 @@ import type { Episode, Portion } from '../../../analysis/results/explanations/ma
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { hasKind, NO_EVENT } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasKind, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
+import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
 import { describeAwaited, isConsumerPart, readPartsOf } from '../consumers/results/parts.ts'
-import type { ReadPart } from '../consumers/results/readPeriods.ts'
+import type { ConsumerPart, ReadPart } from '../consumers/results/readPeriods.ts'
 import type { ReadGap } from '../consumers/results/readRun.ts'
 import type { Outage, OutagePart } from '../results/outages.ts'
 import { timerOf } from '../results/producerWaits.ts'
@@ -15,6 +16,7 @@ import { labelOutagePart } from '../results/waits.ts'
 import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
 import { endsWithSession } from './detection.ts'
 import type { Facts, GroupFacts, PartFacts } from './facts.ts'
+import { consumerMissesPoll } from './group.ts'
 import { explainPart } from './parts.ts'
 import { reconnectsToOldLeader, waitsForSessionAndRequest } from './producer.ts'
 
@@ -97,12 +99,26 @@ function explainStalledPart(
   group: GroupFacts | undefined,
   { part, stall }: WaitEpisode,
 ): WrittenExplanation | undefined {
-  if (isConsumerPart(part))
-    return group && (explainWithLaterWait(group, part, stall.parts) ?? explainConsumerPart(group, part))
+  if (isConsumerPart(part)) return group && explainGroupPart(group, part, stall)
   const parts = stall.parts.filter((each): each is OutagePart => !isConsumerPart(each))
   const ofPart = { ...facts, part, parts, partition: stall.partition }
   const ofReads = stall.isOfReads ? consumerWaitsForProducer(ofPart) : undefined
   return explainRepeatedWaits(ofPart) ?? ofReads ?? explainWithNextWait(ofPart)
+}
+
+function explainGroupPart(group: GroupFacts, part: ConsumerPart, stall: Stall): WrittenExplanation | undefined {
+  const { trace, input } = group
+  const explanation = explainWithLaterWait(group, part, stall.parts) ?? explainConsumerPart(group, part)
+  const hasSuccessor = input.group.world.consumers.length > 1
+  if (!explanation || !hasSuccessor || !['rebalance', 'processing'].includes(part.kind)) return explanation
+  // A consumer that misses its poll causes the rebalances that follow.
+  const missed = eventsOfKind(trace, POLL_TIMEOUT).find(
+    (event) => stall.from < timeOf(trace, event) && timeOf(trace, event) < stall.to,
+  )
+  if (missed === undefined) return explanation
+  const ofPoll = consumerMissesPoll(group, missed)
+  const suspects = [...(ofPoll.suspects ?? []), ...(explanation.suspects ?? [])]
+  return { ...ofPoll, text: `${explanation.text} ${ofPoll.text}`, suspects }
 }
 
 /** Returns one sentence about a further portion of a wait. */

@@ -14,7 +14,7 @@ import {
   subjectOf,
   timeOf,
 } from '../../../base/core/trace/trace.ts'
-import { ADDED, REMOVED } from '../../../simulation/group/trace/events.ts'
+import { ADDED, ASSIGNED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { NO_COORDINATOR } from '../../../simulation/group/trace/rules.ts'
 import { type GroupRun, timeoutOf } from '../results/groupRun.ts'
 import { waitsOf } from '../results/waits.ts'
@@ -56,6 +56,7 @@ export function listEpisodes(run: GroupRun, measure: string): GroupEpisode[] {
 function listRebalances({ trace, rebalances }: GroupRun): GroupEpisode[] {
   const changes = eventsOfKind(trace, ADDED, REMOVED)
   const removalByConsumer = new Map<number, EventIndex>()
+  const [firstAssignment] = eventsOfKind(trace, ASSIGNED)
   let nextChange = 0
   let removal: EventIndex | undefined
   return rebalances.map((rebalance) => {
@@ -65,7 +66,9 @@ function listRebalances({ trace, rebalances }: GroupRun): GroupEpisode[] {
       removal = removalByConsumer.get(subjectOf(trace, change))
     }
     const at = timeOf(trace, rebalance)
-    if (removal === undefined) return countedEpisode(START, rebalance, at)
+    // Every new group needs the rebalance that forms it.
+    if (removal === undefined)
+      return { ...countedEpisode(START, rebalance, at), isOrdinary: rebalance < firstAssignment }
     const timeout = timeoutOf(trace, removal)
     if (timeout === undefined) return countedEpisode(LEAVE, rebalance, at)
     return countedEpisode(ruleOf(trace, timeout).id, timeout, at)

@@ -10,10 +10,10 @@ import {
 } from '../../../analysis/results/explanations/table.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
-import { NO_COORDINATOR } from '../../../simulation/group/trace/rules.ts'
+import { NO_COORDINATOR, PREFETCHED } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { type GroupRun, usualTimeoutOf } from '../results/groupRun.ts'
@@ -47,12 +47,20 @@ export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
 
 function explainPortion(run: MeasuredRun, { main }: Portion<GroupEpisode>): WrittenExplanation | undefined {
   const { measure, longestGap, longestStop } = run
-  if (measure === 'duplicates') return records.explainRepeat(run, main.event)
+  if (measure === 'duplicates') return explainRepeats(run, main.event)
   if (main.mechanism === LEAVE) return members.membersLeaveAndJoin(run)
   if (main.mechanism === START) return findExplanation(startingConsumers, run)
   if (main.count !== undefined) return timeoutEndsMembership(eventFactsOf(run, main.event))
   if (measure === 'stopped' || !longestGap) return explainEnd(waitFactsOf(run, main.event, main.from), true)
   return explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
+}
+
+/** If a timeout has removed a consumer that still works, that removal is tested first, and then the commits. */
+function explainRepeats(run: GroupRun, event: EventIndex): WrittenExplanation {
+  const explanation = records.explainRepeat(run, event)
+  const goesOnWorking = run.repeats.some((repeat) => hasRule(run.trace, repeat, PREFETCHED))
+  const ofRemoval = goesOnWorking ? timeoutRemovesConsumer(run)?.suspects : undefined
+  return ofRemoval ? { ...explanation, suspects: [...ofRemoval, ...(explanation.suspects ?? [])] } : explanation
 }
 
 const startingConsumers: readonly GroupEntry[] = [

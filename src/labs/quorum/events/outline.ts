@@ -222,10 +222,10 @@ function tellContests(
     const endEvent = findWinner(contest)?.event ?? contest[contest.length - 1].event
     const followsFault = faultEvents.some((event) => previousEndEvent < event && event < endEvent)
     const isCausedByFault = followsFault && !replacesHealthyLeader(contest)
-    const isExplained = contest.some(({ event }) => explained.includes(event))
+    const isExplained = contest.some(({ event, isHeard }) => isHeard && explained.includes(event))
     if (contest === contests[0] || isCausedByFault || isExplained) {
       // A story has no room for all steps of two contests, so the one that is explained gets them.
-      const isBrief = !isExplained && explained.length > 0 && contest === contests[0]
+      const isBrief = contest === contests[0] && explained.length > 0 && explained.every((event) => event > endEvent)
       const ownSteps = tellContest(trace, world, contest)
       steps.push(...(isBrief ? ownSteps.slice(-1) : ownSteps))
       untoldElections = []

@@ -12,7 +12,7 @@ import { isSingleLoss } from '../events/faultEffect.ts'
 import { findHeldRequestSlot } from '../events/heldRequestSlot.ts'
 import { findResetBlocker } from '../events/missingReset.ts'
 import type { StateInterval } from '../results/history.ts'
-import { areLinked } from '../results/workingLeader.ts'
+import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
 import { isLostOnCutLink } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import {
@@ -46,6 +46,18 @@ export const returningVoterHasHigherEpoch: Entry = (facts) => {
   return {
     text: `${isolation} When ${nameOf(node)} returns, the healthy leader sees the higher number and steps down.`,
     ...tested,
+  }
+}
+
+/** Fits any other voter that holds elections alone, such as an old leader that is cut off. */
+export const isolatedVoterKeepsTrying: Entry = ({ world, history, elections, hasPreVote, nameOf }) => {
+  const election = elections.at(0)
+  if (hasPreVote || !election || election.isHeard) return undefined
+  if (isConnectedToMajority(history, world, election.node, election.at)) return undefined
+  return {
+    text: `${nameOf(election.node)} is cut off, and starts elections without asking the others first (no pre-vote). It cannot win them.`,
+    suspects: ['preVote', FETCH, ELECTION],
+    about: ['faults'],
   }
 }
 

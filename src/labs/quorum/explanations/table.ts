@@ -3,7 +3,12 @@
 import { type ExplanationTable, findExplanation } from '../../../analysis/results/explanations/table.ts'
 import { listEpisodes, type QuorumEpisode } from './episodes.ts'
 import { type Entry, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
-import { followerTimesOut, returningVoterHasHigherEpoch, voterMissesLeader } from './lostFollower.ts'
+import {
+  followerTimesOut,
+  isolatedVoterKeepsTrying,
+  returningVoterHasHigherEpoch,
+  voterMissesLeader,
+} from './lostFollower.ts'
 import {
   followersReplaceLeader,
   leaderIsBackInTime,
@@ -54,6 +59,7 @@ const table: readonly Entry[] = [
   retryIsInTime,
   majorityRemains,
   returningVoterHasHigherEpoch,
+  isolatedVoterKeepsTrying,
   followerTimesOut,
   voterMissesLeader,
   announcementIsLost,

@@ -103,7 +103,8 @@ export const leaderConfirmsAlone: PartitionEntry = (facts) => {
   if (!isConfirmedAlone(facts)) return undefined
   return {
     text: 'acks=all waits only for the replicas that are in sync. Both followers have fallen behind, so the leader confirms a write that no other broker has.',
-    suspects: [MIN_ISR],
+    // That write is lost only if a broker without it may be elected.
+    suspects: facts.loss?.isUnclean ? [UNCLEAN, MIN_ISR] : [MIN_ISR],
   }
 }
 

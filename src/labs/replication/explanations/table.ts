@@ -70,6 +70,10 @@ const nothingIsAcknowledged: PartitionEntry = (facts) =>
         facts,
       )
 
+/** The record that an election could have lost was never acknowledged. */
+const recordOfCrashIsNotAcknowledged: PartitionEntry = (facts) =>
+  facts.records.some(({ unknown }) => unknown !== undefined) ? findExplanation(unansweredWrites, facts) : undefined
+
 /** What keeps records safe. A write that is refused, and a partition that waits for its last in-sync replica, do that too. */
 const safeguards: readonly PartitionEntry[] = [
   lost.noLeaderReceivesRecord,
@@ -81,6 +85,7 @@ const safeguards: readonly PartitionEntry[] = [
   failed.restartedReplicaIsNotInSync,
   failed.partitionWaitsForInSyncReplica,
   kept.leaderNeverChanges,
+  recordOfCrashIsNotAcknowledged,
   kept.recordsComeAfterElection,
   kept.newLeaderHasRecords,
   kept.newLeaderIsDown,

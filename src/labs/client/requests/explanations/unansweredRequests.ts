@@ -33,7 +33,7 @@ const timeoutOf = (trace: Trace, sendEvent: EventIndex): number =>
 export function idleConnectionWasDropped({ scenario, setback, intervals, wait }: RecordFacts): Explanation {
   if (setback?.problem !== 'idle drop') return undefined
   // The suspect is the timeout that ends the wait for the lost request.
-  const key = intervals.find(({ from, to, rule }) => rule.setting && from <= setback.from && setback.from < to)?.rule
+  const key = intervals.find(({ from, to, rule }) => rule.setting && from < setback.to && setback.from < to)?.rule
     .setting
   const tested = { suspects: key ? [key] : [], about: ['faults'] } as const
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
