@@ -128,8 +128,8 @@ describe('sentences', () => {
     const text = textOf(read('scale-out'))
     expect(text).toContain('KIP-848: about equal (Other consumers stop: 79 s → 0')
     expect(text).not.toMatch(/due to chance|Better in|Other consumers stop: decided by/)
-    const reasons = text.match(/Why: .*? Cause/g)
-    expect(reasons.map((each) => each.match(/needs 90 s for one batch/g).length)).toEqual([1, 1])
+    expect(text.match(/until (it|consumer 1) has finished its batch/g)).toHaveLength(2)
+    expect(text.match(/Cause: the slow batch of consumer 1/g)).toHaveLength(2)
   })
 
   test.each([

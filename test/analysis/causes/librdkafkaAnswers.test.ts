@@ -60,6 +60,6 @@ test('a backoff that only fills the time until records expire is no cause', asyn
     },
     variants: [{ client, config: { 'message.timeout.ms': 5000, 'linger.ms': 20 } }],
   })
-  expect(answer).toContain('Why: Broker 1 is killed at 500 ms and restarts at 20.5 s.')
+  expect(answer).toContain('Broker 1 is down, so its host refuses each connection.')
   expect(answer).toContain('Cause (setting): message.timeout.ms\n')
 })

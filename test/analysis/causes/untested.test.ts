@@ -317,7 +317,7 @@ describe('the questions', () => {
   test('a count that is above 0 has a reason', async () => {
     const input = JSON.stringify(file('expired-session-no-problem'))
     expect((await command('run -', input)).stdout.replace(/\s+/g, ' ')).toContain(
-      'Why: Broker 1 is offline from 10 s. The session of a broker expires, because none of its heartbeats arrives for broker.session.timeout.ms=9000',
+      'The session of a broker expires, because none of its heartbeats arrives for broker.session.timeout.ms=9000',
     )
   })
 })

@@ -33,7 +33,7 @@ test('the portions of a wait count each millisecond once, and the first is the l
 
 function screenOf(scenario) {
   // The page keeps the measure of the example that a link was edited from.
-  const measure = scenario.view?.question?.measure ?? sourcePresetOf(scenario)?.measure ?? 'lost'
+  const measure = scenario.view?.question?.split(',')[0] ?? sourcePresetOf(scenario)?.measure ?? 'lost'
   const run = withLanes({ ...runOf(scenario), question: { measure, timers: [] } })
   const compared = comparedOf(run)
   const why = whyOf(run, compared, compared[0])
@@ -85,7 +85,7 @@ test.each([
     'a link slows down when the timer expires',
     '#c1.e.short-fetch.2&faults=1&f1=slow-link,1,1000-1480&preset=short-fetch&range=0,2808&was=short-fetch.2.19746a3e',
     'lines',
-    /^(?!.*adds 400 ms).*gives up on any network/,
+    /^(?!.*adds 400 ms).*expires on any network/,
   ],
   [
     'a fault lies within an equal one',

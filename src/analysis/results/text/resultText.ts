@@ -57,8 +57,10 @@ function writeVariant(
   // The explanations are by the id of their measure, and that of the main result comes first.
   const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
   const mainExplanation = Object.values(explanations).at(0)
-  const reasons = mainExplanation ? listReasons(run, variant, mainExplanation, toldTexts) : []
-  if (reasons.length > 0) addParagraph(`Why: ${reasons.join(' ')}`)
+  const reasons = mainExplanation ? listMainReasons(mainExplanation, toldTexts) : []
+  const otherCauses = mainExplanation ? listOtherCauses(run, variant, mainExplanation) : []
+  if (reasons.length > 0) addParagraph(`Why: ${[...reasons, ...otherCauses].join(' ')}`)
+  else if (otherCauses.length > 0) addParagraph(otherCauses.join(' '))
   if (notes.length > 0) addParagraph(`Difference: ${notes.map(toPlainText).join('; ')}`)
   if (mainExplanation && mainExplanation.cause.kind !== 'none') lines.push(withoutControls(writeCause(mainExplanation)))
 
@@ -104,13 +106,19 @@ function listMeasuredValues(run: Run, variant: number): string[] {
   return values
 }
 
-/** Returns the sentences that explain the main result, and one for each other problem that has another cause. */
-function listReasons(run: Run, variant: number, mainExplanation: Explanation, toldTexts: readonly string[]): string[] {
-  const { fault, sentence, conclusion, writtenText } = mainExplanation
+/** Returns the sentences that explain the main result, without those that the reader has seen. */
+function listMainReasons(
+  { fault, sentence, conclusion, writtenText }: Explanation,
+  toldTexts: readonly string[],
+): string[] {
   const isTold = writtenText !== undefined && toldTexts.includes(writtenText)
   const mainSentences = isTold ? [conclusion] : [fault, toPlainText(sentence), conclusion]
-  const reasons = mainSentences.filter((text) => text !== undefined)
+  return mainSentences.filter((text) => text !== undefined)
+}
 
+/** Returns a sentence for each other problem that has another cause than the main result. */
+function listOtherCauses(run: Run, variant: number, mainExplanation: Explanation): string[] {
+  const reasons: string[] = []
   const { measures } = labOf(run.scenario)
   const [mainInput] = mainExplanation.cause.inputs
   for (const { id, problem, cause } of problemCausesOf(run, variant)) {

@@ -141,10 +141,13 @@ export function clientStaysAtFirstAddress(facts: RouteFacts): Explanation {
   const { host } = setback.attempt
   const { nodes, faults } = scenario.world
   const addressCount = nodes[host]?.addresses ?? 1
-  const areAllAddressesBlocked = faults.some((fault) => fault.node === host && blocksBroker(fault))
-  if (addressCount < 2 || areAllAddressesBlocked) return undefined
-
   const attemptsToHost = attempts.filter((attempt) => attempt.host === host)
+  const ownFaults = faults.filter((fault) => fault.on && fault.node === host)
+  const blockedFrom = Math.min(...ownFaults.filter(blocksBroker).map(({ at }) => at))
+  // If the whole broker fails only later, a client that goes on to the next address gets through before that.
+  const startsWithWholeBroker = blockedFrom < Infinity && ownFaults.every(({ at }) => at >= blockedFrom)
+  if (addressCount < 2 || startsWithWholeBroker) return undefined
+
   const usesOnlyFirstAddress = attemptsToHost.every((attempt) => readAddressIndex(trace, attempt) === 0)
   if (attemptsToHost.length < 2 || !usesOnlyFirstAddress) return undefined
   if (!settingInForce(scenario, ONLY_VARIANT, DNS_LOOKUP))

@@ -223,7 +223,7 @@ function consumerLacksLeader({ trace }: GroupFacts, part: ConsumerPart): Written
   // The part names a broker only if the consumer still fetches from an isolated one.
   if (part.broker !== NO_LEADER)
     return {
-      text: `The isolated ${brokerName(trace, part.broker)} still acts as the leader, and answers each fetch without records and without an error. So ${consumer} does not look for the new leader.`,
+      text: `The isolated ${brokerName(trace, part.broker)} still acts as the leader, and answers each fetch without records and without an error. So ${consumer} does not look for the new leader. For a periodic refresh of its metadata, it prefers a broker that it is already connected to.`,
       suspects: [consumerKey('metadata.max.age.ms')],
       about: ['faults'],
     }

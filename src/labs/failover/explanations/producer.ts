@@ -93,8 +93,8 @@ function aboutWait({ trace, part }: PartFacts, wait: ProducerWait): Pick<Written
 }
 
 /** Returns whether another broker leads the partition than the one that the producer waits for. */
-function hasOtherLeader({ periods, partition, part }: PartFacts): boolean {
-  return periods[partition].findLast(({ from }) => from <= part.from)?.leader !== part.broker
+function hasOtherLeader({ periods, partition, part }: PartFacts, atMs = part.from): boolean {
+  return periods[partition].findLast(({ from }) => from <= atMs)?.leader !== part.broker
 }
 
 /** Returns the sentence that says why the producer gets neither a response nor an error. */
@@ -124,7 +124,8 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
   const [timeout, timers] = [setting(key), timersOf(key)]
   const broker = brokerName(trace, wait.broker)
   // Another broker can end the outage while the request to the old leader is still waiting.
-  const endsInOutage = wait.to <= parts[parts.length - 1].to
+  const outageEndsAt = parts[parts.length - 1].to
+  const endsInOutage = wait.to <= outageEndsAt
   const expires = endsInOutage && hasKind(trace, wait.endEvent, CLOSE)
   const lateMs = latenessOf(trace, wait)
 
@@ -141,10 +142,11 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
   if (expires) return { text: `The producer gives up on each attempt only when ${timeout} expires.`, timers }
   if (endsInOutage && hasResponse(trace, wait) && hasOtherLeader(facts))
     return { text: `The leader has moved, but the producer waits until ${broker} responds again.` }
-  const isOvertaken = !endsInOutage && parts.at(-1)?.kind === 'request'
-  if (isOvertaken && hasOtherLeader(facts))
+  const isOvertaken = !endsInOutage && outageEndsAt < trace.until
+  if (isOvertaken && hasOtherLeader(facts, outageEndsAt))
     return { text: 'Its request still waits when it learns of the new leader, and sends its newer records there.' }
-  if (wait.to > deadline) return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
+  if (Math.min(wait.to, outageEndsAt) > deadline)
+    return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
   return { text: `The producer keeps waiting, because ${timeout} has not passed.`, timers }
 }
 

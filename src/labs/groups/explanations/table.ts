@@ -8,8 +8,9 @@ import {
   findExplanation,
   type WrittenExplanation,
 } from '../../../analysis/results/explanations/table.ts'
+import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { type EventIndex, hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
@@ -45,14 +46,34 @@ export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
   listSideReasons,
 }
 
-function explainPortion(run: MeasuredRun, { main }: Portion<GroupEpisode>): WrittenExplanation | undefined {
+function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): WrittenExplanation | undefined {
   const { measure, longestGap, longestStop } = run
+  const { main } = portion
   if (measure === 'duplicates') return explainRepeats(run, main.event)
   if (main.mechanism === LEAVE) return members.membersLeaveAndJoin(run)
   if (main.mechanism === START) return findExplanation(startingConsumers, run)
   if (main.count !== undefined) return timeoutEndsMembership(eventFactsOf(run, main.event))
-  if (measure === 'stopped' || !longestGap) return explainEnd(waitFactsOf(run, main.event, main.from), true)
-  return explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
+  const explanation =
+    measure === 'stopped' || !longestGap
+      ? explainEnd(waitFactsOf(run, main.event, main.from), true)
+      : explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
+  return explanation && withOtherLateMembers(run, portion, explanation)
+}
+
+/** An entry names the member whose timeout takes longest. This adds the members whose timeouts make up the rest of a portion. */
+function withOtherLateMembers(
+  { trace }: GroupRun,
+  portion: Portion,
+  explanation: WrittenExplanation,
+): WrittenExplanation {
+  const timeouts = portion.episodes.filter(
+    ({ event }) => hasKind(trace, event, REMOVED) || hasKind(trace, event, POLL_TIMEOUT),
+  )
+  const others = timeouts.filter(({ event }) => nameAt(trace, event) !== nameAt(trace, portion.main.event))
+  if (others.length === 0) return explanation
+  const names = formatList([...new Set(others.map(({ event }) => nameAt(trace, event)))])
+  const time = formatResultDuration(totalLengthOf(others))
+  return { ...explanation, text: `${explanation.text} The group waits another ${time} for ${names} in the same way.` }
 }
 
 /** If a timeout has removed a consumer that still works, that removal is tested first, and then the commits. */

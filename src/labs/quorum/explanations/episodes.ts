@@ -11,7 +11,7 @@ import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { type Election, electionsOf, fetchTimeouts, type Trigger } from '../results/elections.ts'
 import type { RunInterval, StateInterval } from '../results/history.ts'
 import { listLeaderlessGaps } from '../results/workingLeader.ts'
-import { type LossStart, listLeaderLosses } from './leaderLoss.ts'
+import { type LossStart, listLeaderLosses, startsBeforeFault } from './leaderLoss.ts'
 import { timerStartOf } from './slowFetch.ts'
 
 /** Its mechanism is how the leader was lost. `loss` is undefined if the leader had no fault. */
@@ -43,7 +43,8 @@ export const causesOf = memoize((trace: Trace, world: QuorumWorld): Causes => {
     const previous = elections.at(-1)
     // An election that follows a failed one has the same cause, unless nobody hears of it.
     const isRetry = previous !== undefined && !previous.item.won && election.isHeard && previous.item.isHeard
-    const ownLoss = findLossDuring(election.at) ?? (election.isHeard ? findLossBehind(election.trigger) : undefined)
+    const nearLoss = findLossDuring(election.at) ?? (election.isHeard ? findLossBehind(election.trigger) : undefined)
+    const ownLoss = nearLoss && !startsBeforeFault(election, nearLoss) ? nearLoss : undefined
     elections.push({ item: election, loss: ownLoss ?? (isRetry ? previous.loss : undefined) })
   }
 

@@ -36,6 +36,11 @@ export type LeaderLoss = LossStart & {
   readonly withoutMajority: readonly Range[]
 }
 
+/** Returns whether the timer that starts an election has expired while the leader was still healthy. */
+export function startsBeforeFault({ trigger }: Election, { how, gap }: LossStart): boolean {
+  return how !== 'resigned' && trigger.at <= gap.from
+}
+
 /** Returns what happens after a leader is lost. */
 export function followLeaderLoss(trace: Trace, world: QuorumWorld, start: LossStart): LeaderLoss {
   const { gap, leader } = start

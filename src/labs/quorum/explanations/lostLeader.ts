@@ -9,11 +9,17 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
-import { findCampaignStart, findElectionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
+import {
+  electionsOf,
+  fetchTimeouts,
+  findCampaignStart,
+  findElectionTimeoutBefore,
+  losingCandidatesOf,
+} from '../results/elections.ts'
 import { areLinked } from '../results/workingLeader.ts'
 import { findShorteningEndEpoch } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
-import type { LeaderLoss } from './leaderLoss.ts'
+import { type LeaderLoss, startsBeforeFault } from './leaderLoss.ts'
 import { nameFetchTimeout } from './mechanisms.ts'
 
 /** Fits if the leader resigns on request. */
@@ -44,6 +50,21 @@ function explainResignation({ trace, hasPreVote, nameOf }: Facts, loss: LeaderLo
       text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.`,
     }
   return { text: `${handover} ${successorName} needs only one round trip for the vote.` }
+}
+
+/** Fits if a follower has given up on the leader before its fault begins. */
+export const followerTimesOutFirst: Entry = (facts) => {
+  const { trace, world, loss, config, nameOf } = facts
+  if (!loss) return undefined
+  const first = electionsOf(trace, world).find(({ at }) => loss.gap.from <= at && at <= loss.gap.to)
+  if (!first || !startsBeforeFault(first, loss)) return undefined
+  const timeout = fetchTimeouts(trace).find(({ event }) => event === first.trigger.event)
+  if (!timeout) return undefined
+  const { text, timers = [] } = describeElection(facts, loss)
+  return {
+    text: `${nameOf(timeout.node)}’s ${nameFetchTimeout(config)} has already expired when the fault of the leader ${nameOf(loss.leader)} begins. ${text}`,
+    timers: ['fetch', ...timers],
+  }
 }
 
 /** Fits if the leader is killed, and runs again before any follower has timed out. */

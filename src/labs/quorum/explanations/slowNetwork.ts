@@ -124,10 +124,15 @@ export const fetchTimeoutIsTooShort: Entry = ({ slowFetch, config }) => {
   const { roundTripMs } = slowFetch
   const isNetworkAloneTooSlow = roundTripMs >= config.fetchTimeout
   if (!isNetworkAloneTooSlow && config.maxFetchWait >= config.fetchTimeout)
-    return {
-      text: `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a follower with a ${nameFetchTimeout(config)} gives up on any network. A faster one only makes each election shorter.`,
-      ...aboutFetchTimeout,
-    }
+    return { text: describeLongPollAlone(config, roundTripMs), ...aboutFetchTimeout }
   const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
   return { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, ...aboutFetchTimeout }
+}
+
+/** Below this round trip, in ms, a reader may wonder why a better network has more elections. */
+const FAST_ROUND_TRIP_MS = 50
+
+function describeLongPollAlone(config: Facts['config'], roundTripMs: number): string {
+  const text = `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a ${nameFetchTimeout(config)} expires on any network.`
+  return roundTripMs < FAST_ROUND_TRIP_MS ? `${text} A fast one only makes each election shorter.` : text
 }

@@ -11,6 +11,7 @@ import {
 } from './lostFollower.ts'
 import {
   followersReplaceLeader,
+  followerTimesOutFirst,
   leaderIsBackInTime,
   leaderIsBackInVain,
   leaderResigns,
@@ -43,6 +44,7 @@ const table: readonly Entry[] = [
   votesAreTooSlow,
   // A fault has taken the leader away.
   leaderResigns,
+  followerTimesOutFirst,
   leaderRestarts,
   shortFreezeIsTooLong,
   leaderIsBackInVain,

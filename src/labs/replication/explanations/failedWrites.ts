@@ -1,9 +1,11 @@
 // Explains why a write does not succeed: it is rejected, it fails, it finds no leader, or it is never acknowledged.
 
-import { formatCount } from '../../../base/core/text/grammar.ts'
-import { fieldOf, restFieldsOf, ruleOf } from '../../../base/core/trace/trace.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { eventsOfKind, fieldOf, hasKind, restFieldsOf, ruleOf } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
+import { refusalCodes } from '../../../simulation/replication/trace/refusals.ts'
 import { brokersDownAt, lastEventOfKind, restartedWithoutFetching } from '../results/history.ts'
 import type { RecordOutcome } from '../results/recordOutcomes.ts'
 import { isrBefore } from '../trace/isr.ts'
@@ -98,6 +100,17 @@ export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blo
   }
 }
 
+export const crashedReplicaIsElected: PartitionEntry = ({ trace, blockedEvent: event }) => {
+  if (event === undefined || fieldOf(trace, event, 'led') === 1) return undefined
+  const lastChange = eventsOfKind(trace, kind.ELECTED, kind.OFFLINE, kind.DETECTED, kind.RESTARTED).at(-1)
+  if (lastChange === undefined || !hasKind(trace, lastChange, kind.ELECTED)) return undefined
+  if (fieldOf(trace, lastChange, 'up') === 1) return undefined
+  return {
+    text: 'No in-sync replica is running. The controller elects one of them anyway, because it has not noticed that crash yet. A leader that is down cannot accept writes.',
+    suspects: [UNCLEAN],
+  }
+}
+
 export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
   if (event === undefined || fieldOf(trace, event, 'led') === 1) return undefined
   if (config[UNCLEAN])
@@ -124,6 +137,14 @@ export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
   }
 }
 
+/** Returns a sentence about followers that the steps remove from the ISR in vain, or an empty text. It starts with a space. */
+function describeKeptFollowers({ trace, skipped }: PartitionFacts): string {
+  const keptEvents = skipped.filter((event) => fieldOf(trace, event, 'why') === refusalCodes['caught up'])
+  const followers = [...new Set(keptEvents.map((event) => letterOf(fieldOf(trace, event, 'broker'))))]
+  if (followers.length === 0) return ''
+  return ` That includes ${formatList(followers)}, because this release does not remove a follower that has the leader’s entire log.`
+}
+
 export const writeWaitsForReplicas: PartitionEntry = (facts) => {
   const { trace, config } = facts
   const record = findUnanswered(facts)
@@ -133,16 +154,17 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
     return {
       text: `With acks=${config.acks}, the leader acknowledges the record m${id} only when it knows that ${config.acks} in-sync replicas have it. In these steps, m${id} is never acknowledged.`,
     }
+  const rule = `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it.${describeKeptFollowers(facts)}`
   if (unknown === undefined)
     return {
-      text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The write is still waiting for that when the steps end.`,
+      text: `${rule} The write is still waiting for that when the steps end.`,
     }
   if (ruleOf(trace, unknown).id === 'leader-gone')
     return {
-      text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The leader crashes before that, so the producer gets no acknowledgment and can retry.`,
+      text: `${rule} The leader crashes before that, so the producer gets no acknowledgment and can retry.`,
     }
   return {
-    text: `With acks=all, the leader acknowledges the record m${id} only when every in-sync replica has confirmed it. The leader changes before that, so the producer gets an error and can retry.`,
+    text: `${rule} The leader changes before that, so the producer gets an error and can retry.`,
   }
 }
 

@@ -48,6 +48,7 @@ const blockedWrites: readonly PartitionEntry[] = [
   failed.tooFewReplicasRemain,
   failed.allBrokersAreDown,
   failed.restartedReplicaIsNotInSync,
+  failed.crashedReplicaIsElected,
   failed.partitionWaitsForInSyncReplica,
 ]
 

@@ -118,7 +118,9 @@ export function nothingDelaysRecord(facts: RecordFacts): Explanation {
   const faults = scenario.world.faults.filter(({ on }) => on)
   const { latency, service } = scenario.world
   if (faults.some(({ kind, node, at }) => kind === 'slow link' && node === broker.host && at < lastEndAt))
-    return { text: 'The slow link delays the record, but the response still arrives in time.' }
+    return {
+      text: 'The slow link delays each of the round trips that the record needs, but every response still arrives in time.',
+    }
   if (faults.length > 0 && faults.every(({ at }) => at >= lastEndAt))
     return { text: 'The producer has delivered every record before the fault begins, so the fault has no effect.' }
   if (mainInterval?.rule === rules[HELD_BY_LINGER] && mainInterval.to - mainInterval.from >= SLOW_ROUND_TRIP_MS)
@@ -129,6 +131,7 @@ export function nothingDelaysRecord(facts: RecordFacts): Explanation {
   if (2 * latency + service >= SLOW_ROUND_TRIP_MS)
     return {
       text: `Each response takes ${formatDuration(2 * latency + service)}, so the record is slow but does not reach any timeout.`,
+      suspects: ['latency', 'service'],
     }
   if (faults.length > 0)
     return {

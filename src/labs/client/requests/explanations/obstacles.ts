@@ -102,7 +102,7 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
   // The headline is about duplicates, and this record has none, although it is retried. If the broker has not
   // recognized a duplicate, then only one of the attempts has been written.
   if (measure === 'duplicated' && attemptCount > 1 && !isRecognizedAsDuplicate(facts))
-    return { text: `${obstacle} The producer retries, but the broker writes only one of the attempts.` }
+    return { text: `${obstacle} The producer retries, but only one of its attempts gets as far as the log.` }
   if (blocksForMetadata(facts))
     return {
       text: `${obstacle} send() blocks until the metadata arrives, which is within max.block.ms.`,
