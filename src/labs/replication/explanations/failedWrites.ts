@@ -102,7 +102,7 @@ export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blo
 
 export const crashedReplicaIsElected: PartitionEntry = ({ trace, blockedEvent: event }) => {
   if (event === undefined || fieldOf(trace, event, 'led') === 1) return undefined
-  const lastChange = eventsOfKind(trace, kind.ELECTED, kind.OFFLINE, kind.DETECTED, kind.RESTARTED).at(-1)
+  const lastChange = eventsOfKind(trace, kind.ELECTED, kind.OFFLINE, kind.RESTARTED).at(-1)
   if (lastChange === undefined || !hasKind(trace, lastChange, kind.ELECTED)) return undefined
   if (fieldOf(trace, lastChange, 'up') === 1) return undefined
   return {
