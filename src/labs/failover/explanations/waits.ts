@@ -63,13 +63,16 @@ export function listGapEpisodes(facts: GroupFacts, gap: ReadGap | undefined): Wa
 }
 
 function toEpisodes(stall: Stall): WaitEpisode[] {
-  return stall.parts.map((part) => {
+  return stall.parts.map((part, index) => {
     // A timer runs during the parts before its own, so a faster election would not end it sooner.
     const timerStartAt = isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from
+    // That does not hold if the consumer stops before its timer expires.
+    const stopsEarly = isConsumerPart(part) && part.timer !== undefined && part.timer.to < part.timer.deadline
+    const isCutShort = stopsEarly && stall.parts.slice(index + 1).some(({ kind }) => kind === 'no consumer')
     const isOpen = !stall.isOver && part === stall.parts.at(-1)
     return {
       mechanism: part.kind,
-      from: Math.max(stall.from, timerStartAt ?? part.from),
+      from: isCutShort ? part.from : Math.max(stall.from, timerStartAt ?? part.from),
       to: part.to,
       event: part.endEvent === NO_EVENT ? part.startEvent : part.endEvent,
       isEndless: isOpen && lastingKinds.includes(part.kind),
@@ -124,6 +127,7 @@ function explainGroupPart(group: GroupFacts, part: ConsumerPart, stall: Stall): 
 /** Returns one sentence about a further portion of a wait. */
 export function mentionWait(facts: Facts, { main: { part }, amount }: Portion<WaitEpisode>): WrittenExplanation {
   const time = formatResultDuration(amount)
+  if (part.kind === 'no consumer') return { text: `For another ${time}, no consumer is running.` }
   if (isConsumerPart(part))
     return { text: `The consumers also wait ${time} for ${describeAwaited(facts.trace, part)}.` }
   const broker = facts.nameOf(part.broker, part)

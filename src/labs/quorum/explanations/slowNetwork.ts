@@ -134,5 +134,5 @@ const FAST_ROUND_TRIP_MS = 50
 
 function describeLongPollAlone(config: Facts['config'], roundTripMs: number): string {
   const text = `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a ${nameFetchTimeout(config)} expires on any network.`
-  return roundTripMs < FAST_ROUND_TRIP_MS ? `${text} A fast one only makes each election shorter.` : text
+  return roundTripMs < FAST_ROUND_TRIP_MS ? `${text} A fast network only makes each election shorter.` : text
 }
