@@ -98,7 +98,13 @@ export const band = (page: Page, variant: string) =>
 export const result = (page: Page, variant: string) =>
   page.locator('.timeline-group', { has: band(page, variant) }).locator('.result-button')
 
-export const showEachNode = (page: Page) => page.getByRole('checkbox', { name: 'Each node' }).check()
+export const openMoreLanes = (page: Page) => page.getByRole('button', { name: 'More lanes' }).click()
+
+export async function showEachNode(page: Page): Promise<void> {
+  await openMoreLanes(page)
+  await page.getByRole('checkbox', { name: 'Each node' }).check()
+  await page.keyboard.press('Escape')
+}
 
 /** The value of the headline's measure in a variant. */
 export const figure = (page: Page, variant: string) =>

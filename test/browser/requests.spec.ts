@@ -8,6 +8,7 @@ import {
   holdTrials,
   inBothThemes,
   openLab,
+  openMoreLanes,
   openSection,
   openSettings,
   pictured,
@@ -126,6 +127,8 @@ const opened: Scenario = {
 
 test('a link with an expanded lane opens with the lanes of each node', async ({ page }) => {
   await openLab(page, linkTo(opened))
+  await openMoreLanes(page)
   await expect(page.getByRole('checkbox', { name: 'Each node' })).toBeChecked()
+  await page.keyboard.press('Escape')
   await expect(page.locator('.timeline-name[data-kind=node]')).toContainText('Broker 1')
 })

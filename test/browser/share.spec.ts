@@ -140,7 +140,7 @@ test('the embed code shows the run in another page, at 800 and 320 px', async ({
   await frame.locator('.timeline-body').hover({ position: { x: 200, y: 100 } })
   await page.mouse.wheel(0, 50)
   await page.waitForFunction(() => scrollY > 0)
-  await expect(frame.locator('input:not(.detail-switches input), .header, .timelines-tools')).toHaveCount(0)
+  await expect(frame.locator('input, .header, .timelines-tools')).toHaveCount(0)
 
   const [full] = await Promise.all([page.context().waitForEvent('page'), link.click()])
   await expect(full.getByText(SAME)).toBeVisible()

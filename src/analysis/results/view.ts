@@ -184,13 +184,14 @@ export function showsEachNode({ eachNode, allLanes, allMessages, opened, overlay
 }
 
 /** What a view unfolds below the picture. These are options of a `TimelineChoice`. */
-type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; allLanes: boolean }
+type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; moreLanes: boolean; allLanes: boolean }
 
 /** Returns what a stored view unfolds below the picture. */
 export function readUnfoldedLanes(view: View = {}): UnfoldedLanes {
   return {
     allTimers: view.allTimers ?? false,
     eachNode: showsEachNode(view),
+    moreLanes: view.moreLanes ?? false,
     allLanes: view.allLanes ?? false,
   }
 }

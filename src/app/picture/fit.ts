@@ -1,8 +1,9 @@
-// Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
-// If they would leave much of the space empty, they grow, and so does their text.
-// Only a presentation, whose text is large, first does without the other runs, then without the timers of the variant that
+// Chooses the spacing of the lanes. If they would leave much of the space empty, they grow, and so does their text.
+// If they do not fit, a laptop leaves out the least needed ones. A phone has both results first, and the rest scrolls.
+// A presentation, whose text is large, first does without the other runs, then without the timers of the variant that
 // it is not telling, or else without the lanes of state.
 
+import { type LaneNeeds, laneKeyOf, NEED } from '../../analysis/results/picture/laneNeeds.ts'
 import type { TimelineChoice, TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
@@ -12,6 +13,10 @@ import type { Room } from '../state/state.ts'
 export type Fit = {
   readonly spacing: Spacing
   readonly resultsFirst: boolean
+  /** The keys of the lanes for which there is no room (`laneKeyOf`). */
+  readonly leftOut?: readonly string[]
+  /** The user has asked for those lanes anyway. */
+  readonly showsLeftOut?: boolean
   readonly hidesState?: boolean
   readonly hidesOtherRuns?: boolean
   /** The variant that a presentation is telling, if the others have only their result. */
@@ -24,11 +29,11 @@ export type Fit = {
 export const GROWTHS: readonly number[] = [1.25, 1.125, 1]
 
 export const UNLIMITED: Fit = { spacing: USUAL_SPACING, resultsFirst: false }
-const SCROLLING: Fit = { spacing: SPACINGS[SPACINGS.length - 1], resultsFirst: true }
+const SCROLLING: Fit = { spacing: SPACINGS[SPACINGS.length - 1], resultsFirst: false }
 const FITS: readonly Fit[] = SPACINGS.map((spacing) => ({ spacing, resultsFirst: false }))
 const FITS_WITHOUT_STATE: readonly Fit[] = FITS.map((fit) => ({ ...fit, hidesState: true }))
 
-/** Only results, timers and states can be this close. It saves a low window a second head for each variant. */
+/** Only results, timers and states can be this close. It lets a low window keep the timers that expire. */
 const LOWEST: Fit = {
   spacing: { ...SCROLLING.spacing, span: 20, smallSpan: 15, words: 12, padding: 0 },
   resultsFirst: false,
@@ -54,7 +59,7 @@ export const roomWithin = (height: number, heads: number): number => height - AX
 function widestFitOf({ groups, faults }: TimelineLanes, { height, isNarrow: narrow, isPresented }: Room): Fit {
   const canBeLow = !narrow && !isPresented && groups.some(({ lanes }) => lanes.some(({ timer }) => timer))
   const fits = ({ spacing }: Fit): boolean => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height
-  return FITS.concat(canBeLow ? LOWEST : []).find(fits) ?? SCROLLING
+  return FITS.find(fits) ?? (canBeLow ? LOWEST : SCROLLING)
 }
 
 /** Returns the largest fit above the usual ones that has room for the lanes, if there is one. */
@@ -79,7 +84,10 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
 }
 
 /** Returns the lanes of a variant that a fit has room for. */
-export function lanesWithin({ hidesState, hidesOtherRuns, told }: Fit, group: LaneGroup, variant: number): LaneGroup {
+export function lanesWithin(fit: Fit, group: LaneGroup, variant: number): LaneGroup {
+  const { leftOut = [], showsLeftOut, hidesState, hidesOtherRuns, told } = fit
+  if (leftOut.length > 0 && !showsLeftOut)
+    return withLanesWhere(group, (lane) => !leftOut.includes(laneKeyOf(lane, variant)))
   if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
   if (!hidesState && !hidesOtherRuns) return group
   return withLanesWhere(group, ({ id, kind }) => kind !== 'runs' && !(hidesState && id === 'state'))
@@ -113,31 +121,56 @@ function presentedFitOf(lanes: TimelineLanes, room: Room, shownUntil: readonly n
 }
 
 /** Lanes that are only measured, and not drawn. */
-const without = ({ groups, faults }: TimelineLanes, isLeftOut: (lane: Lane) => boolean): TimelineLanes => ({
+const without = (
+  { groups, faults }: TimelineLanes,
+  isLeftOut: (lane: Lane, variant: number) => boolean,
+): TimelineLanes => ({
   faults,
-  groups: groups.map(({ lanes }) => ({ lanes: lanes.filter((lane) => !isLeftOut(lane)) })),
+  groups: groups.map(({ lanes }, variant) => ({ lanes: lanes.filter((lane) => !isLeftOut(lane, variant)) })),
 })
 
-/** `extraTimers` are the ids of timers whose lanes are not in the question. */
-type FitChoice = Pick<TimelineChoice, 'extraTimers' | 'shownUntil'>
+/** Details scroll, so that the picture above them keeps its spacing and its order. */
+const measuredLanesOf = (all: TimelineLanes, leftOut: readonly string[]): TimelineLanes =>
+  without(all, (lane, variant) => lane.isUnfolded === true || leftOut.includes(laneKeyOf(lane, variant)))
 
-/** Returns the fit of the lanes in a room. Outside a presentation, the same fit is the same object. */
-export function fitOf(
-  all: TimelineLanes,
-  room: Room | undefined,
-  { extraTimers = [], shownUntil = [] }: FitChoice = {},
-): Fit {
+/** With a tighter spacing than this, the two lines of a timer's name touch the next name. */
+const READABLE: Fit = FITS[3]
+
+/**
+ * Returns the lanes to leave out, each with its need: the least needed ones, and of those the lowest. `findNeeds` is
+ * called only if room is short.
+ */
+export function chooseLanesToLeaveOut(all: TimelineLanes, room: Room, findNeeds: () => LaneNeeds): LaneNeeds {
+  const leftOut = new Map<string, number>()
+  const fitsWith = (fit: Fit): boolean => heightOf(measuredLanesOf(all, [...leftOut.keys()]), fit) <= room.height
+  if (room.isNarrow || room.isPresented || fitsWith(READABLE)) return leftOut
+  const candidates = [...findNeeds()].reverse().sort(([, a], [, b]) => a - b)
+  for (const [key, need] of candidates) {
+    if (need === NEED.stays || fitsWith(need === NEED.expires ? LOWEST : READABLE)) break
+    leftOut.set(key, need)
+  }
+  // The state is tall. Without it, there can be room for some of the timers again.
+  for (const [key, need] of [...leftOut].reverse()) {
+    if (need === NEED.playsNoPart) break
+    leftOut.delete(key)
+    if (!fitsWith(READABLE)) leftOut.set(key, need)
+  }
+  return leftOut
+}
+
+/** `extraTimers` are the ids of timers whose lanes are not in the question. */
+type FitChoice = Pick<TimelineChoice, 'extraTimers' | 'shownUntil'> & Pick<Fit, 'leftOut'>
+
+/** Returns the fit of the lanes in a room. */
+export function fitOf(all: TimelineLanes, room: Room | undefined, choice: FitChoice = {}): Fit {
   if (!room) return UNLIMITED
-  // Details scroll, so that the picture above them keeps its spacing and its order.
-  const lanes = without(all, ({ isUnfolded }) => isUnfolded === true)
+  const { extraTimers = [], shownUntil = [], leftOut = [] } = choice
+  const lanes = measuredLanesOf(all, leftOut)
   if (room.isPresented) return presentedFitOf(lanes, room, shownUntil)
   const ofQuestion = without(lanes, ({ timer }) => timer !== undefined && extraTimers.includes(timer.id))
   const grown = grownFitOf(ofQuestion, room)
-  if (grown) return tightenedFitOf(lanes, room, grown)
-  const full = widestFitOf(lanes, room)
-  if (extraTimers.length === 0) return full
+  const { spacing, growth } = grown ? tightenedFitOf(lanes, room, grown) : widestFitOf(lanes, room)
   // A further lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
-  const usual = widestFitOf(ofQuestion, room)
-  if (usual.resultsFirst === full.resultsFirst) return full
-  return usual === LOWEST ? LOWEST : FITS[FITS.length - 1]
+  const resultsFirst = room.isNarrow && widestFitOf(ofQuestion, room) === SCROLLING
+  return { spacing, resultsFirst, leftOut, ...(growth && { growth }) }
 }

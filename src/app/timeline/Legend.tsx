@@ -1,33 +1,22 @@
+import { useMemo } from 'react'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
+import { lanesWithin } from '../picture/fit.ts'
 import { LegendList } from '../picture/LegendList.tsx'
 import { useAppState } from '../state/state.ts'
-import { changeView } from '../state/view/changeView.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { fitIn } from './fit.ts'
+import { MoreLanes } from './MoreLanes.tsx'
 
-/** The row below the lanes: the switches that unfold details, and what the colors and marks mean. */
+/** The row below the lanes: the menu that adds lanes, and what the colors and marks mean. */
 export function Legend() {
-  const groups = useAppState(visibleLaneGroups)
+  const allGroups = useAppState(visibleLaneGroups)
+  const fit = useAppState(fitIn)
+  const groups = useMemo(() => allGroups.map((group, variant) => lanesWithin(fit, group, variant)), [allGroups, fit])
   const isTimed = useAppState(({ run }) => run && !isStepBased(run.scenario))
-  const allTimers = useAppState((state) => state.view.chosen.allTimers)
-  const eachNode = useAppState((state) => state.view.chosen.eachNode)
   return (
     <div className="timelines-legend">
-      {isTimed && (
-        <div className="detail-switches">
-          <DetailSwitch label="All timers" isOn={allTimers} onChange={(isOn) => changeView({ allTimers: isOn })} />
-          <DetailSwitch label="Each node" isOn={eachNode} onChange={(isOn) => changeView({ eachNode: isOn })} />
-        </div>
-      )}
+      {isTimed && <MoreLanes />}
       <LegendList groups={groups} />
     </div>
   )
 }
-
-type SwitchProps = { readonly label: string; readonly isOn: boolean; readonly onChange: (isOn: boolean) => void }
-
-const DetailSwitch = ({ label, isOn, onChange }: SwitchProps) => (
-  <label>
-    <input type="checkbox" checked={isOn} onChange={() => onChange(!isOn)} />
-    {label}
-  </label>
-)

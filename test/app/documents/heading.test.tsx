@@ -1,6 +1,6 @@
 // An open claim is the page's heading until the user edits its run, and its variables are the first inputs.
 
-import { act, render, screen, within } from '@testing-library/react'
+import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
 import { claimResults, documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
@@ -105,5 +105,6 @@ test('the claim about the choice of a node opens with each node and each choice'
     expect.stringContaining('broker 3'),
   ])
   expect(choices.getAllByRole('listitem', { name: /KIP/ })).toHaveLength(3)
-  expect((await screen.findByRole('checkbox', { name: 'Each node' })).checked).toBe(true)
+  fireEvent.click(await screen.findByRole('button', { name: 'More lanes' }))
+  expect(screen.getByRole('checkbox', { name: 'Each node' }).checked).toBe(true)
 })

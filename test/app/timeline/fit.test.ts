@@ -3,7 +3,7 @@ import { lanesWithin } from '../../../src/app/picture/fit.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { changeView } from '../../../src/app/state/view/changeView.ts'
-import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
+import { pageLanes, visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
 import { tableSizeOf } from '../../../src/app/steps/tableSize.ts'
 import { fitIn } from '../../../src/app/timeline/fit.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
@@ -15,13 +15,47 @@ import { latestScenario } from '../../support/run.ts'
 const fits = (state = appState()) =>
   Array.from({ length: 60 }, (_, n) => fitIn({ ...state, room: { height: 200 + 10 * n, isNarrow: false } }))
 
-test('a low window has the results first, and an edit that adds rows keeps the spacing in any window', () => {
+test('only a phone has the results first', () => {
+  openLab(latestScenario('leader-cut-off'))
+  expect(fits().filter(({ resultsFirst }) => resultsFirst)).toEqual([])
+  expect(fitIn({ ...appState(), room: { height: 200, isNarrow: true } })).toMatchObject({
+    resultsFirst: true,
+    leftOut: [],
+  })
+})
+
+const namesWithin = (room) =>
+  pageLanes(appState()).groups.map((group, variant) =>
+    lanesWithin(fitIn({ ...appState(), room }), group, variant).lanes.map(({ name }) => name),
+  )
+
+test('a low window leaves out timers that play no part, then those that do not expire, and then the state', () => {
+  openLab(latestScenario('offline-servers'))
+  const lostAt = (variant: number, name: string) =>
+    Array.from({ length: 100 }, (_, n) => 600 - 5 * n).find(
+      (height) => !namesWithin({ height, isNarrow: false })[variant].includes(name),
+    )
+  expect(lostAt(0, 'Setup timeout')).toBeGreaterThan(lostAt(1, 'SYN retries'))
+  expect(lostAt(1, 'SYN retries')).toBeGreaterThan(lostAt(0, 'Connection'))
+  expect(lostAt(0, 'Connection')).toBeGreaterThan(lostAt(0, 'max.block.ms'))
+  expect(namesWithin({ height: 100, isNarrow: false })).toEqual([
+    ['Metadata wait', 'Other runs', 'SYN retries'],
+    ['Metadata wait', 'Other runs', 'Setup timeout'],
+  ])
+})
+
+test('More lanes brings back what is left out', () => {
+  openLab(latestScenario('offline-servers'))
+  changeView({ moreLanes: true })
+  expect(namesWithin({ height: 100, isNarrow: false })).toEqual(namesWithin({ height: 900, isNarrow: false }))
+})
+
+test('an edit that adds rows keeps the spacing in any window', () => {
   openLab(latestScenario('leader-cut-off'))
   const before = fits()
-  expect([before[0].resultsFirst, before.at(-1).resultsFirst]).toEqual([true, false])
   edit((scenario) => setNodeCount(scenario, 5))
   expect(shown().scenario.world.nodes).toHaveLength(5)
-  expect(fits()).toEqual(before)
+  expect(fits().map(({ spacing }) => spacing)).toEqual(before.map(({ spacing }) => spacing))
 })
 
 test('a fourth lane tightens the spacing, but keeps the order of the lanes', () => {
@@ -39,7 +73,7 @@ const largeRooms = [920, 1100, 1580].flatMap((width) =>
 
 test.each(['offline-servers', 'leader-cut-off'])('the lanes of %s fill a large room, and stay within it', (id) => {
   openLab(latestScenario(id))
-  const { groups, faults } = visibleLanes(appState())
+  const { groups, faults } = pageLanes(appState())
   for (const room of largeRooms) {
     const { spacing, growth } = fitIn({ ...appState(), room })
     const { height } = layoutOf(groups, { faults, header: 0, spacing, scale: growth })

@@ -112,6 +112,7 @@ test('selecting an event does not change the lanes of the timers', () => {
 test('Each node adds the lanes of the nodes, and a link stores that', () => {
   const nodes = () => visibleLaneGroups(appState())[0].lanes.filter(({ node }) => node)
   const link = linkOf(appState())
+  fireEvent.click(screen.getByRole('button', { name: 'More lanes' }))
   fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
   expect(nodes()).toHaveLength(currentScenario().world.nodes.length)
   expect(linkOf(appState())).toContain('eachNode=yes')
@@ -122,6 +123,7 @@ test('Each node adds the lanes of the nodes, and a link stores that', () => {
 
 test('All timers adds lanes below the picture, and a link stores that', () => {
   const { lanes } = visibleLaneGroups(appState())[0]
+  fireEvent.click(screen.getByRole('button', { name: 'More lanes' }))
   fireEvent.click(screen.getByRole('checkbox', { name: 'All timers' }))
   const unfolded = visibleLaneGroups(appState())[0].lanes
   expect(unfolded.length).toBeGreaterThan(lanes.length)

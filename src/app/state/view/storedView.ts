@@ -86,6 +86,7 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   }
 
   if (chosen.allTimers) keys.allTimers = true
+  if (chosen.moreLanes) keys.moreLanes = true
   if (chosen.allLanes) keys.allLanes = true
   if (chosen.allMessages) keys.allMessages = true
   // `realRun` draws the recording of a real cluster. Its default depends on the preset.

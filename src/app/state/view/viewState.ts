@@ -34,6 +34,8 @@ export type ChosenView = {
   /** Whether the timeline has the lab's other timers, and the rows of each node, below the picture. */
   readonly allTimers: boolean
   readonly eachNode: boolean
+  /** Whether the timeline also has the lanes that a low window leaves out. */
+  readonly moreLanes: boolean
   /** Whether a table of steps has the epoch and the ISR. */
   readonly allLanes: boolean
   /** Whether Messages draws the messages that the story leaves out. */
@@ -111,6 +113,7 @@ export const initialView: ViewState = {
     compared: undefined,
     allTimers: false,
     eachNode: false,
+    moreLanes: false,
     allLanes: false,
     allMessages: false,
     allVariants: false,

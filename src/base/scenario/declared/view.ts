@@ -144,6 +144,7 @@ const viewFields = {
     omit: '',
   }),
   draft: reviewDraft,
+  moreLanes: flag({ help: 'Whether the timeline keeps the lanes that a low window would leave out.' }),
 }
 
 export type View = ValuesOf<typeof viewFields>
