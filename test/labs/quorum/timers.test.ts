@@ -32,15 +32,13 @@ test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is
   ).toMatchObject([{ timer: 'successor-backoff', armedAt: 7111 }])
 })
 
-test('followers share a row, and wait after a repair until they have a response', () => {
+test('a follower waits after a repair until it has a response', () => {
   const world = { nodes: 5, latency: 100, faults: [{ kind: 'pause', node: 0, at: 1000, until: 2000 }] }
   const [{ state, periods }] = expectTimerLaws(
     parse({ lab: 'quorum', until: 5000, world, variants: [{ kafka: '4.3' }] }),
   ).groups
-  expect(state.tracks.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3, n4 and n5'])
-  const responses = ['n3', 'n4', 'n5'].map(
-    (name) => periods.find(({ timer, node, endedAt }) => timer === 'fetch' && node === name && endedAt > 2000).endedAt,
-  )
+  expect(state.tracks.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
+  const response = periods.find(({ timer, node, endedAt }) => timer === 'fetch' && node === 'n3' && endedAt > 2000)
   const { from, tone } = state.tracks[2]
-  expect([...from].filter((_, i) => tones[tone[i]] === 'healthy')).toEqual([0, Math.max(...responses)])
+  expect([...from].filter((_, i) => tones[tone[i]] === 'healthy')).toEqual([0, response.endedAt])
 })

@@ -3,9 +3,8 @@
 // It shows what works, which a node may not know yet. A leader that is cut off is drawn as "no majority", and its
 // followers wait until they have a response again.
 //
-// The 2 voters that matter most have their own tracks. The other voters share one, and so do the observers. While its
-// nodes differ, a shared track names those that are furthest from following: "n4: candidate". The number of tracks does
-// not depend on the run, so the lanes below stay in place while a user drags a timer.
+// Each node has its own track, so a track never shows what only some of its nodes do. The number of tracks does not
+// depend on the run either, so the lanes below stay in place while a user drags a timer.
 //
 // Three different times of trouble occur below. A leader is unavailable while it cannot commit, for example because it
 // is frozen or cut off. A cut is a time in which a link drops messages. A response gap is a follower's time after
@@ -33,14 +32,13 @@ import { FETCH_TIMER, MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
-import { nodeNames, nodeOf, raftNodeName } from '../trace/queries.ts'
+import { nodeOf, raftNodeName } from '../trace/queries.ts'
 
 /**
  * Observers are drawn only if there are at most this many nodes in all. With more voters than this, the lane has a
  * single track, which names the working leader.
  */
 const MAX_NODES = 5
-const VOTERS_WITH_OWN_TRACK = 2
 
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
@@ -49,7 +47,7 @@ export const roleTones = new Map<string, Tone>([
   ['Candidate', 'changing'],
 ])
 
-/** How a node or a group of nodes is drawn at an instant. `tone` selects the color, and `state` is its Raft state. */
+/** How a node or a whole quorum is drawn at an instant. `tone` selects the color, and `state` is its Raft state. */
 type Look = { readonly tone: Tone; readonly label: string; readonly state: StateInterval | undefined }
 
 /** What all tracks need to know about a run. Its `world` has only the cuts that have dropped a message. */
@@ -72,9 +70,11 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
   }
   const fetches = readFetchResults(trace)
-  const tracks = groupNodes(run, fetches).map((nodes) => ({
-    ...buildGroupTrack(run, fetches, labels, nodes),
-    name: nodeNames(trace, nodes),
+  const allNodes = [...world.voters, ...world.observers]
+  const drawnNodes = allNodes.length <= MAX_NODES ? allNodes : world.voters
+  const tracks = drawnNodes.map((node) => ({
+    ...buildNodeTrack(run, fetches, labels, node),
+    name: raftNodeName(trace, node),
   }))
   return { id: 'state', name: 'Roles', about: '', labels: labels.all, tracks }
 }
@@ -85,7 +85,7 @@ export function nodeStatesOf(trace: Trace, world: QuorumWorld): NodeLane[] {
   const fetches = readFetchResults(trace)
   return [...world.voters, ...world.observers].map((node) => {
     const labels = new Labels()
-    const track = buildGroupTrack(run, fetches, labels, [node])
+    const track = buildNodeTrack(run, fetches, labels, node)
     const about = world.observers.includes(node) ? 'observer' : ''
     const host = trace.subjects.find((subject) => subject.node === node)?.host ?? 0
     return { id: `node ${host + 1}`, node: raftNodeName(trace, node), about, labels: labels.all, tracks: [track] }
@@ -105,44 +105,13 @@ function readRunFacts(trace: Trace, fullWorld: QuorumWorld): RunFacts {
   return { trace, world, history, unavailableTimes: groupBy(unavailable, ({ node }) => node), changeTimes }
 }
 
-/** Returns the nodes of each track. */
-function groupNodes({ world, history }: RunFacts, { losses }: FetchResults): number[][] {
-  const { voters, observers } = world
-  const leaders = leadershipsOf(history)
-    .toSorted((a, b) => a.at - b.at)
-    .map(({ node }) => node)
-  // The most interesting nodes come first: the first leader, nodes that freeze or stop, later leaders, and followers
-  // that lose a message. The set keeps only the first mention of each node.
-  const nodesByInterest = new Set([
-    ...leaders.slice(0, 1),
-    ...history.outages.map(({ node }) => node),
-    ...leaders,
-    ...losses.map(({ follower }) => follower),
-    ...voters,
-  ])
-  const mainVoters = [...nodesByInterest].filter((node) => voters.includes(node)).slice(0, VOTERS_WITH_OWN_TRACK)
-
-  const hasRoomForObservers = voters.length + observers.length <= MAX_NODES
-  const drawnNodes = hasRoomForObservers ? [...voters, ...observers] : voters
-  const groups = groupBy(drawnNodes, (node) => {
-    if (mainVoters.includes(node)) return node
-    return voters.includes(node) ? 'voters' : 'observers'
-  })
-  return [...groups.values()]
-}
-
-/** Returns the track of one node, or of several that share it. */
-function buildGroupTrack(run: RunFacts, fetches: FetchResults, labels: Labels, nodes: readonly number[]): Track {
-  const { trace, history } = run
-  const gapsOfNodes = nodes.map((node) => findResponseGaps(run, fetches, node))
-  const stateTimes = nodes.flatMap((node) => history.of(node).states).map(({ at }) => at)
-  const gaps = gapsOfNodes.flatMap(({ gapsByLeader }) => [...gapsByLeader.values()].flat())
-  const changeTimes = [...run.changeTimes, ...stateTimes, ...gaps.flatMap(({ from, to }) => [from, to])]
-
-  return buildTrack(trace, labels, changeTimes, (at) => {
-    const looks = gapsOfNodes.map((gapsOfNode) => findLookOfNode(run, gapsOfNode, at))
-    return combineLooks(trace, nodes, looks)
-  })
+/** Returns the track of one node. */
+function buildNodeTrack(run: RunFacts, fetches: FetchResults, labels: Labels, node: number): Track {
+  const gaps = findResponseGaps(run, fetches, node)
+  const stateTimes = run.history.of(node).states.map(({ at }) => at)
+  const gapTimes = [...gaps.gapsByLeader.values()].flat().flatMap(({ from, to }) => [from, to])
+  const changeTimes = [...run.changeTimes, ...stateTimes, ...gapTimes]
+  return buildTrack(run.trace, labels, changeTimes, (at) => findLookOfNode(run, gaps, at))
 }
 
 /** Returns a track with one span for as long as the label stays the same. The look can change only at `changeTimes`. */
@@ -200,27 +169,6 @@ function findLookOfNode(run: RunFacts, { node, gapsByLeader }: ResponseGaps, at:
   if (!isWorkingLeader(run, leader, at) || isCutOff || lacksResponse)
     return { tone: 'plain', label: `waits for ${raftNodeName(run.trace, leader)}`, state }
   return { tone: 'healthy', label: run.world.observers.includes(node) ? 'observer' : 'follower', state }
-}
-
-/** Returns the look of the node that is furthest from following. `looks` is in the order of `nodes`. */
-function combineLooks(trace: Trace, nodes: readonly number[], looks: readonly Look[]): Look {
-  let furthest = looks[0]
-  for (const look of looks) {
-    if (rankDistanceFromFollowing(look) > rankDistanceFromFollowing(furthest)) furthest = look
-  }
-  const nodesWithLabel = nodes.filter((_, index) => looks[index].label === furthest.label)
-  if (nodesWithLabel.length === nodes.length) return furthest
-  return { ...furthest, label: `${nodeNames(trace, nodesWithLabel)}: ${furthest.label}` }
-}
-
-function rankDistanceFromFollowing({ tone, state }: Look): number {
-  if (tone === 'healthy') return 0
-  if (state?.role === 'Follower') return 1
-  if (state?.role === 'Prospective') return 3
-  if (state?.role === 'Candidate') return 4
-  if (state?.role === 'Leader') return 5
-  // The node is down, or is in another state without a leader.
-  return 2
 }
 
 function findStateAt({ history }: RunFacts, node: number, at: number): StateInterval | undefined {
