@@ -59,8 +59,8 @@ export type Timer = {
   readonly limits?: readonly string[]
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
   readonly isInterval?: true
-  /** The request whose response resets it, and who responds: `Fetch`, `the leader`. Its lane always draws that request. */
-  readonly racesWith?: { readonly request: string; readonly peer: string }
+  /** A response resets it, and this peer sends that response: `the leader`. Its lane always draws the request. */
+  readonly racesWith?: { readonly peer: string }
   /** The message that an interval sends each time: `heartbeat`. */
   readonly sends?: string
   /** The name of the lane with the events that it checks at each expiry (timerChecks.ts). A lab has at most one such timer. */

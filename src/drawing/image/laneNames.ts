@@ -42,7 +42,7 @@ function nameOf(lane: Lane, box: LaneBox, { left }: Layout, { width, palette }: 
   if (!box.isNameAbove) {
     const race = raceNameOf(lane, box)
     const below = race ? moved(upTo(width, { ...about, text: race.text }).xml, RACE_INDENT, race.top) : ''
-    return moved(stack([upTo(left, name), upTo(left, about)]).xml, 0, nameTop(box, 1, lane)) + below
+    return moved(stack([upTo(left, name), upTo(left, about)]).xml, 0, nameTop(box, 1, lane, about.text)) + below
   }
   const spans = [name, { ...about, text: about.text && `  ${about.text}` }]
   const { xml, height } = upTo(width - MARGIN, ...spans)

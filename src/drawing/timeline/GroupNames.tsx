@@ -10,7 +10,7 @@ import { labelText } from '../../base/core/lanes/label.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { hasKeyBelow } from './laneNames.ts'
 import { type GroupBox, type LaneBox, type Layout, OVERLAY_MARKERS } from './layout.ts'
-import { nameTop, raceNameOf } from './nameTop.ts'
+import { nameTop, raceNameOf, subtitleOf } from './nameTop.ts'
 import { OutlineMarks } from './OutlineMarks.tsx'
 
 export type TimelineGroup = {
@@ -45,13 +45,15 @@ export const GroupNames = memo(function Names(props: GroupNamesProps) {
 
   function renderLaneName(lane: Lane, laneIndex: number): ReactNode {
     const laneBox = box.lanes[laneIndex]
-    const top = laneBox.isNameAbove ? laneBox.top : nameTop(laneBox, layout.scale, lane)
+    const subtitle = subtitleOf(lane, laneBox, layout.scale, lanes)
+    const top = laneBox.isNameAbove ? laneBox.top : nameTop(laneBox, layout.scale, lane, subtitle)
     const canOpen = onOpen && lane.timer
     return (
       <LaneName
         key={lane.id}
         name={lane.name}
         about={lane.about}
+        isAboutHidden={subtitle !== lane.about}
         kind={lane.node ? 'node' : lane.kind}
         className={chooseNameClasses(lane, laneBox)}
         top={top - box.top}
@@ -145,6 +147,8 @@ function describeDrawing({ note, kind, captions, placeholder, labels, timer, res
 
 type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
   readonly kind: Lane['kind'] | 'node'
+  /** Only a screen reader and the name's tooltip have the subtitle. */
+  readonly isAboutHidden: boolean
   readonly className: string
   readonly top: number
   readonly width: number | undefined
@@ -157,10 +161,11 @@ type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
 }
 
 const LaneName = memo(function Name(props: LaneNameProps) {
-  const { name, about, kind, className, top, width, spokenText, marker, tool, isSelected, onOpen } = props
+  const { name, about, isAboutHidden, kind, className, top, width, spokenText, marker, tool, isSelected, onOpen } =
+    props
   return (
     <li className={className} data-kind={kind} style={{ top, width }}>
-      <span>
+      <span title={isAboutHidden ? about : undefined}>
         {marker}
         {onOpen ? (
           <button type="button" className="timeline-opener" aria-pressed={isSelected} onClick={onOpen}>
@@ -170,7 +175,7 @@ const LaneName = memo(function Name(props: LaneNameProps) {
           name
         )}
       </span>
-      {about && <small>{about}</small>}
+      {about && <small className={isAboutHidden ? 'unseen' : undefined}>{about}</small>}
       {spokenText && <p className="unseen">{spokenText}</p>}
       {tool}
     </li>
