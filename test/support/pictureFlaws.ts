@@ -55,7 +55,8 @@ const timesIn = (text: string): number[] =>
 /** `y` is the middle of the lane. */
 function* flawsOfCount({ from }, figure, axis, y: number) {
   const xs = [...from].filter((at) => at <= axis.view.to).map(axis.x)
-  if (xs.length < from.length && !figure.text.includes('›')) yield `"${figure.text}" hides later events`
+  const namesLaterEvents = /›|the first|later/.test(figure.text)
+  if (xs.length < from.length && !namesLaterEvents) yield `"${figure.text}" hides later events`
   if (/^[\d,]+$/.test(figure.text)) yield `"${figure.text}" has no noun`
   if (figure.y === y && xs[0] < figure.x && figure.x < xs.at(-1)) yield `"${figure.text}" is between its marks`
 }
@@ -87,7 +88,7 @@ function* flawsOfLane(groups, { labels, layout, axis, grips }, g: number, l: num
   const y = layout.groups[g].lanes[l].rows.span
   const own = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT)
   if (result?.form === 'count' && own.length > 0) yield* flawsOfCount(tracks[0], own[0], axis, y)
-  // The verdicts of a timer that checks something are below its bar, and its name has its length.
+  // A timer that checks something labels only the verdicts that are not routine.
   const needsLabel = kind !== 'events' && !timer?.checks
   if (needsLabel && own.length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
   if (timer) yield* flawsOfLimit(timer, captions)

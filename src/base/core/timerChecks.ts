@@ -2,9 +2,8 @@
 // 500 ms which voters have fetched, and announces itself again to the others. A lab reads the checks from its trace, and
 // the timeline draws them in 2 lanes. All times are in ms.
 //
-//   ●  ●   ●────── 700 ms ──────●        the events that the timer checks
-//   ░░░░░░░ ░░░░░░░ ███████●░░░░░░       its periods
-//      Not needed   Sent again           the verdict of each expiry
+//   ●  ●   ●────── 700 ms ──────●            the events that the timer checks, if the picture needs them
+//   ░░░░░░░ ░░░░░░░ ░░░░░░░● Sent again      its periods, and the verdict of an expiry that is not routine
 
 import type { CheckedGap, CheckPeriod } from './lanes/lane.ts'
 import type { EventIndex } from './trace/trace.ts'

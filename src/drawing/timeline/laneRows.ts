@@ -62,8 +62,6 @@ const RACE_HEIGHT = 16
 const LOW_RACE_HEIGHT = 13
 /** A tighter spacing has no height to spare for an extra row with the request. */
 const MIN_PADDING_FOR_RACE = 4
-/** Some timers make a node check something. The row below them says what it did, such as "Sent again". */
-const VERDICT_HEIGHT = 15
 
 type RowOptions = {
   /** The browser's font size relative to the default. */
@@ -125,8 +123,8 @@ function choosePictureSizes({ kind, timer, node }: Lane, rowCount: number, spaci
       // The bar is as high as a small span, but at most 20 px. Only the tall spacings, with a span above 32 px, raise that
       // limit.
       const height = Math.min(smallSpan, Math.max(20, span - 12))
-      // A timer that `checks` something needs a line below it for what the node did.
-      if (timer?.checks) return { above: halfPadding + 2, height, below: padding + VERDICT_HEIGHT }
+      // A timer that `checks` something has no resets or losses, and its labels are on its bar.
+      if (timer?.checks) return { above: padding + 3, height, below: padding + 3 }
       // The space below has the resets and losses, and the second line of the name.
       return { above: halfPadding + 4, height, below: halfPadding + 9 }
     }

@@ -20,14 +20,15 @@ test.each([900, 1600])('a label comes true with its event, wherever it stands in
 })
 
 test('the verdict of a repeating timer comes true at its expiry, and the length of a gap at its end', () => {
-  const { groups } = pictureFor(presetOf('half-the-fetch-timeout').scenario)
+  const question = { measure: 'repeats', timers: ['begin-epoch', 'fetch'], moments: [] }
+  const { groups } = pictureFor(presetOf('half-the-fetch-timeout').scenario, { question })
   const { labels, axis } = drawPicture(groups, { from: 0, to: 4000 }, 1400)
   const firstTimeOf = (text: string) =>
     timeOfLabel(
       labels.find((label) => label.text === text),
       axis,
     )
-  expect([firstTimeOf('Sent again'), firstTimeOf('No Fetch for 900 ms')]).toEqual([1500, 1500])
+  expect([firstTimeOf('Sent again'), firstTimeOf('900 ms, with UpdateRaftVoter')]).toEqual([1500, 1500])
 })
 
 const gapLane = { gaps: [{ from: 0, to: 50 }] }

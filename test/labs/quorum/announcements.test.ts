@@ -74,7 +74,7 @@ function expiriesOf(trace: Trace, start: string) {
 }
 
 function lanesOf(scenario, view = {}) {
-  const picture = pictureIn(scenario, { question, ...view })
+  const picture = pictureIn(scenario, { question: { ...question, moments: [] }, ...view })
   const [, fetches, timer] = picture.groups[0].lanes
   return { ...picture, fetches, periods: timer.timer.periods }
 }
@@ -117,9 +117,12 @@ test('the drawn periods are the expiries of the trace, and their verdicts follow
 
 test('the example of repeats has each verdict, the gaps that cause them, and its story', () => {
   const scenario = fromLink('#c1.half-fetch.2')
-  const texts = textsOfPicture(scenario, { range: { from: 0, to: 4000 } })
+  const claim = { measure: 'repeats', timers: ['begin-epoch', 'fetch'], moments: [] }
+  const texts = textsOfPicture(scenario, { question: claim, range: { from: 0, to: 4000 } })
   expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again', 'Sent again to n3'])
-  expect(texts).toEqual(expect.arrayContaining(['No Fetch for 900 ms', '700 ms apart', 'Not needed']))
+  expect(texts).toEqual(
+    expect.arrayContaining(['900 ms, with UpdateRaftVoter', 'No Fetch for 700 ms', 'Usually 700 ms apart']),
+  )
   expect(storyOf(pictureIn(scenario).run, 0, 'repeats').steps.map(({ at, text }) => [at, text])).toEqual([
     [0, 'n1 is the new leader, and announces that with BeginQuorumEpoch.'],
     [
@@ -129,6 +132,18 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
       ),
     ],
   ])
+})
+
+test('the example of KIP-1236 labels only the repeats, and has the arriving Fetches only among all timers', () => {
+  const scenario = fromLink('#c1.short-fetch.2')
+  const namesIn = (view) => pictureIn(scenario, view).groups[0].lanes.map(({ name }) => name)
+  const names = ['Elections', 'Fetch timeout', 'BeginQuorumEpoch', 'Roles']
+  expect(namesIn({})).toEqual(names)
+  expect(namesIn({ allTimers: true }).slice(0, 5)).toEqual([...names, 'Arriving Fetches'])
+
+  const texts = textsOfPicture(scenario, { range: { from: 0, to: 1800 } })
+  expect(texts.filter((text) => /^(Sent|Skipped|Not needed)/.test(text))).toEqual(['Sent again', 'Sent again'])
+  expect(texts).toContain('3 unnecessary elections. This is the first.')
 })
 
 test('dense periods share a label that counts them', () => {

@@ -1,5 +1,6 @@
-// The lanes of a timer that checks something at each expiry (base/core/timerChecks.ts): all of its periods, and above them
-// the events that it checks.
+// The lanes of a timer that checks something at each expiry (base/core/timerChecks.ts): all of its periods, and the events
+// that it checks. Those events are a detail. They are above the timer in the picture of a claim, and otherwise appear only
+// with "All timers".
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
@@ -60,7 +61,7 @@ function summaryOf(periods: readonly CheckPeriod[]): string {
   return [...groupBy(verdicts, (text) => text)].map(([text, all]) => `. ${text}: ${formatTimes(all.length)}`).join('')
 }
 
-/** Returns the lanes that belong above the lane of a timer: one if the timer checks events, and otherwise none. */
+/** Returns the lane of the events that a timer checks, or no lane if the timer is of another kind. */
 export function checkedLanesOf(timer: Timer, { run, variant, at }: CaptionContext): Lane[] {
   const checked = checksIn(run, variant, timer)?.checked
   if (!checked || !timer.checks) return []

@@ -72,10 +72,13 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
   const laneOfTimer = (each: ShownTimer, highlighted: ReadonlySet<TimerPeriod>): Lane =>
     checkLaneOf(each.timer, checksIn(run, variant, each.timer)?.periods ?? [], at) ??
     timerLaneOf(run, variant, each, highlighted, at)
+  const checkedLanes = ({ timer }: ShownTimer): Lane[] => checkedLanesOf(timer, { run, variant, at })
+  const isClaim = question.moments !== undefined
   const asked = shown.flatMap((each) => [
-    ...checkedLanesOf(each.timer, { run, variant, at }),
+    ...(isClaim ? checkedLanes(each) : []),
     laneOfTimer({ ...each, resultError }, strong),
   ])
+  const unfoldedChecks = choice.allTimers && !isClaim ? shown.flatMap(checkedLanes) : []
   // A picture that stops at `at` must not reveal which timers will run later.
   const idle = at === Infinity ? rest.filter(({ all }) => all.length === 0) : []
   const added = rest
@@ -85,6 +88,7 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
     resultSoFar(whole, result, { run, variant, id: question.measure, at }),
     ...asked,
     ...(state ? [{ ...state, kind: 'state' } as const] : []),
+    ...unfoldedChecks.map((lane): Lane => ({ ...lane, isUnfolded: true })),
     ...withOutlineMarks(added, asked),
     ...(idle.length > 0 ? [idleLaneOf(idle)] : []),
   ]

@@ -56,6 +56,8 @@ export type CheckVerdict = {
   readonly texts: readonly string[]
   /** The color of what the node does. Absent if it does nothing. */
   readonly tone?: Tone
+  /** The check finds nothing to do, so the lane does not label it. A tooltip and a screen reader still get its text. */
+  readonly isRoutine?: true
 }
 
 /** A period has a verdict if it expires. */

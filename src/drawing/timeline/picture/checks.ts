@@ -1,9 +1,9 @@
-// Draws what a timer checks, and its verdict at each expiry (base/core/timerChecks.ts). Sizes are in pixels.
+// Draws what a timer checks, and its verdicts (base/core/timerChecks.ts). Sizes are in pixels.
 
 import { type CheckVerdict, type TimerMarks, type Tone, tones } from '../../../base/core/lanes/lane.ts'
-import { joinRanges } from '../../../base/core/range.ts'
+import { joinRanges, type Range } from '../../../base/core/range.ts'
 import { formatTimes } from '../../../base/core/text/grammar.ts'
-import { LABEL_RANK, type LabelPlacer, LINE_HEIGHT, type WidthOf } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, type LabelSlot, LINE_HEIGHT, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
@@ -14,10 +14,10 @@ import { requestLoneCaption } from './captions.ts'
 const DOT_RADIUS = 4.5
 /** A ring in the color of the background separates a dot from the bar or the line below it. */
 const RING = 1.5
-/** The center of a verdict is this far below the bar. */
-const VERDICT_OFFSET = 9
-/** The least space between two verdicts. */
-const VERDICT_GAP = 10
+/** The space between the center of a dot and its verdict. */
+const VERDICT_OFFSET = 14
+/** The least space between two verdicts, which includes the dot between them. */
+const VERDICT_GAP = 2 * VERDICT_OFFSET
 
 /** Draws the lane of the events that a timer checks: a dot for each, and a labeled line for each notable gap. */
 export const drawCheckedEvents: DrawLane = (paint, lane, { states: box, top, height }, words, widthOf) => {
@@ -54,7 +54,7 @@ export const drawCheckedEvents: DrawLane = (paint, lane, { states: box, top, hei
 /** Expiries in a row that have the same verdict. `places` has the position of each. */
 type Streak = { readonly verdict: CheckVerdict; readonly places: number[] }
 
-/** Draws a dot where the node acts, and requests the verdicts below the bar. Those of an action get their room first. */
+/** Draws a dot at each expiry that is not routine, and requests its verdict beside it. Those of an action come first. */
 export function drawVerdicts(
   paint: DrawContext,
   { periods }: TimerMarks,
@@ -63,27 +63,30 @@ export function drawVerdicts(
   widthOf: WidthOf,
 ): void {
   const { axis, theme } = paint
+  const y = centerY(box)
   const streaks = streaksOf(paint, periods)
-  const y = box.top + box.height + VERDICT_OFFSET * theme.scale
-  for (const isAction of [true, false]) {
-    let takenUntil = -Infinity
-    for (const streak of streaks.filter(({ verdict }) => Boolean(verdict.tone) === isAction)) {
-      const { tone } = streak.verdict
-      const ink = inkOf(theme, tone)
-      const font = tone ? theme.smallFont : theme.quietFont
-      if (tone) drawDots(paint, streak.places, centerY(box), ink)
-      for (const { x, texts } of labelsOf(streak, (text) => widthOf(text, font))) {
-        const slots = texts.map((text) => {
-          const width = widthOf(text, font)
-          const from = Math.floor(Math.max(Math.min(x - width / 2, axis.width - width), 0))
-          const to = Math.min(from + width + 1, axis.width)
-          return { y, from, to, align: 'start', rank: LABEL_RANK.inside, ink, texts: [text] } as const
-        })
-        const shortest = slots[slots.length - 1]
-        if (shortest.from < takenUntil) continue
-        takenUntil = shortest.to
-        words.request(font, slots)
-      }
+  const actions = streaks.filter(({ verdict }) => verdict.tone)
+  const others = streaks.filter(({ verdict }) => !verdict.tone)
+  for (const streak of [...actions, ...others]) {
+    const { verdict, places } = streak
+    const ink = inkOf(theme, verdict.tone)
+    const font = verdict.tone ? theme.smallFont : theme.quietFont
+    drawDots(paint, places, y, ink)
+    for (const x of places) words.addLine(y, x - DOT_RADIUS, x + DOT_RADIUS)
+
+    const slot = { y, ink, rank: LABEL_RANK.inside }
+    for (const { from, to, texts } of labelsOf(streak, (text) => widthOf(text, font))) {
+      const slots = texts.flatMap((text): LabelSlot[] => {
+        const reach = VERDICT_OFFSET + widthOf(text, font) + DOT_RADIUS
+        const ofText = { ...slot, texts: [text], slides: true }
+        return [
+          { ...ofText, from: to + VERDICT_OFFSET, to: Math.min(to + reach, axis.width), align: 'start' },
+          { ...ofText, from: Math.max(from - reach, 0), to: from - VERDICT_OFFSET, align: 'end' },
+          // A long streak can fill the lane, so its label may cover its dots.
+          { ...ofText, from, to, align: 'middle', over: true, isChip: true },
+        ]
+      })
+      words.request(font, slots)
     }
   }
 }
@@ -99,7 +102,7 @@ function streaksOf({ axis }: DrawContext, periods: TimerMarks['periods']): Strea
   let streak: Streak | undefined
   for (const { verdict, endedAt } of periods) {
     if (verdict?.texts[0] !== streak?.verdict.texts[0]) streak = undefined
-    if (!verdict || endedAt < axis.view.from || endedAt > axis.view.to) continue
+    if (!verdict || verdict.isRoutine || endedAt < axis.view.from || endedAt > axis.view.to) continue
     if (!streak) {
       streak = { verdict, places: [] }
       streaks.push(streak)
@@ -109,14 +112,17 @@ function streaksOf({ axis }: DrawContext, periods: TimerMarks['periods']): Strea
   return streaks
 }
 
+/** The forms of a label, from long to short. Its range is that of its dots. */
+type VerdictLabel = Range & { readonly texts: readonly string[] }
+
 /** Returns a label for each expiry of a streak, or one with their number if they are too close for that. */
-function labelsOf({ verdict, places }: Streak, widthOf: (text: string) => number): { x: number; texts: string[] }[] {
+function labelsOf({ verdict, places }: Streak, widthOf: (text: string) => number): VerdictLabel[] {
   const [first, last] = [places[0], places[places.length - 1]]
   const distance = places.length > 1 ? (last - first) / (places.length - 1) : Infinity
   const fitting = verdict.texts.filter((text) => widthOf(text) + VERDICT_GAP <= distance)
-  if (fitting.length === verdict.texts.length) return places.map((x) => ({ x, texts: fitting }))
+  if (fitting.length === verdict.texts.length) return places.map((x) => ({ from: x, to: x, texts: fitting }))
   const counted = verdict.texts.map((text) => `${text} ${formatTimes(places.length)}`)
-  return [{ x: (first + last) / 2, texts: [...counted, ...verdict.texts.slice(-1)] }]
+  return [{ from: first, to: last, texts: [...counted, ...verdict.texts.slice(-1)] }]
 }
 
 /** Draws a dot at each place. Dots that are too close to tell apart become a band. */

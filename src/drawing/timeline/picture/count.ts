@@ -30,10 +30,10 @@ export const drawCount: DrawLane = (
   const [font, ink, was] = [theme.resultFont, theme.ink, result?.was?.label]
   const piles = pilesOf(paint, track)
   const last = piles.at(-1)
-  const outside = last ? describeOutside(track, axis.view, result?.hasMarkForEach) : ['']
+  const endings = last ? describeVisible(track, axis.view, result?.hasMarkForEach) : ['']
   const fullWidthOf = (text: string): number =>
     widthOf(text, font) + (was ? widthOf(was, theme.quietFont) + 2 * INSET : 0)
-  const all = outside.flatMap((ending) => captions.map((text) => text + ending))
+  const all = endings.flatMap((ending) => captions.map((text) => text + ending))
   const text = all.find((each) => fullWidthOf(each) + 3 * INSET <= axis.width) ?? all[all.length - 1]
   const { left, isAbove } = placeOfLabel(piles, fullWidthOf(text), axis.width)
   const shift = isAbove ? SHIFT * theme.scale : 0
@@ -95,11 +95,16 @@ function rowsOf({ count }: Pile, center: number, room: number): Box[] {
     : Array.from({ length: count }, (_, n) => ({ top: top + n * pitch, height: pitch - 1 }))
 }
 
-/** The words for the events that are not in view, from long to short: ` (2 later ›)`, ` ›`. */
-function describeOutside({ from }: Track, view: Range, hasMarkForEach = false): string[] {
-  const [earlier, later] = [lowerBound(from, view.from), from.length - upperBound(from, view.to)]
-  const amount = (count: number): string => (hasMarkForEach ? formatNumber(count) : 'some')
-  if (earlier > 0 && later > 0) return [` (‹ ${amount(earlier + later)} outside ›)`, ' ‹ ›']
-  if (earlier > 0) return [` (‹ ${amount(earlier)} earlier)`, ' ‹']
-  return later > 0 ? [` (${amount(later)} later ›)`, ' ›'] : ['']
+/** Returns the endings of a label that say which events are in view, from long to short: `. This is the first.`, ` ›`. */
+function describeVisible({ from }: Track, view: Range, hasMarkForEach = false): string[] {
+  const [start, end] = [lowerBound(from, view.from), upperBound(from, view.to)]
+  const [hasEarlier, hasLater] = [start > 0, end < from.length]
+  if (!hasEarlier && !hasLater) return ['']
+  if (hasEarlier && hasLater) return ['. Some are earlier, and some later.', ' ‹ ›']
+
+  const arrow = hasLater ? ' ›' : ' ‹'
+  if (!hasMarkForEach) return [hasLater ? '. Some are later.' : '. Some are earlier.', arrow]
+  if (end - start === 1) return [hasLater ? '. This is the first.' : '. This is the last.', arrow]
+  const count = formatNumber(end - start)
+  return [hasLater ? `. These are the first ${count}.` : `. These are the last ${count}.`, arrow]
 }

@@ -73,7 +73,9 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
     return requestLoneCaption(paint, words, { y, at, font: theme.quietFont, texts: captions, ink: theme.ink3 })
   }
   if (timer.checks) {
-    drawPeriods(paint, lane, timer, bars, box)
+    // Its expiries are routine, so only the dots of its verdicts stand out.
+    const paleBars = bars.map((bar): PeriodBar => ({ ...bar, isPale: true }))
+    drawPeriods(paint, lane, timer, paleBars, box)
     return drawVerdicts(paint, timer, box, words, widthOf)
   }
 
@@ -92,9 +94,11 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   const barBox = hasLabelAbove ? { top: box.top + box.height + THIN_OVERHANG - thinHeight, height: thinHeight } : box
   drawPeriods(paint, lane, timer, bars, barBox)
   const overhang = hasLabelAbove ? THIN_OVERHANG : overhangOf(box)
-  // A tick keeps away from that label, and from the words at the edge of the lane above.
+  // A tick keeps away from that label, and from the words at the edge of the lane above. A bar that has moved up
+  // for its request is at the edge of its own lane.
   let highest = -Infinity
   if (hasLabelAbove) highest = laneBox.top + LINE_HEIGHT - 1
+  else if (isRaceCrossed) highest = Math.min(laneBox.top - 1, box.top)
   else if (laneBox.isBelowWords) highest = laneBox.top - 1
   for (const { isPale, places } of ticks) {
     canvas.globalAlpha = isPale ? PALE.line : 1

@@ -21,12 +21,11 @@ export function timeOfLabel(label: DrawnLabel, axis: Axis): number {
   if (lane.gaps) return findEndOfGap(lane.gaps, centerAt)
   if (!lane.timer) return findStartOfMark(lane, centerAt) ?? leftEdgeAt
 
+  // If the timer makes a node check something, the label says what the node did, such as "Sent again".
+  if (lane.timer.checks) return findNearestVerdict(lane.timer, leftEdgeAt)
   const isBelowTimerBar = label.y > laneBox.states.top + laneBox.states.height
   if (!isBelowTimerBar) return findEndOfPeriod(lane.timer, centerAt, axis.view.to)
-  // If the timer makes a node check something, the label says what the node did, such as "Sent again". It is centered below
-  // the expiry that it belongs to.
-  if (lane.timer.checks) return findNearestPeriodEnd(lane.timer, centerAt)
-  // Any other label below the bar is about the request that the timer waits for, its `race`. The label is true when playback
+  // A label below the bar is about the request that the timer waits for, its `race`. The label is true when playback
   // reaches it. If it stands after the end of the request, it is already true at that end.
   const requestEndAt = lane.timer.race?.to ?? Infinity
   return Math.min(leftEdgeAt, requestEndAt)
@@ -66,9 +65,11 @@ function findEndOfPeriod({ periods }: TimerMarks, labelAt: number, viewEndAt: nu
   return lastPeriodInView.endedAt
 }
 
-function findNearestPeriodEnd({ periods }: TimerMarks, labelAt: number): number {
+/** Returns the time of the nearest expiry that has a dot. A label usually starts right after its dot. */
+function findNearestVerdict({ periods }: TimerMarks, labelAt: number): number {
   let nearestAt = Infinity
-  for (const { endedAt } of periods) {
+  for (const { endedAt, verdict } of periods) {
+    if (!verdict || verdict.isRoutine) continue
     if (Math.abs(endedAt - labelAt) < Math.abs(nearestAt - labelAt)) nearestAt = endedAt
   }
   return nearestAt

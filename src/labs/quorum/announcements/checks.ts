@@ -13,7 +13,7 @@ import { checkedFetchesOf } from './fetches.ts'
 import { describeRepeat } from './story.ts'
 import { dueVotersOf, recipientsOf } from './ticks.ts'
 
-const NOT_NEEDED: CheckVerdict = { texts: ['Not needed'] }
+const NOT_NEEDED: CheckVerdict = { texts: ['Not needed'], isRoutine: true }
 const SKIPPED: CheckVerdict = { texts: ['Skipped: still in flight', 'Skipped'] }
 const SENT_TO_ALL: CheckVerdict = { texts: ['Sent again'], tone: 'leads' }
 

@@ -10,6 +10,7 @@ import type { CheckedEvent, CheckedEvents } from '../../../base/core/timerChecks
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   firstEventFrom,
   hasKind,
@@ -21,7 +22,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { PARKED } from '../../../simulation/quorum/trace/events.ts'
+import { PARKED, SENT } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_WAIT_EXPIRED } from '../../../simulation/quorum/trace/rules.ts'
 import { isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
 import { dueVotersOf } from './ticks.ts'
@@ -51,13 +52,16 @@ export function checkedFetchesOf(trace: Trace, world: QuorumWorld, leaderships: 
   const checksFetches = rule === 'stale voters' && world.voters.length > 1
   if (!checksFetches) return { about: 'at the leader', events: [], gaps: [], withoutEvents }
 
+  // A voter's next Fetch waits for the response to this request, so that gap is longer than the others.
+  const updates = eventsOfKind(trace, SENT).filter((event) => isSent(trace, event, 'UpdateRaftVoter'))
   const followed = leaderships.map((periods) => {
     const voter = mostOftenDueVoterOf(trace, world, periods)
     const events = fetchesOf(trace, periods, voter)
     const dueAt = ticksOf(periods)
       .filter((tick) => dueVotersOf(trace, tick).includes(voter))
       .map((tick) => timeOf(trace, tick))
-    return { voter, events, gaps: gapsOf(events, dueAt, rangeOf(periods)) }
+    const updatesAt = updates.filter((event) => nodeOf(trace, event) === voter).map((event) => timeOf(trace, event))
+    return { voter, events, gaps: gapsOf(events, dueAt, updatesAt, rangeOf(periods)) }
   })
   const voters = new Set(followed.map(({ voter }) => voter))
   const sender = voters.size === 1 ? raftNodeName(trace, followed[0].voter) : 'a voter'
@@ -107,7 +111,12 @@ function recordsFetchOf(trace: Trace, event: EventIndex, voter: number): boolean
 }
 
 /** Returns each gap in which the voter becomes due. If there is none, one gap shows the usual distance. */
-function gapsOf(events: readonly CheckedEvent[], dueAt: readonly number[], leadership: Range): CheckedGap[] {
+function gapsOf(
+  events: readonly CheckedEvent[],
+  dueAt: readonly number[],
+  updatesAt: readonly number[],
+  leadership: Range,
+): CheckedGap[] {
   const instants = Float64Array.from([leadership.from, ...events.map(({ at }) => at), leadership.to])
   // If a Fetch arrives in the millisecond of a check that finds the voter due, the check has come first.
   const ends = new Set(dueAt.map((at) => Math.max(lowerBound(instants, at), 1)))
@@ -115,7 +124,10 @@ function gapsOf(events: readonly CheckedEvent[], dueAt: readonly number[], leade
   return [...ends].map((end) => {
     const [from, to] = [instants[end - 1], instants[end]]
     const length = formatDuration(to - from)
-    return { from, to, texts: [`No Fetch for ${length}`, length] }
+    const texts = [`No Fetch for ${length}`, length]
+    const hasUpdate = lowerBound(updatesAt, from) < lowerBound(updatesAt, to)
+    if (hasUpdate) texts.unshift(`No Fetch for ${length}, only UpdateRaftVoter`, `${length}, with UpdateRaftVoter`)
+    return { from, to, texts }
   })
 }
 
@@ -126,5 +138,5 @@ function usualGapOf(events: readonly CheckedEvent[]): CheckedGap[] {
   const usual = gaps.find(({ from, to }) => to - from === lengths[lengths.length >> 1])
   if (!usual) return []
   const length = formatDuration(usual.to - usual.from)
-  return [{ ...usual, texts: [`${length} apart`, length] }]
+  return [{ ...usual, texts: [`Usually ${length} apart`, length] }]
 }

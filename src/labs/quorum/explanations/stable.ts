@@ -78,7 +78,7 @@ export const responsesAreInTime: Entry = (facts) => {
   if (!closest) return { text: `The run ends before a follower could reach its ${limit}.`, timers: ['fetch'] }
   const longest = formatDuration(facts.config.fetchTimeout - closest.left)
   return {
-    text: `The leader’s responses arrive at most ${longest} apart, within the ${limit}. So the followers do not ask for an election.`,
+    text: `A follower waits at most ${longest} for a response from the leader, within the ${limit}. So the followers do not ask for an election.`,
     timers: ['fetch'],
   }
 }
