@@ -63,7 +63,9 @@ function isBetter(measures: Measures, late: Readings, onTime: Readings): boolean
   const changes = Object.entries(measures).map(([id, measure]) => {
     const [before, after] = [late[id], onTime[id]]
     if (!before || !after || measure.unit !== 'ms') return 'same'
-    return compareReadings(measure, before, after, thresholds.otherCase)
+    const change = compareReadings(measure, before, after, thresholds.otherCase)
+    // A wait that succeeds only later has outlasted its timeout, thanks to that further poll.
+    return change === 'better' && after.value > before.value ? 'same' : change
   })
   return changes.includes('better') && !changes.includes('worse')
 }

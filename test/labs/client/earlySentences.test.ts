@@ -166,17 +166,17 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      '0.8.2: The client has no timeout for this wait. “send() blocks” has this value because broker 1 stops responding. 0.9: Broker 1 stops responding. KIP-19 introduced this behavior.',
+      'Broker 1 stops responding. The client can only ask broker 1 for metadata, and that broker does not work. So no timeout can help. 0.9: KIP-19 introduced this behavior.',
     ],
     [
       'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'Broker 1 is offline. The kernel gives up on the attempt to connect (tcp_syn_retries=6).',
+      'Broker 1 is offline. The client has no connection timeout of its own. It notices the failure only when Linux gives up, which takes 131 s. The result depends on the kernel (tcp_syn_retries=6).',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      '0.9: The client waits for retry.backoff.ms=100 before it asks again. 2.6: The client tries broker 1 first, which responds.',
+      '0.9: The client waits 200 ms for a backoff (retry.backoff.ms=100). 2.6: Broker 1 is healthy and answers, so the client does not reach any timeout.',
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)

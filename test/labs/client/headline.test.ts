@@ -33,13 +33,13 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 is offline. Linux before 3.1: The kernel gives up on the attempt to connect (tcp_syn_retries=5). The simulation finds a failure in 22 of 50 runs with different random timing. Linux 3.7 to 6.4: The kernel gives up on the attempt to connect (tcp_syn_retries=6). The simulation finds a failure in 22 of 50 runs with different random timing. The variants differ in 8 of 50 runs.',
+    'Broker 1 is offline. Linux before 3.1: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 189 s. The result depends on the kernel (tcp_syn_retries=5). The simulation finds a failure in 22 of 50 runs with different random timing. Linux 3.7 to 6.4: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 22 of 50 runs with different random timing. The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. The difference is due to chance, because the variants have different random seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. Kafka 2.6 (another seed): The client has no connection timeout, so each attempt lasts until Linux gives up after 127 s. The client can then pick the same broker again. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. The difference is due to chance, because the variants have different random seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
@@ -51,7 +51,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). KIP-1102 introduced this behavior. reconnect.backoff.max.ms causes the difference between the variants.',
+    'Kafka 3.9 (rebootstrap): The client waits 10 s for a backoff (retry.backoff.ms=100). The result depends on retry.backoff.max.ms=1000. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). KIP-1102 introduced this behavior. reconnect.backoff.max.ms causes the difference between the variants.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -74,7 +74,7 @@ describe('edited scenarios', () => {
       '1 variant',
       scenarioOf({}, ['3.9']),
       'The client waits 6 ms for metadata',
-      'The client tries broker 1 first, which responds.',
+      'Broker 1 is healthy and answers, so the client does not reach any timeout.',
     ],
     [
       'equal results',
@@ -86,13 +86,13 @@ describe('edited scenarios', () => {
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client never gets metadata',
-      'Broker 1 is offline.',
+      'Broker 1 is offline. The client can only ask broker 1 for metadata, and that broker does not work. So no timeout can help.',
     ],
     [
       'only the latency differs',
       setVariantWorld(scenarioOf({}, ['3.9'], ['3.9']), 1, { latency: 50 }),
       'The client waits 6 ms for metadata with latency 1 ms, and 300 ms with latency 50 ms',
-      'The client tries broker 1 first, which responds.',
+      'Latency 1 ms: Broker 1 is healthy and answers, so the client does not reach any timeout. Latency 50 ms: The client does not reach any timeout here. It spends the time on round trips of 100 ms each.',
     ],
     [
       'only the outcome of send() differs',
@@ -108,13 +108,13 @@ describe('edited scenarios', () => {
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
       'The client waits 2.4 s for metadata with Kafka 0.9 (request timeout 2 s), and 5.1 s with Kafka 3.9 (request timeout 5 s)',
-      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): The client waits until request.timeout.ms=2000 expires. Kafka 3.9 (request timeout 5 s): The client gives up on the attempt after request.timeout.ms=5000.',
+      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=2000. Kafka 3.9 (request timeout 5 s): Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=5000.',
     ],
     [
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and the client detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. KIP-601 introduced this behavior.',
+      'Broker 1 is offline. Kafka 2.6: The client has no connection timeout of its own. It notices the failure only when Linux gives up, which takes 131 s. The result depends on the kernel (tcp_syn_retries=6). This happens only in a longer run. Kafka 3.9: Broker 1 is offline, so an attempt to connect gets no answer and no error. The client gives up when its setup timeout of 10 s expires. The result depends on socket.connection.setup.timeout.ms=10000. KIP-601 introduced this behavior.',
     ],
     [
       'a leader that never returns',
@@ -126,7 +126,7 @@ describe('edited scenarios', () => {
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): The run stops at 0 ms, before there is a result',
-      'Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): There is no result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
+      'Broker 1 refuses connections. Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): There is no result to test. Kafka 2.7: The client can only ask broker 1 for metadata, and that broker does not work. So no timeout can help. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

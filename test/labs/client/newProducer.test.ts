@@ -89,7 +89,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 is offline. The same happens to broker 2. Kafka 3.9: The producer has to ask a broker for its producer ID, and waits for an unreachable broker until socket.connection.setup.timeout.ms=10000 expires. The simulation finds a long wait in 40 of 100 runs with different random timing. Kafka 2.8: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. The simulation finds a long wait in 72 of 100 runs with different random timing.",
+      "Broker 1 is offline. The same happens to broker 2. Kafka 3.9: Broker 2 is offline, so an attempt to connect gets no answer and no error. The producer has to wait for that broker to ask for its producer ID. The result depends on socket.connection.setup.timeout.ms=10000. The simulation finds a long wait in 40 of 100 runs with different random timing. Kafka 2.8: Since Kafka 2.7 (KIP-601), the client has its own connection timeout. If a broker does not answer within 10 s, the client tries the next one. The result depends on socket.connection.setup.timeout.ms=10000. The simulation finds a long wait in 72 of 100 runs with different random timing.",
       "producer ID after 10 s",
       "send() succeeded",
       "The client waits 6 ms for metadata. send() succeeds after 6 ms. The client waits 10 s for its producer ID. | brokers: 2 | 2 open | lost SYNs: 1",
@@ -101,7 +101,7 @@ test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
       "In all 3 variants, the client waits 6 ms for metadata",
-      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds.",
+      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds. So it does not have to wait for any other broker.",
       "6 ms",
       "6 ms",
       "6 ms",
@@ -114,7 +114,7 @@ test('an ID that arrives with the metadata is not the reason', () => {
   expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "Kafka 3.9: The client tries broker 3 first, which responds. Kafka 2.8: The client tries broker 2 first, which responds.",
+      "Kafka 3.9: Broker 3 is healthy and answers, so the client does not reach any timeout. Kafka 2.8: Broker 2 is healthy and answers, so the client does not reach any timeout.",
       "send() succeeded",
       "send() succeeded",
       "The client waits 6 ms for metadata. send() succeeds after 6 ms. | brokers: 2 | 2 open | lost SYNs: 0",

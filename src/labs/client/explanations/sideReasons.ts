@@ -64,12 +64,17 @@ function dnsCacheKeepsOldAddress(run: DrawnRun): WrittenExplanation | undefined 
 /** Returns a reason for each input that ends some parts of a wait, the largest share first. `who` waits: `The client`. */
 export function explainParts(run: DrawnRun, parts: readonly WaitPart[], who: string): WrittenExplanation[] {
   const explanations: WrittenExplanation[] = []
-  for (const { rule, total, label, isBacklog } of sharesOf(parts)) {
+  for (const { rule, total, label, isBacklog, isLate } of sharesOf(parts)) {
     const clause = `${who} waits ${formatResultDuration(total)} ${isBacklog ? 'behind' : 'for'} ${label}`
     // The kernel's retries of a SYN have no setting of their own.
     const isSynRetry = rule.owner === 'kernel' && [undefined, 'tcp_syn_linear_timeouts'].includes(rule.setting)
     const key = isSynRetry ? 'tcp_syn_retries' : rule.setting
-    if (key) explanations.push({ text: `${clause} (${nameSetting(run, key)}).`, suspects: withMaximumKey(key) })
+    if (key && isLate)
+      explanations.push({
+        text: `${who} checks its timeout ${formatResultDuration(total)} late, because its network poll waits for ${nameSetting(run, key)}.`,
+        suspects: withMaximumKey(key),
+      })
+    else if (key) explanations.push({ text: `${clause} (${nameSetting(run, key)}).`, suspects: withMaximumKey(key) })
     else if (rule === rules[ONE_REQUEST_AT_A_TIME]) explanations.push({ text: `${clause}.`, suspects: ['service'] })
   }
   return explanations

@@ -87,14 +87,14 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In all 3 variants, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails."`,
+      `"In all 3 variants, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). Broker 1 keeps the connection open, but does not answer the request. The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails."`,
     )
   })
 
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
     expect(headlineLine(healed)).toMatchInlineSnapshot(
-      `"The record fails after 151 s with Kafka 3.9, and after 120 s in “Kafka 3.9 without idempotence” | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. Kafka 3.9: The record cannot expire before the producer has its ID, so it waits longer than delivery.timeout.ms=120000. enable.idempotence causes the difference between the variants. Kafka 3.9 without idempotence: The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails. Kafka 3.9: 1 failed record is in the log."`,
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s in “Kafka 3.9 without idempotence” | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. Kafka 3.9: Broker 1 keeps the connection open, but does not answer the request. The record cannot expire before the producer has its ID, so it waits longer than delivery.timeout.ms=120000. enable.idempotence causes the difference between the variants. Kafka 3.9 without idempotence: Broker 1 keeps the connection open, but does not answer the request. The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails. Kafka 3.9: 1 failed record is in the log."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`

@@ -77,19 +77,19 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. 0.8.2: This release has no setting that limits how long a record waits. “Pending” has this value because broker 1 stops responding. This release does not have request.timeout.ms. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. KIP-19 introduced this behavior.'],
+      'Broker 1 stops responding from 50 ms. 0.8.2: The producer relies on TCP to notice a failure. The broker never answers this request, but its kernel still acknowledges packets, so TCP never gives up. “Pending” has this value because broker 1 stops responding. This release does not have request.timeout.ms. 0.9: The producer has its own limit. After request.timeout.ms, it closes the connection and reports the error. KIP-19 introduced this behavior.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
-      'Broker 1 is offline. kip-19-draft: This release has no setting that limits how long an unsent record waits. 0.9: The record cannot be sent within request.timeout.ms=1000, so it fails.'],
+      'Broker 1 is offline. kip-19-draft: Broker 1 is offline, so an attempt to connect gets no answer and no error. This release has no setting that limits how long an unsent record waits. 0.9: Broker 1 is offline, so an attempt to connect gets no answer and no error. The record cannot be sent within request.timeout.ms=1000, so it fails.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. kip-19-draft: The request times out after request.timeout.ms=1000. The producer has no retry left (retries=1), so the record fails. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails.'],
+      'Broker 1 stops responding from 50 ms. kip-19-draft: Each of the 2 attempts waits for a response until request.timeout.ms expires. Then the producer has no retry left (retries=1), so the record fails. 0.9: The producer has its own limit. After request.timeout.ms, it closes the connection and reports the error.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'Broker 1 is offline. 2.0: The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: The record is never sent, and fails when delivery.timeout.ms=3500 expires. KIP-91 introduced this behavior.'],
+      'Broker 1 is offline. 2.0: Broker 1 is offline, so an attempt to connect gets no answer and no error. The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: Broker 1 is offline, so an attempt to connect gets no answer and no error. The record is never sent, and fails when delivery.timeout.ms=3500 expires. KIP-91 introduced this behavior.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: This behavior was changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms. 3.4: The producer stops waiting for a response after request.timeout.ms. It does not retry (retries=0), so the record fails with a NetworkException. 3.9: The producer stops waiting for a response after request.timeout.ms. It does not retry (retries=0), so the record fails with a TimeoutException. This behavior was changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'Broker 1 stops responding from 50 ms to 2.5 s. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: This behavior was changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: The producer stops waiting for a response after request.timeout.ms. It does not retry (retries=0), so the record fails with a NetworkException. 3.9: The producer stops waiting for a response after request.timeout.ms. It does not retry (retries=0), so the record fails with a TimeoutException. This behavior was changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
-      'The client tries broker 1 first, which responds.'],
+      'The broker is healthy and answers each request, so no timeout expires.'],
   ])('%s', (_, scenario, description) => {
 expect(gap(scenario)).toBe(description)
   })

@@ -146,6 +146,8 @@ function describeObstacle(facts: RecordFacts): string | undefined {
     return `The broker rejects the record with ${lastError}.`
 
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
+  if (setback?.problem === 'mute' && setback.end === 'reset')
+    return `${describeSetback(trace, setback)} Then the connection fails.`
   if (setback) return describeSetback(trace, setback)
   // `isBacklog` says that the record waits behind earlier ones.
   if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
