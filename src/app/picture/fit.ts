@@ -133,7 +133,7 @@ const without = (
 const measuredLanesOf = (all: TimelineLanes, leftOut: readonly string[]): TimelineLanes =>
   without(all, (lane, variant) => lane.isUnfolded === true || leftOut.includes(laneKeyOf(lane, variant)))
 
-/** With a tighter spacing than this, the two lines of a timer's name touch the next name. */
+/** A picture that has to leave out lanes anyway gets at least this spacing, which is easier to read. */
 const READABLE: Fit = FITS[3]
 
 /**
@@ -143,7 +143,7 @@ const READABLE: Fit = FITS[3]
 export function chooseLanesToLeaveOut(all: TimelineLanes, room: Room, findNeeds: () => LaneNeeds): LaneNeeds {
   const leftOut = new Map<string, number>()
   const fitsWith = (fit: Fit): boolean => heightOf(measuredLanesOf(all, [...leftOut.keys()]), fit) <= room.height
-  if (room.isNarrow || room.isPresented || fitsWith(READABLE)) return leftOut
+  if (room.isNarrow || room.isPresented || fitsWith(LOWEST)) return leftOut
   const candidates = [...findNeeds()].reverse().sort(([, a], [, b]) => a - b)
   for (const [key, need] of candidates) {
     if (need === NEED.stays || fitsWith(need === NEED.expires ? LOWEST : READABLE)) break
