@@ -137,6 +137,24 @@ test('the zones have their whole words in their order, or are listed, and have n
     expect(starts).toEqual(starts.toSorted((a, b) => a - b))
   }))
 
+test('each zone is a rectangle over its own values, and its words are above it', () =>
+  forAllCharts(({ shapes, plot }, { zones, isComplete }) => {
+    if (!isComplete) return
+    for (const [index, zone] of zones.entries()) {
+      const { d } = shapes.find(({ key }) => key === `zone ${index}`).attributes
+      const [left, top, right, , leftAtBottom] = d
+        .split(/[MHVz ]/)
+        .filter(Boolean)
+        .map(Number)
+      expect(leftAtBottom).toBe(left)
+      // Each zone is at least 3 px wide, which can move its neighbors.
+      expect(Math.abs(left - plot.x(zone.from))).toBeLessThanOrEqual(3 * zones.length)
+      expect(Math.abs(right - plot.x(zone.to))).toBeLessThanOrEqual(3 * zones.length)
+      const words = shapes.filter(({ key }) => key.startsWith(`zone ${index} `))
+      expect(words.map(boxOf).filter(({ bottom }) => bottom > top)).toEqual([])
+    }
+  }))
+
 test('the columns of the values fill the plot, so a click anywhere finds one', () =>
   forAllCharts(({ points, plot: { box } }) => {
     expect(points[0].area.x).toBe(box.x)

@@ -1,15 +1,14 @@
-// Draws the zones behind the curve of a timeout, each with its title and its reason at the top.
+// Draws the zones behind the curve of a timeout, each with its title and its reason above it.
 //
 // A zone can be too narrow for its words: with a safe range of 11 s to 12 s on an axis of 60 s, it has 16 pixels. So the words
-// stand in a row of heads that are as wide as they need to be, and each head narrows down to its zone like a funnel. If all
-// zones are wide enough, the heads have the same edges as the zones.
+// stand in a row of heads that are as wide as they need to be, and a thin line leads from each head to its zone. Only the
+// zones have a colored ground, so a color always means the values below it.
 
 import type { Span } from '../../../analysis/sweep/findRanges.ts'
 import type { Zone } from '../../../analysis/sweep/sides/answer/zones.ts'
 import type { Palette } from '../../svg/palette.ts'
 import { path, type Rect, type Shape, text } from '../../svg/shapes.ts'
 import { type Font, textWidth, wrap } from '../../svg/text.ts'
-import { through } from '../curve.ts'
 import type { ChartScale } from '../frame.ts'
 
 /** The sizes of the heads in pixels. `lines` counts those of the title and the reason together. */
@@ -21,7 +20,10 @@ const NARROW: HeadSizes = { title: { size: 12, isBold: true }, reason: { size: 1
 const MIN_WIDE_PLOT = 480
 const LINE_HEIGHT = 17
 const HEAD_TOP = 8
-const FUNNEL_HEIGHT = 22
+/** The room between the heads and the zones, for the lines that join them. */
+const LEADER_HEIGHT = 22
+/** A leader line ends at least this far inside its zone, if that is wide enough. */
+const LEADER_INSET = 12
 /** A head whose edge is further from that of its zone is hard to match with it. */
 const MAX_HEAD_SHIFT = 240
 /** A safe range of a single value stays visible. */
@@ -34,7 +36,7 @@ const sizesFor = (plotWidth: number): HeadSizes => (plotWidth < MIN_WIDE_PLOT ? 
 
 /** Returns the room in pixels that the heads take at the top of the plot. It does not depend on the results. */
 export const headsHeightOf = (plotWidth: number): number =>
-  HEAD_TOP + sizesFor(plotWidth).lines * LINE_HEIGHT + FUNNEL_HEIGHT
+  HEAD_TOP + sizesFor(plotWidth).lines * LINE_HEIGHT + LEADER_HEIGHT
 
 export type DrawnZones = {
   readonly shapes: readonly Shape[]
@@ -51,12 +53,15 @@ export function drawZones(zones: readonly Zone[], x: ChartScale, box: Rect, pale
   for (const [index, zone] of zones.entries()) {
     const { ground, ink } = colorsOf(zone, palette)
     const { title, reason } = wordsIn(heads[index], zone, sizes)
+    // The words end just above their line, however many there are.
+    const firstLine = sizes.lines - title.length - reason.length
     const placeOf = (line: number) => ({
       x: heads[index].from + sizes.padding,
-      y: box.y + HEAD_TOP + (line + 0.5) * LINE_HEIGHT,
+      y: box.y + HEAD_TOP + (firstLine + line + 0.5) * LINE_HEIGHT,
     })
     shapes.push(
-      path(`zone ${index}`, funnelPath(heads[index], columns[index], box), { ...ground, stroke: palette.card }),
+      path(`zone ${index}`, bandPath(columns[index], box), { ...ground, stroke: palette.card }),
+      path(`leader ${index}`, title.length > 0 ? leaderPath(heads[index], columns[index], box) : '', { stroke: ink }),
       ...title.map((line, n) => text(`zone ${index} title ${n}`, line, placeOf(n), { ...sizes.title, color: ink })),
       ...reason.map((line, n) =>
         text(`zone ${index} reason ${n}`, line, placeOf(title.length + n), { ...sizes.reason, color: palette.ink2 }),
@@ -74,7 +79,7 @@ export function drawUnfinishedZones(zones: readonly Zone[], x: ChartScale, box: 
   const columns = columnsOf(zones, x)
   const { reason, padding } = sizesFor(box.width)
   const grounds = zones.map((zone, index) =>
-    path(`unfinished zone ${index}`, funnelPath(columns[index], columns[index], box), {
+    path(`unfinished zone ${index}`, bandPath(columns[index], box), {
       ...colorsOf(zone, palette).ground,
       'fill-opacity': 0.3,
     }),
@@ -151,13 +156,19 @@ function wordsIn(head: Span, zone: Zone, sizes: HeadSizes): { title: string[]; r
   return { title, reason: wrapWholeWords(zone.reason, sizes.reason, width, sizes.lines - title.length) ?? [] }
 }
 
-function funnelPath(head: Span, column: Span, box: Rect): string {
-  const neck = box.y + headsHeightOf(box.width)
-  const edgeOf = (side: keyof Span): [x: number, y: number][] => [
-    [head[side], box.y],
-    [head[side], neck - FUNNEL_HEIGHT],
-    [column[side], neck],
-    [column[side], box.y + box.height],
-  ]
-  return `M${through([...edgeOf('from'), ...edgeOf('to').reverse()])}z`
+function bandPath({ from, to }: Span, box: Rect): string {
+  return `M${from} ${box.y + headsHeightOf(box.width)}H${to}V${box.y + box.height}H${from}z`
 }
+
+/** Returns a line below the words of a head, and one from there to its zone. That one is upright where the two overlap. */
+function leaderPath(head: Span, column: Span, box: Rect): string {
+  const { padding } = sizesFor(box.width)
+  const zoneTop = box.y + headsHeightOf(box.width)
+  const underlineY = zoneTop - LEADER_HEIGHT + 3
+  const underline = { from: head.from + padding, to: head.to - padding }
+  const inset = Math.min(LEADER_INSET, widthOf(column) / 2)
+  const endX = nearestIn({ from: column.from + inset, to: column.to - inset }, (underline.from + underline.to) / 2)
+  return `M${underline.from} ${underlineY}H${underline.to}M${nearestIn(underline, endX)} ${underlineY}L${endX} ${zoneTop}`
+}
+
+const nearestIn = ({ from, to }: Span, x: number): number => Math.min(Math.max(x, from), to)
