@@ -78,7 +78,19 @@ function flawsOfLayer(shapes, width: number, height: number): string[] {
   return flaws
 }
 
+/** A head has whole words, and stands on its lifeline. */
+function flawsOfHeads({ heads, excerpt, frame }): string[] {
+  const flaws: string[] = []
+  for (const [n, { lines, x, width }] of heads.entries()) {
+    const { title, name } = excerpt.nodes[n]
+    if (!lines.join(' ').startsWith(title ?? name)) flaws.push(`${lines.join('/')} is broken within a word`)
+    if (frame.lifelines[n] < x || frame.lifelines[n] > x + width) flaws.push(`${name} is beside its lifeline`)
+  }
+  return flaws
+}
+
 export const flawsOfDiagram = (diagram, options = {}): string[] => [
+  ...flawsOfHeads(diagram),
   ...flawsOfLayer(drawHeads(diagram.heads, palettes.light), diagram.frame.width, diagram.headHeight),
   ...flawsOfLayer(shapesOf(diagram, options), diagram.frame.width, diagram.height),
 ]

@@ -28,18 +28,44 @@ export function headsOf(
   const heads = nodes.map((node, n) => {
     const x = lifelines[n]
     const distances = lifelines.filter((other) => other !== x).map((other) => Math.abs(other - x))
-    const room = Math.min(...distances, 2 * x, 2 * (frameWidth - x)) - MIN_DISTANCE
+    const ownRoom = Math.min(...distances, 2 * x, 2 * (frameWidth - x)) - MIN_DISTANCE
     const state = readLifelineState(node, at - 1)
-    const lines = linesOf(
-      node.title ?? node.name,
-      isMarked(state) ? state.label.toLowerCase() : undefined,
-      room - 2 * PADDING.leastX,
-    )
+    const name = node.title ?? node.name
+    const stateName = isMarked(state) ? state.label.toLowerCase() : undefined
+    // A long word such as `controller` takes room from the heads beside it, as long as all of them fit.
+    const words = `${name} ${stateName ?? ''}`.split(' ')
+    const wordRoom = Math.ceil(Math.max(...words.map((word) => measure(word, FONT)))) + 2 * PADDING.leastX
+    const room = Math.max(ownRoom, Math.min(wordRoom, frameWidth / nodes.length - MIN_DISTANCE))
+    const lines = linesOf(name, stateName, room - 2 * PADDING.leastX)
     const width = Math.min(Math.max(...lines.map((line) => measure(line, FONT))) + 2 * PADDING.x, room)
     return { node: node.name, lines, tone: isMarked(state) ? state.tone : 'plain', x: x - width / 2, y: TOP, width }
   })
   const height = Math.max(...heads.map(({ lines }) => lines.length)) * LINE_HEIGHT + 2 * PADDING.y
-  return heads.map((head) => ({ ...head, height }))
+  const lefts = moveApart(heads, frameWidth)
+  return heads.map((head, n) => ({ ...head, x: lefts[n], height }))
+}
+
+/** Returns the left edges with which the heads are apart and inside the frame. Two that overlap give way equally. */
+function moveApart(heads: readonly Pick<Rect, 'x' | 'width'>[], frameWidth: number): number[] {
+  const pushRight = (lefts: readonly number[]): number[] => {
+    const pushed = [Math.max(lefts[0], MIN_DISTANCE / 2)]
+    for (let n = 1; n < lefts.length; n++)
+      pushed[n] = Math.max(lefts[n], pushed[n - 1] + heads[n - 1].width + MIN_DISTANCE)
+    return pushed
+  }
+  const pushLeft = (lefts: readonly number[]): number[] => {
+    const pushed = [...lefts]
+    let limit = frameWidth - MIN_DISTANCE / 2
+    for (let n = lefts.length - 1; n >= 0; n--) {
+      pushed[n] = Math.min(lefts[n], limit - heads[n].width)
+      limit = pushed[n] - MIN_DISTANCE
+    }
+    return pushed
+  }
+  const centered = heads.map(({ x }) => x)
+  const leftmost = pushLeft(centered)
+  const balanced = pushRight(centered).map((x, n) => (x + leftmost[n]) / 2)
+  return pushLeft(pushRight(balanced))
 }
 
 /** Returns the lines of a head. The state gets its own line, unless the name is short. */

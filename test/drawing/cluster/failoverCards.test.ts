@@ -6,6 +6,7 @@ import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets, presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { planCard } from '../../../src/drawing/cluster/layout/cardPlan.ts'
 import { StorySoFar } from '../../../src/drawing/cluster/live/storySoFar.ts'
 import { ASKED } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { dice, randomSetup, seeds } from '../../labs/failover/random.ts'
@@ -176,4 +177,14 @@ test('a leader names the limit of its ISR after the first fault, and refuses wri
   ])
   expect(chipsOf(cardOf(cluster, 'broker 2', 25_000))).toEqual(['p0 leader'])
   expect(chipsOf(cardOf(cluster, 'broker 3', 55_000))).toEqual(['p0 leader, too few in sync'])
+})
+
+test('on a phone, the sessions that stand below each other are apart, with a rule between them', () => {
+  const cluster = clusterIn(scenarioOf({ nodes: 4, workload: { partitions: 4 } }))
+  const node = cluster.nodes.find(({ name }) => name === 'controller')
+  const shown = { node, card: node.cardAt(1000) }
+  const [{ rows }] = planCard(shown, 374, { air: 1, hasDetails: true }).sections
+  const [upper, lower] = rows.filter(({ box }) => box.x === rows[0].box.x)
+  expect(lower.ruleY - (upper.box.y + upper.box.height)).toBeGreaterThanOrEqual(4)
+  expect(lower.box.y - lower.ruleY).toBeGreaterThanOrEqual(3)
 })

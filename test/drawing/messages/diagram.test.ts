@@ -7,6 +7,7 @@ import { storyIn } from '../../../src/analysis/results/story/story.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
 import { memoize } from '../../../src/base/core/memoize.ts'
 import { scaleToInt, uniform } from '../../../src/base/core/random.ts'
+import { fromFile } from '../../../src/base/scenario/file.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { toSvg } from '../../../src/drawing/image/svg.ts'
 import { diagramRooms, diagramsOf, flawsOfDiagram, shapesOf } from '../../support/diagrams.ts'
@@ -190,4 +191,13 @@ test('the image of a lab that counts steps has its timeline', () => {
   const run = opened(presetScenario(presetWith('elr').id, 1))
   const { view: _, ...scenario } = run.scenario
   expect(toSvg(run).text).toBe(toSvg({ ...run, scenario }).text)
+})
+
+test('on a phone, four lifelines with timers on both sides keep their names whole', () => {
+  const { scenario } = fromFile(
+    JSON.stringify({ lab: 'failover', world: { faults: [{ kind: 'black hole', node: 0, at: 700 }] } }),
+  )
+  const [diagram] = diagramsOf(opened(scenario), { width: 390, height: 560 })
+  expect(diagram.heads.flatMap(({ lines }) => lines)).toEqual(expect.arrayContaining(['producer', 'controller']))
+  expect(flawsOfDiagram(diagram)).toEqual([])
 })

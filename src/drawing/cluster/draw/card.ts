@@ -73,9 +73,12 @@ function drawSection(key: string, card: PlacedCard, index: number, at: number, p
       { key: `${key} machine`, box: area, font, palette },
     )
   }
-  return rows.flatMap(({ row, box: own }, n) => {
+  return rows.flatMap(({ row, box: own, ruleY }, n) => {
     const place = { ...own, x: box.x + own.x, y: tops[index] + own.y }
-    return drawRow(row, shown, at, { key: `${key} ${row.kind} ${index}.${n}`, box: place, font, palette })
+    const shapes = drawRow(row, shown, at, { key: `${key} ${row.kind} ${index}.${n}`, box: place, font, palette })
+    if (ruleY === undefined) return shapes
+    const rule = `M${place.x} ${tops[index] + ruleY}h${place.width}`
+    return [path(`${key} rule ${index}.${n}`, rule, { stroke: palette.line }), ...shapes]
   })
 }
 

@@ -13,8 +13,8 @@ import { fitted, widthOf } from '../words.ts'
 /** `air` is the space between 2 rows. */
 export type Density = { readonly air: number; readonly hasDetails: boolean }
 
-/** A row's box is relative to the top left of its section. */
-type PlannedRow = { readonly row: CardRow; readonly box: Rect }
+/** A row's box is relative to the top left of its section. So is `ruleY`, where a rule divides it from the timer above it. */
+type PlannedRow = { readonly row: CardRow; readonly box: Rect; readonly ruleY?: number | undefined }
 
 export type PlannedSection = Omit<CardSection, 'rows'> & {
   readonly rows: readonly PlannedRow[]
@@ -65,6 +65,8 @@ export const LOG_LINE_HEIGHT = 32
 const FLAT_AIR = 2
 const STATUS_WIDTH = 72
 const TIMER_GAP = 12
+/** The further space between 2 lines of timers that stand side by side, without which a column would read as one entry. */
+const TIMER_LINE_GAP = 8
 /** The height of a state machine is the same in each release, so that 2 cards side by side have the same layout. */
 const MACHINE_HEIGHT = { least: 126, perAir: 14 }
 /** The space below a state machine. */
@@ -131,11 +133,14 @@ export function planCard(shown: ShownNode, width: number, { air, hasDetails }: D
       }
       const lines = linesOf(section.rows, timersInLine)
       const columns = Math.max(...lines.map(({ length }) => length))
-      const rows = lines.flatMap((line) => {
+      const rows = lines.flatMap((line, index) => {
+        const continuesTimers = columns > 1 && line[0].kind === 'timer' && lines[index - 1]?.[0].kind === 'timer'
+        const ruleY = continuesTimers ? y + (TIMER_LINE_GAP - air) / 2 : undefined
+        if (continuesTimers) y += TIMER_LINE_GAP
         const each = (inner + TIMER_GAP) / (line[0].kind === 'timer' ? columns : 1) - TIMER_GAP
         const box = { y, width: each, height: heightOf(line[0], each, air) }
         y += box.height + air
-        return line.map((row, column) => ({ row, box: { ...box, x: padding + column * (each + TIMER_GAP) } }))
+        return line.map((row, column) => ({ row, ruleY, box: { ...box, x: padding + column * (each + TIMER_GAP) } }))
       })
       return { ...section, rows, inset, height: y + 3 }
     })
