@@ -8,13 +8,12 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference, usePanels } from '../state/panels.ts'
-import { type StoredRun, useAppState } from '../state/state.ts'
+import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
 import { useShowsOnlySides, useShowsSides } from '../state/sweepTab.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { isPlaybackUnfinished, playOrPause, showWholeRun } from '../state/view/playback.ts'
-import { showPicture } from '../state/view/view.ts'
+import { isCursorUnmoved, isPlaybackUnfinished, playOrPause, showWholeRun } from '../state/view/playback.ts'
+import { cursorTime, showPicture } from '../state/view/view.ts'
 import { formatPlayedInstant } from './cursor/playedInstant.ts'
-import { useCursor } from './cursor/useCursor.ts'
 import { Pace } from './Pace.tsx'
 import { zoomIn, zoomOut } from './zoom.ts'
 
@@ -129,17 +128,21 @@ function SideSwitch() {
   )
 }
 
+/** It follows each frame and renders when its text changes, as the heads in Cluster do. So it never lags behind their figures. */
 function Clock({ run }: { readonly run: StoredRun }) {
-  const at = useCursor()
-  const playing = useAppState((state) => state.playing)
-  // Until the user moves the cursor, it is at an event of the story, and is rounded like that.
-  const isPlaced = useAppState(({ view: { chosen } }) => chosen.playhead !== undefined || chosen.selected !== undefined)
-  const still = isPlaced || isExactIn(run.scenario) ? formatPreciseDuration(at) : formatResultDuration(at)
+  const time = useAppState((state) => formatClock(state, run))
   return (
     <span className="clock" title="Time at the cursor">
-      {playing || isStepBased(run.scenario) ? formatPlayedInstant(run, at) : still}
+      {time}
     </span>
   )
+}
+
+function formatClock(state: AppState, run: StoredRun): string {
+  const at = cursorTime(state)
+  if (state.playing || isStepBased(run.scenario)) return formatPlayedInstant(run, at)
+  // Until the user moves the cursor, it is at an event of the story, and is rounded like that.
+  return isCursorUnmoved(state) && !isExactIn(run.scenario) ? formatResultDuration(at) : formatPreciseDuration(at)
 }
 
 type IconButtonProps = {

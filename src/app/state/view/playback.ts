@@ -1,4 +1,5 @@
-// Plays a run: in each animation frame, the cursor moves on, until the end of the run. In a marked range, it loops.
+// Plays a run: in each animation frame, the cursor moves on, until the result or the end of the run. In a marked range,
+// it loops.
 //
 // The user chooses a pace in real ms per simulated second, and the code works with the speed in simulated ms per real ms.
 // For example, a pace of 100 is a speed of 10, so a frame of 16 ms moves the cursor by 160 ms. Without a chosen pace,
@@ -9,6 +10,7 @@
 // the playhead, or at the selected event if there is no playhead.
 
 import { lastEvent } from '../../../analysis/results/story/notableEvents.ts'
+import { findResultEnd } from '../../../analysis/results/story/resultEnd.ts'
 import { timeOf } from '../../../base/core/trace/trace.ts'
 import { invitationAt } from '../../../base/scenario/findPreset.ts'
 import { STILL_CURSOR_OFFSET_MS } from '../../../drawing/cluster/stillCursor.ts'
@@ -16,11 +18,12 @@ import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts
 import { useFaultMenu } from '../faultMenu.ts'
 import { reportLoadError } from '../loadError.ts'
 import { loadWithLabs } from '../loadPage.ts'
+import { comparedIn } from '../results.ts'
 import { type AppState, appState, cannotRun, isDrag, type Range, type StoredRun, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
 import { changeView, type ViewAction } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
-import { cursorTime, markedRange, seek, withoutSweep, withPlayheadAt } from './view.ts'
+import { cursorTime, isZoomed, markedRange, seek, withoutSweep, withPlayheadAt } from './view.ts'
 
 /** The selectable paces, in real ms per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
@@ -110,16 +113,22 @@ export function currentSpeedOf(state: AppState): number | undefined {
 
 /**
  * Returns the range that the user has marked on the axis, or else the run from its start. At the automatic speed,
- * playback stops early, at the end of the range that the page has chosen to show the result. It does so only until the
- * user zooms or edits.
+ * playback stops early: with the result, unless the user has zoomed or has placed the cursor after it. Without such a
+ * result, it stops at the end of the range that the page has chosen, until the user zooms or edits.
  */
-export function rangeToPlay(state: AppState, run: StoredRun): Range {
+export function rangeToPlay(state: AppState, run: StoredRun, cursorAt: number = cursorTime(state)): Range {
   const marked = markedRange(state)
   if (marked) return marked
+  if (fixedSpeedOf(state)) return { from: 0, to: run.until }
+
+  const resultAt = findResultEnd(run, comparedIn(run, state.view.chosen.compared))
+  const isResultAhead = resultAt !== undefined && cursorAt <= resultAt
+  if (isResultAhead && !isZoomed(state.view)) return { from: 0, to: resultAt }
+
   const { range } = state.view.chosen
   const { opens: automaticRange, kept: keptByEdit } = state.view.fitted
   const showsFirstView = range !== undefined && range === automaticRange && !keptByEdit
-  const endAt = showsFirstView && !fixedSpeedOf(state) ? range.to : run.until
+  const endAt = showsFirstView ? range.to : run.until
   return { from: 0, to: Math.min(Math.ceil(endAt), run.until) }
 }
 

@@ -136,7 +136,7 @@ function moveCursorToStop(run: StoredRun, variant: number, stop: Stop, earliestA
   const fixedSpeed = fixedSpeedOf(state)
   const leadInAt = fixedSpeed
     ? stop.at - fixedSpeed * LEAD_REAL_MS
-    : advanceAutomatically(state, rangeToPlay(state, run), stop.at, -LEAD_REAL_MS)
+    : advanceAutomatically(state, rangeToPlay(state, run, stop.at), stop.at, -LEAD_REAL_MS)
   const startAt = Math.max(Math.floor(leadInAt), earliestAt)
   lastLeadIn = { run, from: startAt, to: stop.at }
   playFrom(startAt, { ...followVariant, selected: lastEventRef(run, startAt, variant) })
