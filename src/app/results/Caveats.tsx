@@ -1,11 +1,13 @@
 import { useMemo } from 'react'
 import type { Analysis } from '../../analysis/results/analysis.ts'
+import { secondResultOf } from '../../analysis/results/headline/headline.ts'
 import { COMPARISON, isMethod } from '../../analysis/results/notes/note.ts'
 import { notesOf } from '../../analysis/results/notes/notes.ts'
 import { headlineOddsNotesOf } from '../../analysis/results/notes/oddsNote.ts'
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { nearestToExpiryOf } from '../../analysis/results/picture/shownPeriods.ts'
 import type { Compared } from '../../analysis/results/result.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
@@ -56,7 +58,11 @@ export function Caveats({ run, isEditable, only, statesOdds }: Props) {
   const odds = statesOdds ? headlineOddsNotesOf({ ...run, analysis }, compared) : []
   // The notes about a comparison have a line of their own.
   const caveats = [...odds, ...all].filter((note) => !isMethod(note) && note.id !== COMPARISON)
-  const notes = caveats.filter((note) => only !== 'trials' || note.needsTrials)
+  // Above a table of steps, height is scarce, and the band of each variant has all of its results.
+  const repeatedResult = isEditable && isStepBased(run.scenario) ? secondResultOf(run, compared) : undefined
+  const notes = caveats
+    .filter((note) => toPlainText(note.text) !== repeatedResult)
+    .filter((note) => only !== 'trials' || note.needsTrials)
   if (notes.length === 0) return null
   return (
     <p className={notes.some(({ level }) => level === 'warning') ? 'run-note' : 'headline-notes'}>

@@ -61,7 +61,7 @@ export function StepsPicture({
 }: Props) {
   const root = useRef<HTMLDivElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit keeps the size, so that only its consequences move
-  const { growth, stretch } = useMemo(
+  const { growth, stretch, isCompact } = useMemo(
     () => tableSizeOf(run, variants, room),
     [run.openings, variants.length, room?.width, room?.height],
   )
@@ -80,8 +80,18 @@ export function StepsPicture({
   const selectedVariant = useLive(live, ({ selected }) => selected?.group)
   const selectedEvent = useLive(live, ({ selected }) => selected?.event)
   const layout = useMemo(
-    () => layOutSteps(run, { variants, width, stretch, shownUntil, showsAllSteps, hasDetails, range: { from, to } }),
-    [run, variants, width, stretch, shownUntil, showsAllSteps, hasDetails, from, to],
+    () =>
+      layOutSteps(run, {
+        variants,
+        width,
+        stretch,
+        isCompact,
+        shownUntil,
+        showsAllSteps,
+        hasDetails,
+        range: { from, to },
+      }),
+    [run, variants, width, stretch, isCompact, shownUntil, showsAllSteps, hasDetails, from, to],
   )
   const lastDrawnStep = Math.max(...layout.variants.map(({ lastStep }) => lastStep))
   const { headings, body, firstStep } = useSidewaysScroll(layout, growth, {
@@ -104,7 +114,7 @@ export function StepsPicture({
     '--view-width': tableLength(width),
   }
   return (
-    <div className="steps-picture" ref={root} style={sizes as CSSProperties}>
+    <div className="steps-picture" data-compact={isCompact || undefined} ref={root} style={sizes as CSSProperties}>
       <div
         className="steps-headings"
         ref={headings}

@@ -1,6 +1,6 @@
 // Draws a table of steps as shapes. The results are strong and the logs are pale, as in the timeline of a timed lab.
 
-import type { LogCell, SpanRow, StepSpan } from '../../analysis/results/steps/stepTable.ts'
+import type { LogCell, LogRow, SpanRow, StepSpan } from '../../analysis/results/steps/stepTable.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Palette } from '../svg/palette.ts'
@@ -9,7 +9,7 @@ import { type Font, type TextStyle, textWidth } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import { type Column, headedColumns, type PlacedRow, type StepsLayout, type VariantRows } from './layout.ts'
 import { chipsOf, chipsWidth, labelsOf, type RecordChip } from './logContents.ts'
-import { BOLD, LINE_HEIGHT, SMALL, SPACING, type StepSpacing, twoLines, widthOfLines } from './sizes.ts'
+import { BOLD, LINE_HEIGHT, SMALL, SPACING, twoLines, widthOfLines } from './sizes.ts'
 
 export type StepsLook = {
   readonly palette: Palette
@@ -30,18 +30,17 @@ export type PlacedCell = Rect & {
 
 const RADIUS = 5
 const LARGE: Font = { size: 14, isBold: true }
-const CHIP_HEIGHT = 18
-/** The space above the chips, if they stand above the label. */
-const CHIP_TOP = 5
+/** A lower cell has no room for the large font. */
+const MIN_ROOMY_HEIGHT = 24
 /** How much of its color a pale cell has. */
 const PALE: { readonly [tone in Tone]?: number } = { backoff: 0.4, changing: 0.3, failed: 0.13 }
 const USUAL_PALE = 0.2
 
-export const headingBoxOf = ({ headingsHeight }: StepsLayout, { x, width }: Column): Rect => ({
+export const headingBoxOf = ({ headingsHeight, heights }: StepsLayout, { x, width }: Column): Rect => ({
   x,
-  y: 6,
+  y: heights.headingMargin,
   width,
-  height: headingsHeight - 12,
+  height: headingsHeight - 2 * heights.headingMargin,
 })
 
 export function drawHeadings(layout: StepsLayout, { palette, cursor, isEditable }: StepsLook): Shape[] {
@@ -87,12 +86,13 @@ export function drawRows(layout: StepsLayout, { rows, height, lastStep }: Varian
   const cells = rows.flatMap((row) =>
     cellsOf(layout, row, lastStep).flatMap((cell) => {
       const key = `${row.name} ${cell.first}`
-      if ('cells' in row) return drawLog(key, row.cells, cell, layout, look)
-      return 'texts' in cell.content ? drawSpan(key, cell.content, row.kind, cell, layout, look) : []
+      if ('cells' in row) return drawLog(key, row, cell, layout, look)
+      return 'texts' in cell.content ? drawSpan(key, cell.content, row, cell, layout, look) : []
     }),
   )
   // The playhead is there in each frame, so that the shapes keep their order.
-  const box = { x: (column?.x ?? 0) - 1.5, y: 3, width: column ? column.width + 3 : 0, height: height - 9 }
+  const y = Math.floor(0.4 * layout.heights.margin)
+  const box = { x: (column?.x ?? 0) - 1.5, y, width: column ? column.width + 3 : 0, height: height - 3 * y }
   return [
     rect('playhead', box, { class: 'playhead', rx: RADIUS + 1, fill: 'none', stroke: look.palette.act }),
     ...cells,
@@ -102,7 +102,7 @@ export function drawRows(layout: StepsLayout, { rows, height, lastStep }: Varian
 function drawSpan(
   key: string,
   { tone, texts }: StepSpan,
-  kind: SpanRow['kind'],
+  { kind, hasOneLine }: SpanRow & PlacedRow,
   cell: PlacedCell,
   { columns, spacing: { padding } }: StepsLayout,
   { palette, firstStep }: StepsLook,
@@ -112,42 +112,48 @@ function drawSpan(
   const x = inView?.x ?? cell.x
   const box = { ...cell, x, width: cell.x + cell.width - x }
   const room = box.width - 2 * padding
-  const isRoomy = textWidth(texts[0], LARGE) <= room - padding
+  const isRoomy = textWidth(texts[0], LARGE) <= room - padding && cell.height >= MIN_ROOMY_HEIGHT
   const resultFont = isRoomy ? LARGE : BOLD
   const font = kind === 'result' ? resultFont : SMALL
   const style = { ...font, color: kind !== 'result' && tone === 'plain' ? palette.ink2 : ink }
   return [
     rect(key, boxOf(cell), { rx: RADIUS, fill }),
-    ...drawLines(key, linesIn(texts, font, room), inset(box, font === LARGE ? 2 * padding : padding), style),
+    ...drawLines(
+      key,
+      linesIn(texts, font, room, hasOneLine),
+      inset(box, font === LARGE ? 2 * padding : padding),
+      style,
+    ),
   ]
 }
 
 function drawLog(
   key: string,
-  cells: readonly LogCell[],
+  { cells, hasOneLine }: LogRow & PlacedRow,
   box: PlacedCell,
-  { run, columns, isStacked, spacing }: StepsLayout,
+  layout: StepsLayout,
   { palette, firstStep = 0 }: StepsLook,
 ): Shape[] {
+  const { run, columns, spacing, heights } = layout
+  const isStacked = layout.isStacked && !hasOneLine
   const { padding } = spacing
   const cell = cells[box.first]
   const chips = chipsOf(cell, run.model.steps.nameRecords, spacing)
   const room = box.width - 2 * padding - (isStacked || chips.length === 0 ? 0 : chipsWidth(chips, spacing) + padding)
   const repeatsAt = box.first === firstStep ? firstStep : columns[0].step
   const forms = labelsOf(cells, box.first, repeatsAt)
-  const inOneLine = forms.filter((form) => textWidth(form, SMALL) <= room).slice(0, 1)
-  const lines = chips.length === 0 ? linesIn(forms, SMALL, room) : inOneLine
+  const lines = linesIn(forms, SMALL, room, hasOneLine || chips.length > 0)
   const color = cell.removed || cell.tone === 'failed' ? palette.fail : palette.ink2
   const middle = box.y + box.height / 2
-  const start = { x: box.x + padding, y: isStacked ? box.y + CHIP_TOP + CHIP_HEIGHT / 2 : middle }
+  const start = { x: box.x + padding, y: isStacked ? box.y + heights.chipTop + heights.chip / 2 : middle }
   const labelX = isStacked ? start.x : box.x + box.width - padding
   const extraHeight = (lines.length - 1) * LINE_HEIGHT
-  const firstLineY = isStacked ? box.y + box.height - 10 - extraHeight : middle - extraHeight / 2
+  const firstLineY = isStacked ? box.y + box.height - heights.labelBottom - extraHeight : middle - extraHeight / 2
   const style: TextStyle = { ...SMALL, color, ...(!isStacked && { anchor: 'end' }) }
   const fill = { fill: colorsOf(cell.tone, palette).fill, 'fill-opacity': PALE[cell.tone] ?? USUAL_PALE }
   return [
     rect(key, boxOf(box), { rx: RADIUS, ...fill }),
-    ...drawChips(key, chips, start, spacing, palette),
+    ...drawChips(key, chips, start, layout, palette),
     ...lines.map((line, n) => text(`${key} label ${n}`, line, { x: labelX, y: firstLineY + n * LINE_HEIGHT }, style)),
   ]
 }
@@ -157,12 +163,12 @@ function drawChips(
   key: string,
   chips: readonly RecordChip[],
   start: Point,
-  spacing: StepSpacing,
+  { spacing, heights }: Pick<StepsLayout, 'spacing' | 'heights'>,
   palette: Palette,
 ): Shape[] {
   return chips.flatMap(({ text: name, width, isRemoved, endsCommitted }, n) => {
     const x = start.x + (n === 0 ? 0 : chipsWidth(chips.slice(0, n), spacing) + spacing.chipGap)
-    const box = { x, y: start.y - CHIP_HEIGHT / 2, width, height: CHIP_HEIGHT }
+    const box = { x, y: start.y - heights.chip / 2, width, height: heights.chip }
     const look = isRemoved
       ? { fill: palette.card, stroke: palette.fail, 'stroke-dasharray': '3 2' }
       : { fill: palette.ink2, stroke: 'none', 'stroke-dasharray': 'none' }
@@ -171,35 +177,36 @@ function drawChips(
       rect(`${key} chip ${n}`, box, { rx: 4, ...look }),
       text(`${key} record ${n}`, name, { x: x + width / 2, y: start.y }, style),
       ...(endsCommitted
-        ? [drawWatermark(`${key} watermark`, { x: x + width + spacing.chipGap / 2, y: start.y }, palette)]
+        ? [drawWatermark(`${key} watermark`, { x: x + width + spacing.chipGap / 2, y: start.y }, heights.chip, palette)]
         : []),
     ]
   })
 }
 
-const drawWatermark = (key: string, { x, y }: Point, palette: Palette): Shape =>
-  path(key, `M${x} ${y - CHIP_HEIGHT / 2 - 1}v${CHIP_HEIGHT + 2}`, { stroke: palette.ink, 'stroke-width': 2 })
+const drawWatermark = (key: string, { x, y }: Point, chipHeight: number, palette: Palette): Shape =>
+  path(key, `M${x} ${y - chipHeight / 2 - 1}v${chipHeight + 2}`, { stroke: palette.ink, 'stroke-width': 2 })
 
 export const LEGEND_SIZE: Size = { width: 350, height: 28 }
 
 /** What the marks in a log mean. The colors have their words in the cells. */
-export function drawLegend({ run }: StepsLayout, palette: Palette): Shape[] {
+export function drawLegend({ run, heights }: StepsLayout, palette: Palette): Shape[] {
   const y = LEGEND_SIZE.height / 2
   const style = { ...SMALL, color: palette.ink2 }
+  const sizes = { spacing: SPACING.wide, heights }
   const chip = { text: run.model.steps.nameRecords([0]), width: 28, endsCommitted: false }
   return [
-    ...drawChips('held', [{ ...chip, isRemoved: false }], { x: 1, y }, SPACING.wide, palette),
+    ...drawChips('held', [{ ...chip, isRemoved: false }], { x: 1, y }, sizes, palette),
     text('held', 'in the log', { x: 35, y }, style),
-    ...drawChips('removed', [{ ...chip, isRemoved: true }], { x: 112, y }, SPACING.wide, palette),
+    ...drawChips('removed', [{ ...chip, isRemoved: true }], { x: 112, y }, sizes, palette),
     text('removed', 'removed', { x: 146, y }, style),
-    drawWatermark('mark', { x: 220, y }, palette),
+    drawWatermark('mark', { x: 220, y }, heights.chip, palette),
     text('watermark', 'high watermark', { x: 228, y }, style),
   ]
 }
 
-/** The first form that fits in 1 line or in 2. Empty if none does. */
-function linesIn(forms: readonly string[], font: Font, room: number): string[] {
-  const layouts = forms.flatMap((form) => [[form], twoLines(form, font)])
+/** The first form that fits in 1 line, or in 2 if the cell has them. Empty if none does. */
+function linesIn(forms: readonly string[], font: Font, room: number, hasOneLine: boolean): string[] {
+  const layouts = forms.flatMap((form) => (hasOneLine ? [[form]] : [[form], twoLines(form, font)]))
   return layouts.find((lines) => widthOfLines(lines, font) <= room) ?? []
 }
 

@@ -29,6 +29,43 @@ export const SPACING: { readonly [width in 'wide' | 'narrow']: StepSpacing } = {
   narrow: { padding: 2, chipPadding: 1, chipGap: 4, margin: 4, headingFont: SMALL },
 }
 
+export type StepHeights = {
+  readonly row: { readonly [kind in 'result' | 'note' | 'detail' | 'log' | 'stackedLog']: number }
+  /** The space between rows. */
+  readonly gap: number
+  /** The space around the rows of a variant. It also sets its logs apart. */
+  readonly margin: number
+  /** The space above and below the box of a heading. */
+  readonly headingMargin: number
+  readonly chip: number
+  /** Where the records stand above the role: the space above their chips, and from the role's middle to the cell's bottom. */
+  readonly chipTop: number
+  readonly labelBottom: number
+}
+
+/** A compact table is for a low window. Its rows have these heights only if they need two lines. */
+export const HEIGHTS: { readonly [density in 'usual' | 'compact']: StepHeights } = {
+  usual: {
+    row: { result: 34, note: 24, detail: 34, log: 32, stackedLog: 42 },
+    gap: GAP,
+    margin: 8,
+    headingMargin: 6,
+    chip: 18,
+    chipTop: 5,
+    labelBottom: 10,
+  },
+  compact: {
+    row: { result: 29, note: 29, detail: 29, log: 30, stackedLog: 30 },
+    gap: 2,
+    margin: 3,
+    headingMargin: 2,
+    chip: 15,
+    chipTop: 1,
+    labelBottom: 7,
+  },
+}
+export const ONE_LINE_ROW_HEIGHT = 18
+
 /** The room in a heading for the arrow of its menu. */
 export const ARROW_WIDTH = 8
 
