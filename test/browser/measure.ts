@@ -132,3 +132,16 @@ export const cutValuesOf = (part: Locator): Promise<string[]> =>
     }
     return cut
   })
+
+/** Returns the texts of the page that the browser ends with an ellipsis. */
+export const cutTextsOf = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const isCut = (element: Element): boolean => {
+      if (element.clientWidth === 0) return false
+      const { textOverflow, webkitLineClamp } = getComputedStyle(element)
+      if (textOverflow === 'ellipsis') return element.scrollWidth > element.clientWidth
+      return webkitLineClamp !== 'none' && element.scrollHeight > element.clientHeight + 1
+    }
+    const elements = [...document.querySelectorAll('#root *:not(.unseen, .unseen *)')]
+    return elements.filter(isCut).map((element) => element.textContent)
+  })

@@ -1,7 +1,16 @@
 import { changeView } from '../state/view/changeView.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import './events.css'
-import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useDeferredValue,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
 import type { Range } from '../../base/core/range.ts'
@@ -155,8 +164,8 @@ function selectLine(run: StoredRun, events: EventList, line: number): void {
 /** The user's root font size relative to 16 px. */
 const fontScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1
 
-/** In pixels. A fixed height lets the list compute the position of any line. */
-const LINE_HEIGHT = Math.round(80 * fontScale)
+/** In pixels. It has room for a sentence of 3 lines. */
+const MIN_LINE_HEIGHT = Math.round(80 * fontScale)
 /** Extra lines rendered above and below the viewport. */
 const OVERSCAN_LINES = 6
 
@@ -175,6 +184,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   const box = useRef<HTMLDivElement>(null)
   const [top, setTop] = useState(0)
   const [height, setHeight] = useState(400)
+  const lineHeight = useLineHeight(box, top, setTop)
   useEffect(() => {
     const element = box.current
     if (element === null) return undefined
@@ -185,8 +195,8 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
     resized.observe(element)
     return () => resized.disconnect()
   }, [])
-  const seen = useRef(top)
-  seen.current = top
+  const seen = useRef({ top, lineHeight })
+  seen.current = { top, lineHeight }
   useEffect(() => {
     const to = here < 0 ? undefined : scrollTopFor(seen.current, height, here)
     if (box.current === null || to === undefined) return
@@ -195,8 +205,8 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
     // A height change can move the selected line out of view.
   }, [here, height])
 
-  const first = Math.max(Math.floor(top / LINE_HEIGHT) - OVERSCAN_LINES, 0)
-  const last = Math.min(Math.ceil((top + height) / LINE_HEIGHT) + OVERSCAN_LINES, events.length)
+  const first = Math.max(Math.floor(top / lineHeight) - OVERSCAN_LINES, 0)
+  const last = Math.min(Math.ceil((top + height) / lineHeight) + OVERSCAN_LINES, events.length)
   const lines = Array.from({ length: Math.max(last - first, 0) }, (_, i) => first + i)
   return (
     <div
@@ -207,15 +217,16 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
       aria-activedescendant={here >= first && here < last ? `line-${here}` : undefined}
       ref={box}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
-      onKeyDown={(event) => handleListKey(event, run, events, here, Math.max(Math.floor(height / LINE_HEIGHT) - 1, 1))}
+      onKeyDown={(event) => handleListKey(event, run, events, here, Math.max(Math.floor(height / lineHeight) - 1, 1))}
     >
-      <div className="lines-room" role="presentation" style={{ height: events.length * LINE_HEIGHT }}>
+      <div className="lines-room" role="presentation" style={{ height: events.length * lineHeight }}>
         {lines.map((line) => (
           <Line
             key={line}
             run={run}
             events={events}
             line={line}
+            lineHeight={lineHeight}
             differs={differing?.[events.variant[line]]?.[events.event[line]] === 1}
             chosen={line === here}
             exact={isExact(events, line, place)}
@@ -228,15 +239,39 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   )
 }
 
+/**
+ * Returns the height of a line in pixels. All lines have the same, so that the list can compute the position of any. It
+ * grows when a longer sentence is rendered, and the line at the top of the list stays there.
+ */
+function useLineHeight(box: RefObject<HTMLElement | null>, top: number, setTop: (top: number) => void): number {
+  const [lineHeight, setLineHeight] = useState(MIN_LINE_HEIGHT)
+  const keptTop = useRef<number>(undefined)
+  useLayoutEffect(() => {
+    const list = box.current
+    if (!list) return
+    // The list can scroll that far only now that it has its new height.
+    if (keptTop.current !== undefined) list.scrollTop = keptTop.current
+    keptTop.current = undefined
+    const neededHeight = Math.max(...[...list.querySelectorAll<HTMLElement>('.line')].map((line) => line.offsetHeight))
+    if (neededHeight <= lineHeight) return
+    keptTop.current = (top * neededHeight) / lineHeight
+    setTop(keptTop.current)
+    setLineHeight(neededHeight)
+  })
+  return lineHeight
+}
+
 const isExact = (events: EventList, line: number, place: EventRef | undefined): boolean =>
   events.variant[line] === place?.variant && events.event[line] === place?.event
 
 /** The scroll offset that centers a line, or undefined if the line is already visible. */
-function scrollTopFor(top: number, height: number, line: number): number | undefined {
-  const from = line * LINE_HEIGHT
-  return from >= top && from + LINE_HEIGHT <= top + height
-    ? undefined
-    : Math.max(from - height / 2 + LINE_HEIGHT / 2, 0)
+function scrollTopFor(
+  { top, lineHeight }: Record<'top' | 'lineHeight', number>,
+  height: number,
+  line: number,
+): number | undefined {
+  const from = line * lineHeight
+  return from >= top && from + lineHeight <= top + height ? undefined : Math.max(from - height / 2 + lineHeight / 2, 0)
 }
 
 function handleListKey(event: KeyboardEvent, run: StoredRun, events: EventList, here: number, page: number): void {
@@ -259,12 +294,13 @@ type LineProps = {
   readonly events: EventList
   readonly line: number
   readonly differs: boolean
+  readonly lineHeight: number
   readonly chosen: boolean
   readonly exact: boolean
   readonly wanted: string
 }
 
-function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
+function Line({ run, events, line, lineHeight, differs, chosen, exact, wanted }: LineProps) {
   const { variant, event, at, description } = lineOf(run, events, line)
   const name = variantName(run.scenario, variant)
   const chosenClass = exact ? 'line chosen' : 'line near'
@@ -279,7 +315,7 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       aria-posinset={line + 1}
       tabIndex={-1}
       title={description}
-      style={{ top: line * LINE_HEIGHT }}
+      style={{ top: line * lineHeight, minHeight: lineHeight }}
       onClick={() => selectEvent(variant, event)}
     >
       <span className="at">{formatExactInstant(run.scenario, at)}</span>{' '}

@@ -30,14 +30,17 @@ export function OtherSide() {
     return () => describeOtherSide(run.model, timeoutEdit)
   }, [run, timeoutEdit])
   // This runs the trials in the workers, and starts over whenever it gets another function.
-  const { result, error } = useExperiment(startTest)
+  const outcome = useExperiment(startTest)
 
   if (!run || !timeoutEdit) return null
+  const { result, error } = outcome
   const errorText = error && `The test for benefits and drawbacks failed: ${error}`
-  const text = result ?? errorText
+  // The line is there while the test runs, so that the picture moves together with the edit's result, and not later.
+  const pendingText = 'result' in outcome ? '' : 'Testing for a benefit or a drawback…'
+  const text = result ?? errorText ?? pendingText
   return (
     <small className="other-side">
-      <span title={text}>{text && withNonBreakingSpaces(text)}</span>{' '}
+      <span>{withNonBreakingSpaces(text)}</span>{' '}
       <BothSidesLink
         scenario={run.scenario}
         timeout={timeoutEdit.sides.timeout}

@@ -65,7 +65,7 @@ function describeWaits(run: Run, variant: number): RichText[] {
     earlierRanges.push(range)
     if (repeatsEarlierWait) continue
 
-    const partsText = describeWait(summary, summary.parts.length, linkedNumber)
+    const partsText = describeWait(summary, linkedNumber)
     if (earlierTexts.has(toPlainText(partsText))) continue
     earlierTexts.add(toPlainText(partsText))
 

@@ -95,15 +95,13 @@ function describeLimit(key: string, limitMs: number, waitedMs: number): string {
   return `the limit is ${formatResultDuration(limitMs)}`
 }
 
-/** Returns the `count` largest parts as a sum in order of time, and then the limit. `markTime` styles each time. */
+/** Returns the parts as a sum in order of time, and then the limit. `markTime` styles each time. */
 export function describeWait(
   { parts, limit }: WaitSummary,
-  count = parts.length,
   markTime: (time: string, event: EventIndex) => RichText[number] = strong,
 ): RichText {
-  const partsByTime = parts.slice(0, count).sort((a, b) => a.from - b.from)
+  const partsByTime = parts.toSorted((a, b) => a.from - b.from)
   const terms = partsByTime.map((part): RichText => [markTime(part.time, part.event), ` ${part.name}`])
-  if (count < parts.length) terms.push(['…'])
   const sum = joinRichText(terms, ' + ')
   return limit ? [...sum, `; ${limit}`] : sum
 }
@@ -111,7 +109,7 @@ export function describeWait(
 /** Returns a sentence such as `The wait consists of 30 s request timeout + 1 s retry backoff.` Each time links to its event. */
 export function waitSentenceOf(summary: WaitSummary | undefined): RichText {
   if (!summary || summary.parts.length === 0) return []
-  return ['The wait consists of ', ...describeWait(summary, summary.parts.length, linkedNumber), '.']
+  return ['The wait consists of ', ...describeWait(summary, linkedNumber), '.']
 }
 
 /** Returns the words that follow the time of a share, such as `request timeout` or `until the fault ends`. */

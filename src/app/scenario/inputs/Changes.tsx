@@ -64,12 +64,19 @@ export function OtherChanges({ shown }: { readonly shown: readonly string[] }) {
       ) : (
         first && (
           <button type="button" className="link" onClick={openSettings}>
-            Changed: {changes.map(({ label }) => label).join(', ')}
+            {summarizeChanges(changes)}
           </button>
         )
       )}
     </p>
   )
+}
+
+/** Returns a text that fits the line of a phone, such as `Changed: Zones and 3 more`. */
+function summarizeChanges(changes: readonly ChangedValue[]): string {
+  const labels = changes.map(({ label }) => label)
+  if (labels.length > 2) return `Changed: ${labels[0]} and ${labels.length - 1} more`
+  return `Changed: ${labels.join(', ')}`
 }
 
 /** All changes, for the drawer. */

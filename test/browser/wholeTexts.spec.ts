@@ -1,0 +1,78 @@
+// No sentence is cut, and the examples of Replication fit a laptop.
+
+import { expect, type Page } from '@playwright/test'
+import { partitionGroups } from '../../src/labs/replication/menu.ts'
+import { framesLater, openLab, pictured, settled } from './lab.ts'
+import { boxOf, cutTextsOf, overlappingTextsOf } from './measure.ts'
+import { test } from './sharedTab.ts'
+
+const LAPTOPS = [
+  { width: 1366, height: 650 },
+  { width: 1280, height: 720 },
+]
+
+/** Returns the texts of the table of steps that reach out of their cell or their heading. */
+const textsOutsideCellsOf = (page: Page): Promise<string[]> =>
+  page.locator('.steps-picture').evaluate((picture) => {
+    const cells = [...picture.querySelectorAll('[role=gridcell], .steps-heading')].map((cell) =>
+      cell.getBoundingClientRect(),
+    )
+    const isInCell = (text: Element): boolean => {
+      const { left, right, top, bottom } = text.getBoundingClientRect()
+      // The box of a line is higher than its letters.
+      return cells.some(
+        (cell) => left >= cell.left && right <= cell.right && top >= cell.top - 1 && bottom <= cell.bottom + 1,
+      )
+    }
+    const texts = [...picture.querySelectorAll('.steps-rows text, .steps-columns text')]
+    return texts.filter((text) => !isInCell(text)).map((text) => text.textContent)
+  })
+
+for (const link of [...partitionGroups.examples, 'kafka-1555']) {
+  test(`${link} shows the logs of both variants on a laptop`, async ({ page }) => {
+    await page.setViewportSize(LAPTOPS[0])
+    await openLab(page, link)
+    for (const size of LAPTOPS) {
+      await page.setViewportSize(size)
+      await settled(page)
+      await expect(page.getByRole('grid')).toHaveCount(2)
+      const logs = page.getByRole('rowheader', { name: /^Log of/ })
+      expect(await logs.count()).toBeGreaterThanOrEqual(4)
+      await expect(logs.last()).toBeInViewport({ ratio: 0.99, timeout: 3000 })
+      const headings = await page.locator('.band-name').allTextContents()
+      expect(headings).toEqual([...new Set(headings)])
+      expect(await overlappingTextsOf(page)).toEqual([])
+      expect(await cutTextsOf(page)).toEqual([])
+      expect(await textsOutsideCellsOf(page)).toEqual([])
+    }
+    await expect(page.locator('.answer')).not.toContainText('the partition rejects 2 writes')
+  })
+}
+
+test('the drawback of an edit is whole and on its own line, and a drag does not move the picture', async ({ page }) => {
+  await page.setViewportSize(LAPTOPS[1])
+  await openLab(page, 'c1.e.offline.1&v2.socket.connection.setup.timeout.ms=3000&was=offline.1.9edfea5c')
+  const drawback = page.locator('.other-side')
+  await expect(drawback).toContainText(/^Drawback: .*\./, { timeout: 60_000 })
+  for (const width of [390, 1024, 1280]) {
+    await page.setViewportSize({ width, height: 720 })
+    await expect(drawback).toContainText('Drawback:')
+    await framesLater(page)
+    expect(await cutTextsOf(page)).toEqual([])
+    expect(await overlappingTextsOf(page)).toEqual([])
+  }
+  const explanations = await boxOf(page.locator('.answer-sentence'))
+  expect((await boxOf(drawback)).top).toBeGreaterThanOrEqual(explanations.bottom)
+
+  const pictureTop = async (): Promise<number> => (await boxOf(page.locator('.timelines'))).top
+  const topBefore = await pictureTop()
+  const slider = await boxOf(page.locator('.input-bar').getByRole('slider').first())
+  await page.mouse.move(slider.x + slider.width / 2, slider.y + slider.height / 2)
+  await page.mouse.down()
+  await page.mouse.move(slider.x + slider.width / 3, slider.y + slider.height / 2, { steps: 2 })
+  await pictured(page)
+  expect(await pictureTop()).toBe(topBefore)
+  await page.mouse.up()
+  await framesLater(page)
+  expect(await pictureTop()).toBeGreaterThanOrEqual(topBefore)
+})
