@@ -51,7 +51,8 @@ for (const link of [...partitionGroups.examples, 'kafka-1555']) {
 
 test('the drawback of an edit is whole and on its own line, and a drag does not move the picture', async ({ page }) => {
   await page.setViewportSize(LAPTOPS[1])
-  await openLab(page, 'c1.e.offline.1&v2.socket.connection.setup.timeout.ms=3000&was=offline.1.9edfea5c')
+  const edit = 'c1.e.offline.1&v2.socket.connection.setup.timeout.ms=3000&range=0,300000'
+  await openLab(page, `${edit}&was=offline.1.9edfea5c.r58-zyojocj9e4uf`)
   const drawback = page.locator('.other-side')
   await expect(drawback).toContainText(/^Drawback: .*\./, { timeout: 60_000 })
   for (const width of [390, 1024, 1280]) {
@@ -75,4 +76,24 @@ test('the drawback of an edit is whole and on its own line, and a drag does not 
   await page.mouse.up()
   await framesLater(page)
   expect(await pictureTop()).toBeGreaterThanOrEqual(topBefore)
+})
+
+test('the list of events makes room for its longest sentence', async ({ page }) => {
+  await openLab(page, 'kip-1236')
+  await page.getByRole('tab', { name: 'Events' }).click()
+  await page.locator('.line').first().waitFor()
+  // In a column this narrow, most sentences need more than three lines.
+  await page.locator('.lines').evaluate((list) => {
+    list.style.width = '8rem'
+    list.scrollTop += 800
+  })
+  await framesLater(page)
+  await framesLater(page)
+  const lines = await page
+    .locator('.line')
+    .evaluateAll((all) => all.map((line) => line.getBoundingClientRect().toJSON()))
+  expect(lines[0].height).toBeGreaterThan(80)
+  expect(lines.filter((line, n) => n > 0 && line.top < lines[n - 1].bottom - 1)).toEqual([])
+  // The name of a variant may be cut.
+  expect((await cutTextsOf(page)).filter((text) => text.endsWith('.'))).toEqual([])
 })

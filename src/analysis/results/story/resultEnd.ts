@@ -15,6 +15,7 @@ import { storyIn } from './story.ts'
  * none, if one has no end, or if a fault starts later. A schedule of steps is always of interest up to its last one.
  */
 export function findResultEnd(run: ShownRun, compared: Compared): number | undefined {
+  const { faults } = run.scenario.world
   if (isStepBased(run.scenario)) return undefined
   const variants = compared.filter((variant) => variant !== undefined)
   const measuredEndAt = Math.max(...variants.map((variant) => resultEndsOf(run)[variant]))
@@ -22,7 +23,7 @@ export function findResultEnd(run: ShownRun, compared: Compared): number | undef
   // A story can go on after the last counted event, such as from the start of an election to its winner.
   const storyEnds = variants.map((variant) => storyIn(run, compared, variant).steps.at(-1)?.at ?? 0)
   const endAt = Math.max(measuredEndAt, ...storyEnds)
-  const hasLaterFault = run.scenario.world.faults.some(({ at, on }) => on !== false && at >= endAt)
+  const hasLaterFault = faults.some(({ at, on }) => on !== false && at >= endAt)
   return endAt < run.until && !hasLaterFault ? endAt : undefined
 }
 
