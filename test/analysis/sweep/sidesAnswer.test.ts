@@ -113,7 +113,7 @@ test.each([
   [
     'not-leaving.1',
     `${SESSION}=600000`,
-    /^Drawback: if .* after 60\d s instead of 4\d s\. The headline is about a different case, in which consumer 2 closes without leaving for only 10 s\.$/,
+    /^Drawback: if .* after 60\d s instead of 4\d s\. The headline is about a different case, in which consumer 2 closes without leaving for 10 s\.$/,
   ],
 ])('in %s, %s has its other side', (link, set, sentence) => {
   const [edit] = findTimeoutEdits(edited(link, set), edited(link))

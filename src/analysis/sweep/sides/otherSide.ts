@@ -144,5 +144,5 @@ function contrastWithPicture(system: Scenario): string[] {
   // That a fault ends can be the whole difference, such as between a crash and a restart.
   const [{ at, until }] = faults
   if (faults.length > 1 || until === undefined) return [`The headline is about a different case, in which ${clause}.`]
-  return [`The headline is about a different case, in which ${clause} for only ${formatResultDuration(until - at)}.`]
+  return [`The headline is about a different case, in which ${clause} for ${formatResultDuration(until - at)}.`]
 }
