@@ -1,5 +1,6 @@
 import { act, screen, waitFor } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import * as printing from '../../src/app/present/printSlides.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { showSection, startPresenting } from '../../src/app/state/panels.ts'
 import { appState } from '../../src/app/state/state.ts'
@@ -26,6 +27,17 @@ async function addSteps(): Promise<void> {
   await addStep('It takes 10 s')
   setTimeoutTo(3000)
   await addStep('Now it takes 3 s')
+}
+
+afterEach(() => vi.restoreAllMocks())
+
+/** Returns the slides that go to the printer. */
+async function printAll() {
+  const print = vi.spyOn(printing, 'printSlides').mockResolvedValue()
+  await click('Export')
+  await click('Print all slides')
+  await waitFor(() => expect(print).toHaveBeenCalled())
+  return print.mock.calls[0][0]
 }
 
 test('each step plays with its own values, and the user’s return afterward', async () => {
@@ -85,4 +97,34 @@ test('automatic steps follow an edit, and the user’s values and view return af
   expect(shownTimeout()).toBe(3000)
   await click('Exit')
   expect([shownTimeout(), shownUntil(), appState().view.chosen]).toEqual([10_000, undefined, chosen])
+})
+
+test('each own step is printed with its own values, and the talk stays where it was', async () => {
+  await addSteps()
+  act(startPresenting)
+  await waitFor(() => expect(shownTimeout()).toBe(10_000))
+  const [first, second] = await printAll()
+  expect(first.text).toMatch(/It takes 10.s.*Times out after 10.s/s)
+  expect(second.text).toMatch(/Now it takes 3.s.*Times out after 3.s/s)
+  await waitFor(() => expect(shownTimeout()).toBe(10_000))
+})
+
+test('the presenter switches the view, prints each slide, and ends with the verdicts', async () => {
+  await openPage()
+  act(startPresenting)
+  await screen.findByRole('button', { name: 'Next' })
+  await click('Messages')
+  expect(appState().view.chosen.tab).toBe('messages')
+  await click('Next')
+  const { chosen, fitted } = appState().view
+  expect(chosen.tab).toBe('messages')
+
+  const slides = await printAll()
+  expect(screen.getByText(`2 of ${slides.length}`)).toBeInTheDocument()
+  expect(slides[1].text).not.toContain('254')
+  expect(appState().view).toMatchObject({ chosen, fitted: { shownUntil: fitted.shownUntil } })
+
+  for (const _ of slides.slice(2)) await click('Next')
+  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(slides.at(-1).headline)
+  expect(screen.getByRole('list', { name: 'Claims' })).toHaveTextContent('Holds in part')
 })

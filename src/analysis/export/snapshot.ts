@@ -24,6 +24,8 @@ export type Snapshot = ShownRun & {
   readonly cursor: number
   readonly selected: { readonly variant: number; readonly event: EventIndex } | undefined
   readonly allMessages: boolean
+  /** In a presentation, the time up to which each variant is drawn: -1 for nothing, Infinity for all. */
+  readonly shownUntil?: readonly number[] | undefined
   /** The link, with the result check. Undefined if the scenario is too long for a link. */
   readonly url: string | undefined
   /** YYYY-MM-DD. */

@@ -1,5 +1,8 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { type AutomaticStep, automaticStepsOf, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
+import { verdictSlideOf } from '../../analysis/present/verdicts.ts'
+import type { Compared } from '../../analysis/results/result.ts'
+import { toVerdictSlide } from '../../drawing/image/slide/verdicts.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { keepOverReload, keptValue } from '../state/reload.ts'
@@ -7,53 +10,112 @@ import { comparedIn } from '../state/results.ts'
 import { appState, isDrag, type StoredRun, useAppState } from '../state/state.ts'
 import { visibleRange } from '../state/view/view.ts'
 import { inCloseUp } from './closeUp.ts'
+import type { SlideImages } from './ExportMenu.tsx'
 import { Given } from './Given.tsx'
 import { Slide } from './Slide.tsx'
+import { withSentMessages } from './sentMessages.ts'
 import { beginAutomaticSteps, scrollToVariant, showAutomaticStep } from './showAutomaticStep.ts'
+import { drawEachStep, drawStep } from './slideImage.ts'
+import { Verdicts } from './Verdicts.tsx'
+import type { PictureTab } from './ViewSwitch.tsx'
 
 const KEPT_STEP = 'automatic step'
 
+/**
+ * The step that the presenter has gone to. The opening and the end have a view of their own. With `isSwitched`, the presenter
+ * has chosen another one for this step.
+ */
+type Place = AutomaticStep & { readonly isSwitched?: true }
+
 /** The steps of the current run. An edit lasts until the presentation ends, and the steps follow it. */
 export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
-  const [tab] = useState(() => appState().view.chosen.tab)
-  const [given] = useState(() => (tab === undefined ? appState().view.fitted.given : undefined))
+  const [tab, setTab] = useState(() => appState().view.chosen.tab)
+  const [verdictSlide] = useState(() => verdictSlideOf(run.scenario))
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const isDragging = useAppState((state) => isDrag(state.gesture))
-  const steps = useMemo(() => {
-    const isKept = appState().view.fitted.kept && tab !== 'cluster'
-    if (isKept) return automaticStepsOf(run, { compared, tab, range: visibleRange(appState()) })
-    return automaticStepsOf(run, { compared, tab }).map((step) => inCloseUp(step, given))
-  }, [run, compared, tab, given])
-  const [place, setPlace] = useState(steps[keptValue<number>(KEPT_STEP) ?? 0] ?? steps[0])
-  const index = indexOfPlace(steps, place)
+  const steps = useSteps(run, compared, tab)
+  const count = steps.length + (verdictSlide ? 1 : 0)
+
+  const [keptIndex = 0] = useState(() => keptValue<number>(KEPT_STEP))
+  const [place, setPlace] = useState<Place>(steps[keptIndex] ?? steps[0])
+  const [isAtVerdicts, setIsAtVerdicts] = useState(keptIndex === steps.length)
+  const verdicts = isAtVerdicts ? verdictSlide : undefined
+  const stepIndex = indexOfPlace(steps, place)
+  const index = verdicts ? steps.length : stepIndex
   useEffect(() => keepOverReload(KEPT_STEP, () => index), [index])
-  const step = steps[index]
-  // A running system plays on when it gets a fault.
-  const shown = place.kind === 'live' ? place : step
-  const holdsAxis = isDragging && shown.kind !== 'live'
+
+  const step = steps[stepIndex]
+  const shown = useMemo(() => chooseShownStep(step, place), [step, place])
+  const holdsAxis = useAppState((state) => isDrag(state.gesture)) && shown.kind !== 'live'
   useLayoutEffect(beginAutomaticSteps, [])
   useLayoutEffect(() => showAutomaticStep(shown, { holdsAxis }), [shown, holdsAxis])
   useEffect(() => scrollToVariant(place.variant), [place])
+
+  const goTo = (to: number): void => {
+    setIsAtVerdicts(to === steps.length)
+    if (to < steps.length) setPlace(steps[to])
+  }
+  const switchTo = (chosen: PictureTab): void => {
+    setTab(chosen)
+    // Only Cluster can play a running system.
+    setPlace({ ...step, kind: step.kind === 'live' ? 'situation' : step.kind, tab: chosen, isSwitched: true })
+  }
+  const images: SlideImages = {
+    drawCurrent: (options) => (verdicts ? toVerdictSlide(verdicts, options) : drawStep(step, options)),
+    async drawAll(options) {
+      const slides = drawEachStep(steps, options)
+      return verdictSlide ? [...slides, toVerdictSlide(verdictSlide, options)] : slides
+    },
+  }
+  const kind = verdicts ? 'verdicts' : step.kind
   return (
-    <Slide {...{ run, index }} count={steps.length} onStep={(to) => setPlace(steps[to])} canPlay={step.kind === 'live'}>
-      <div className="present-words" data-kind={step.kind} aria-live={step.kind === 'live' ? 'off' : 'polite'}>
-        <Words step={step} />
+    <Slide
+      {...{ run, index, count, images }}
+      onStep={goTo}
+      onTab={switchTo}
+      canPlay={kind === 'live'}
+      picture={verdicts && <Verdicts verdicts={verdicts.verdicts} />}
+    >
+      <div className="present-words" data-kind={kind} aria-live={kind === 'live' ? 'off' : 'polite'}>
+        {verdicts ? <Sentence {...verdicts} /> : <Words step={step} />}
         {index === 0 && <Given {...{ run, compared }} />}
       </div>
     </Slide>
   )
 }
 
-function Words({ step: { kind, caption, text } }: { readonly step: AutomaticStep }) {
-  if (kind === 'answer') return <Answer isEditable={false} />
+function useSteps(run: StoredRun, compared: Compared, tab: AutomaticStep['tab']): readonly AutomaticStep[] {
+  const [given] = useState(() => (tab === undefined ? appState().view.fitted.given : undefined))
+  return useMemo(() => {
+    const isKept = appState().view.fitted.kept && tab !== 'cluster'
+    const range = isKept ? visibleRange(appState()) : undefined
+    const steps = withSentMessages(run, automaticStepsOf(run, { compared, tab, range }))
+    return isKept ? steps : steps.map((step) => inCloseUp(step, given))
+  }, [run, compared, tab, given])
+}
+
+/** Returns the step as it is drawn. */
+function chooseShownStep(step: AutomaticStep, place: Place): AutomaticStep {
+  // A running system plays on when it gets a fault.
+  if (place.kind === 'live') return place
+  return place.isSwitched ? { ...step, tab: place.tab } : step
+}
+
+function Words({ step }: { readonly step: AutomaticStep }) {
+  if (step.kind === 'answer') return <Answer isEditable={false} />
+  if (step.kind !== 'live') return <Sentence {...step} />
   return (
     <>
-      <p className="present-caption">{withNonBreakingSpaces(kind === 'live' ? text : caption)}</p>
-      {kind === 'live' ? (
-        <Answer isEditable={false} />
-      ) : (
-        <h1 className="present-text">{withNonBreakingSpaces(text)}</h1>
-      )}
+      <p className="present-caption">{withNonBreakingSpaces(step.text)}</p>
+      <Answer isEditable={false} />
+    </>
+  )
+}
+
+function Sentence({ caption, text }: Pick<AutomaticStep, 'caption' | 'text'>) {
+  return (
+    <>
+      <p className="present-caption">{withNonBreakingSpaces(caption)}</p>
+      <h1 className="present-text">{withNonBreakingSpaces(text)}</h1>
     </>
   )
 }

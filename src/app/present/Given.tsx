@@ -3,21 +3,13 @@ import type { Compared } from '../../analysis/results/result.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { baselineScenarioIn } from '../state/view/baseline.ts'
-import { listGivenValues } from './givenValues.ts'
+import { givenValuesIn } from './givenValues.ts'
 import './given.css'
 
 /** The limits and the other values below the opening question. */
 export function Given({ run, compared }: { readonly run: StoredRun; readonly compared: Compared }) {
   const was = useAppState(baselineScenarioIn)
-  const groups = useMemo(() => {
-    // The draft, which `was` belongs to, can be ahead of the run.
-    const earlier = was?.variants.length === run.scenario.variants.length ? was : undefined
-    return listGivenValues(
-      run,
-      compared.filter((variant) => variant !== undefined),
-      earlier,
-    )
-  }, [run, compared, was])
+  const groups = useMemo(() => givenValuesIn(run, compared, was), [run, compared, was])
   return (
     <dl className="present-given">
       {groups.map(({ name, variants, values }) => (

@@ -8,7 +8,9 @@ import { playOrPause } from '../state/view/playback.ts'
 import { useCursor } from '../timeline/cursor/useCursor.ts'
 import { Pace } from '../timeline/Pace.tsx'
 import { RunView } from '../timeline/Timelines.tsx'
+import { ExportMenu, type SlideImages } from './ExportMenu.tsx'
 import { stopPresenting, useStepKeys } from './presenting.ts'
+import { type PictureTab, ViewSwitch } from './ViewSwitch.tsx'
 
 type Props = {
   readonly run: StoredRun
@@ -18,11 +20,15 @@ type Props = {
   /** The words above the picture, as one element. */
   readonly children: ReactNode
   readonly aside?: ReactNode
+  /** What stands in the place of the run's picture. */
+  readonly picture?: ReactNode
+  readonly images: SlideImages
   onStep(index: number): void
+  onTab(tab: PictureTab): void
 }
 
 /** The screen of one step: its words, the picture, and the buttons. */
-export function Slide({ run, index, count, canPlay, children, aside, onStep }: Props) {
+export function Slide({ run, index, count, canPlay, children, aside, picture, images, onStep, onTab }: Props) {
   const hasSliders = usePanels((state) => state.isEditingSlide ?? false)
   useEffect(() => () => usePanels.setState({ isEditingSlide: false }), [])
   const playing = useAppState((state) => state.playing)
@@ -35,12 +41,14 @@ export function Slide({ run, index, count, canPlay, children, aside, onStep }: P
   return (
     <main className="present" ref={main} tabIndex={-1}>
       {children}
-      <section className="timelines" aria-label="Timeline">
-        <h2 className="unseen">Timeline</h2>
-        <RunView run={run} isEmbedded />
-      </section>
+      {picture ?? (
+        <section className="timelines" aria-label="Timeline">
+          <h2 className="unseen">Timeline</h2>
+          <RunView run={run} isEmbedded />
+        </section>
+      )}
       {aside}
-      {hasSliders && <InputBar hasActions={false} />}
+      {hasSliders && !picture && <InputBar hasActions={false} />}
       <div className="step-buttons">
         <button type="button" aria-disabled={index === 0} onClick={back}>
           Back
@@ -54,18 +62,22 @@ export function Slide({ run, index, count, canPlay, children, aside, onStep }: P
           </button>
         )}
         {canPlay && isLive && <Pace run={run} />}
-        <button
-          type="button"
-          aria-pressed={hasSliders}
-          onClick={() => usePanels.setState({ isEditingSlide: !hasSliders })}
-        >
-          Sliders
-        </button>
+        {!picture && (
+          <button
+            type="button"
+            aria-pressed={hasSliders}
+            onClick={() => usePanels.setState({ isEditingSlide: !hasSliders })}
+          >
+            Sliders
+          </button>
+        )}
         <span>
           {index + 1} of {count}
           {canPlay && <Clock run={run} />}
         </span>
-        <button type="button" className="last" onClick={stopPresenting}>
+        <div className="last">{!picture && <ViewSwitch run={run} onChoose={onTab} />}</div>
+        <ExportMenu {...{ run, index, images }} />
+        <button type="button" onClick={stopPresenting}>
           Exit
         </button>
       </div>

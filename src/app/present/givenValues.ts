@@ -6,6 +6,7 @@
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { extraTimerOf, questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
+import type { Compared } from '../../analysis/results/result.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
 import { measuredPartsOf } from '../../analysis/results/waits/measuredParts.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -36,6 +37,14 @@ type WantedIds = {
   readonly inputIds: ReadonlySet<string>
   /** The inputs that the user has changed. */
   readonly editedIds: readonly string[]
+}
+
+/** Returns the values of the compared variants. `was` is the scenario before the user's edits. */
+export function givenValuesIn(run: ShownRun, compared: Compared, was: Scenario | undefined): GivenGroup[] {
+  // The draft, which `was` belongs to, can be ahead of the run.
+  const earlier = was?.variants.length === run.scenario.variants.length ? was : undefined
+  const variants = compared.filter((variant) => variant !== undefined)
+  return listGivenValues(run, variants, earlier)
 }
 
 /** Returns the values that the variants share, and then those of each variant. Empty groups are left out. */

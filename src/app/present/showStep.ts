@@ -48,24 +48,25 @@ let ownEdits: ViewChange = {}
 let cancelWait = (): void => undefined
 
 /** Shows a step with the values that it was made with. `open` makes a draft with these the current one. */
-function showStep(step: PresentedStep, open: (draft: Draft) => void): void {
+function showStep(step: PresentedStep, open: (draft: Draft) => void, onShown?: () => void): void {
   cancelWait()
   const { draft, setAside: own = draft } = appState()
-  if (!hasOtherValues(step, own.scenario)) return showWhenRun(step, own, open)
-  if (!hasOtherValues(step, draft.scenario)) return showWhenRun(step, draft, open)
+  if (!hasOtherValues(step, own.scenario)) return showWhenRun(step, own, open, onShown)
+  if (!hasOtherValues(step, draft.scenario)) return showWhenRun(step, draft, open, onShown)
   let isWanted = true
   cancelWait = () => {
     isWanted = false
   }
-  draftOfStep(step, own).then((wanted) => isWanted && showWhenRun(step, wanted, open), reportLoadError)
+  draftOfStep(step, own).then((wanted) => isWanted && showWhenRun(step, wanted, open, onShown), reportLoadError)
 }
 
-function showWhenRun(step: PresentedStep, wanted: Draft, open: (draft: Draft) => void): void {
+function showWhenRun(step: PresentedStep, wanted: Draft, open: (draft: Draft) => void, onShown?: () => void): void {
   if (wanted !== appState().draft) open(wanted)
   const showIfRun = ({ run }: AppState): void => {
     if (run?.scenario !== wanted.scenario) return
     cancelWait()
     showView(step, run)
+    onShown?.()
   }
   cancelWait = useAppState.subscribe(showIfRun)
   showIfRun(appState())
@@ -75,13 +76,14 @@ function showWhenRun(step: PresentedStep, wanted: Draft, open: (draft: Draft) =>
 export const openStep = (step: PresentedStep): void =>
   showStep(step, (draft) => commitDraft(draft, undefined, 'opened'))
 
-/** Shows a step while presenting. The user's own values return with `endSteps`. */
-export const presentStep = (step: PresentedStep): void =>
-  showStep(step, (wanted) => {
-    setAppState(({ draft, setAside = draft }) => ({ draft: wanted, setAside }))
-    changeView(wanted === appState().setAside ? ownEdits : { baselineScenario: undefined, question: undefined })
-    requestRun('opened')
-  })
+/** Shows a step while presenting. `onShown` is not called if another step comes first. The user's own values return with `endSteps`. */
+export const presentStep = (step: PresentedStep, onShown?: () => void): void => showStep(step, presentDraft, onShown)
+
+function presentDraft(wanted: Draft): void {
+  setAppState(({ draft, setAside = draft }) => ({ draft: wanted, setAside }))
+  changeView(wanted === appState().setAside ? ownEdits : { baselineScenario: undefined, question: undefined })
+  requestRun('opened')
+}
 
 /** Returns the function that ends a presentation. Its edits leave no step of Undo. */
 export function beginSteps(): () => void {

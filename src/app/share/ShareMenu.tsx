@@ -1,5 +1,6 @@
 import { type Ref, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { focusWithoutCaret } from '../controls/focus.ts'
@@ -43,9 +44,10 @@ export default function ShareMenu({ close, entries: own }: Props) {
     if ('problem' in outcome) setNotCopied(outcome)
     else finish({ text: outcome.confirmation })
   }
-  const download = async ({ source, title, ending, contents }: Download): Promise<void> => {
+  const download = async ({ source, title, namesTab, ending, contents }: Download): Promise<void> => {
     const { scenario } = appState()[source === 'run' ? source : 'draft'] ?? appState().draft
-    const name = fileName(title ?? shownTitle(scenario).replace(/ \(edited\)$/, ''), ending)
+    const tab = namesTab ? `-${shownTab(scenario, appState().view.chosen.tab)}` : ''
+    const name = fileName(title ?? shownTitle(scenario).replace(/ \(edited\)$/, ''), tab + ending)
     finish({ text: `Preparing ${name}…`, isPending: true })
     saveFile(name, await contents())
     setShareStatus({ text: `Download started: ${name}` })

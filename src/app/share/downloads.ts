@@ -2,6 +2,8 @@
 
 import { toCsv } from '../../analysis/export/csv.ts'
 import { toJson } from '../../analysis/export/json.ts'
+import { toSlide } from '../../drawing/image/slide/slide.ts'
+import { answerWordsOf } from '../../drawing/image/slide/words.ts'
 import { DEFAULT_WIDTH, type SvgImage, toSvg } from '../../drawing/image/svg.ts'
 import { fileText } from '../state/files.ts'
 import { appState } from '../state/state.ts'
@@ -27,6 +29,8 @@ export type ShareEntry = {
 export type Download = ShareEntry & {
   /** The file is named after it. By default, it is the title of the lab's scenario. */
   readonly title?: string
+  /** The name of the file says which tab it shows. */
+  readonly namesTab?: boolean
   readonly ending: string
   readonly contents: () => Blob | Promise<Blob>
 }
@@ -43,12 +47,18 @@ function eventsAs(format: typeof toCsv): Promise<Blob> {
   return collectText(format(currentSnapshot(), { events: true }))
 }
 
+function currentSlide(): SvgImage {
+  const snapshot = currentSnapshot()
+  return toSlide(snapshot, answerWordsOf(snapshot), { theme: appState().theme })
+}
+
 export const pngDownload: Download = {
   label: 'Download PNG',
-  purpose: 'For slides, at twice the size',
+  purpose: 'This tab as a slide in 16:9',
   source: 'run',
+  namesTab: true,
   ending: '.png',
-  contents: () => toPng(currentImage()),
+  contents: () => toPng(currentSlide()),
 }
 
 export const htmlDownload: Download = {
@@ -73,14 +83,15 @@ export const scenarioDownload: Download = {
 
 export const downloads: readonly Download[] = [
   htmlDownload,
+  pngDownload,
   {
     label: 'Download SVG',
-    purpose: 'For print, sharp at any size',
+    purpose: 'The same slide, sharp at any size',
     source: 'run',
+    namesTab: true,
     ending: '.svg',
-    contents: () => new Blob([currentImage().text], { type: 'image/svg+xml' }),
+    contents: () => new Blob([currentSlide().text], { type: 'image/svg+xml' }),
   },
-  pngDownload,
   scenarioDownload,
   {
     label: 'Download events as CSV',

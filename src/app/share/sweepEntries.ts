@@ -41,14 +41,15 @@ const formatsOf = <Result>(result: Result, { scenario, svg, markdown, csv }: Wri
   csv: () => csv(result),
 })
 
-const cardImage = (): SvgImage => currentFormats().svg({ ...documentOptions(), theme: appState().theme })
+export const sweepImage = (theme: SvgOptions['theme'] = appState().theme): SvgImage =>
+  currentFormats().svg({ ...documentOptions(), theme })
 
 const png: Download = {
   label: 'Download PNG',
-  purpose: 'The sweep, for slides',
+  purpose: 'The sweep, for a chat or a document',
   source: 'sweep',
   ending: '-sweep.png',
-  contents: () => toPng(cardImage()),
+  contents: () => toPng(sweepImage()),
 }
 
 const html: Download = {
@@ -74,7 +75,7 @@ export const sweepCopies: readonly Copy[] = [
     place: 3,
     purpose: 'The sweep, for a chat',
     source: 'sweep',
-    copy: () => copyImage(cardImage(), png),
+    copy: () => copyImage(sweepImage(), png),
   },
 ]
 
@@ -85,7 +86,7 @@ export const sweepDownloads: readonly Download[] = [
     purpose: 'The sweep, for print',
     source: 'sweep',
     ending: '-sweep.svg',
-    contents: () => new Blob([cardImage().text], { type: 'image/svg+xml' }),
+    contents: () => new Blob([sweepImage().text], { type: 'image/svg+xml' }),
   },
   png,
   {

@@ -62,15 +62,19 @@ export function headlineBlock({ scenario }: Snapshot, summary: Summary, answer: 
   ])
 }
 
-export function sentenceBlock({ sentence }: Headline, sheet: Sheet): ImageBlock {
+export function sentenceBlock(
+  { sentence }: Pick<Headline, 'sentence'>,
+  sheet: Sheet,
+  { size, lineHeight } = { size: 23, lineHeight: 34 },
+): ImageBlock {
   const { palette } = sheet
-  const style = { size: 23, isBold: true, color: palette.ink }
+  const style = { size, isBold: true, color: palette.ink }
   const spans = sentence.map((part) =>
     typeof part === 'string'
       ? { ...style, text: part }
       : { ...style, text: part.text, color: palette[TONE_COLORS[part.tone]], ground: palette[TONE_GROUNDS[part.tone]] },
   )
-  return linesBlock(spans, 34, sheet)
+  return linesBlock(spans, lineHeight, sheet)
 }
 
 const linesBlock = (spans: readonly TextSpan[], lineHeight: number, { width }: Sheet): ImageBlock =>

@@ -1,7 +1,9 @@
 // The head of a variant in an image: its name, its release and its figures, as in the page. Sizes are in pixels.
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
-import { type HeadContent, headContentOf } from '../../analysis/results/headline/heads.ts'
+import { type HeadContent, type HeadOptions, headContentOf } from '../../analysis/results/headline/heads.ts'
+import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
+import type { Palette } from '../svg/palette.ts'
 import { element } from '../svg/xml.ts'
 import { type ImageBlock, MARGIN, moved, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
@@ -13,8 +15,15 @@ const FIGURE_GAP = 12
 /** With less room beside the name, the figures go below it. */
 const MIN_FIGURES_WIDTH = 288
 
-/** The figures start at `left`, if the name ends before. Without it, they have a line of their own. */
-export function headBlock(head: HeadContent, { width, palette }: Sheet, left?: number): ImageBlock {
+/** Returns the texts of a variant's head. They do not give away what a presentation still hides. */
+export function shownHeadOf(snapshot: Snapshot, variant: number, options: HeadOptions): HeadContent {
+  const head = headContentOf(snapshot, variant, options)
+  const isWhole = shownUntilOf(snapshot, snapshot.shownUntil, variant) === Infinity
+  return isWhole ? head : { ...head, figures: [], remark: '' }
+}
+
+/** Returns the styled texts of a head: its name with its release, and its figures with its remark. */
+export function headSpansOf(head: HeadContent, palette: Palette): { title: TextSpan[]; figures: TextSpan[] } {
   const title: TextSpan[] = [
     { text: head.name, size: 15, isBold: true, color: palette.ink },
     { text: head.release && ` ${head.release}`, indent: 2, size: 12, color: palette.ink2 },
@@ -28,6 +37,12 @@ export function headBlock(head: HeadContent, { width, palette }: Sheet, left?: n
     ]),
     { ...style, text: head.remark && ` ${head.remark}`, indent: FIGURE_GAP },
   ]
+  return { title, figures }
+}
+
+/** The figures start at `left`, if the name ends before. Without it, they have a line of their own. */
+export function headBlock(head: HeadContent, { width, palette }: Sheet, left?: number): ImageBlock {
+  const { title, figures } = headSpansOf(head, palette)
   const from = (x: number, spans: readonly TextSpan[]): ImageBlock =>
     spansBlock(spans, { x, width: width - x - MARGIN, lineHeight: LINE_HEIGHT })
   const start = Math.max(left ?? width, 2 * MARGIN + spansWidth(title))

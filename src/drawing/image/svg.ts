@@ -8,6 +8,7 @@ import { isCoverage, textsOf } from '../../analysis/results/notes/note.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { hasSteps, type StepRun } from '../../analysis/results/steps/stepRun.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
+import type { Size } from '../svg/shapes.ts'
 import { element, escapeXml } from '../svg/xml.ts'
 import { gap, type ImageBlock, MARGIN, stack } from './block.ts'
 import { legendBlock, smallPrint, sourceBlock } from './captions.ts'
@@ -33,6 +34,9 @@ export type SvgOptions = {
   /** In pixels, at least 600. */
   readonly width?: number | undefined
 }
+
+/** What an image says to a screen reader. */
+type Description = Pick<Summary, 'title' | 'headline'> & Partial<Pick<Summary, 'table'>>
 
 export const DEFAULT_WIDTH = 1000
 
@@ -82,13 +86,17 @@ function describeResults([header, ...rows]: Summary['table']): string[] {
 }
 
 /** Puts blocks on a sheet, below each other. The title may be empty. */
-export function svgOf(
+export const svgOf = (sheet: Sheet, summary: Description, blocks: readonly ImageBlock[]): SvgImage =>
+  documentOf(sheet, summary, stack([gap(MARGIN), ...blocks, gap(MARGIN)]))
+
+/** Returns the file for a block that fills a sheet. It is scaled to `shownSize`, if there is one. */
+export function documentOf(
   sheet: Sheet,
-  summary: Pick<Summary, 'title' | 'headline'> & Partial<Pick<Summary, 'table'>>,
-  blocks: readonly ImageBlock[],
+  summary: Description,
+  { xml, height }: ImageBlock,
+  shownSize?: Size,
 ): SvgImage {
   const { width } = sheet
-  const { xml, height } = stack([gap(MARGIN), ...blocks, gap(MARGIN)])
   const content = [
     element('title', {}, escapeXml(summary.title || summary.headline)),
     element('desc', {}, escapeXml([summary.headline, ...describeResults(summary.table ?? [])].join('. '))),
@@ -97,7 +105,12 @@ export function svgOf(
     xml,
     fontElement,
   ]
-  const size = { width, height, viewBox: `0 0 ${width} ${height}` }
-  const root = { xmlns: 'http://www.w3.org/2000/svg', ...size, 'font-family': FONT_FAMILY }
-  return { text: `${element('svg', root, `\n${content.join('\n')}\n`)}\n`, width, height, headline: summary.headline }
+  const size = shownSize ?? { width, height }
+  const root = {
+    xmlns: 'http://www.w3.org/2000/svg',
+    ...size,
+    viewBox: `0 0 ${width} ${height}`,
+    'font-family': FONT_FAMILY,
+  }
+  return { text: `${element('svg', root, `\n${content.join('\n')}\n`)}\n`, ...size, headline: summary.headline }
 }

@@ -2,7 +2,6 @@
 // the axis, the heads, the names, the faults, the playhead, the selection and the marked range.
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
-import { headContentOf } from '../../analysis/results/headline/heads.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { widthInImage } from '../svg/interWidths.ts'
 import { fontOf, textElement } from '../svg/text.ts'
@@ -12,13 +11,13 @@ import { foldsOf } from '../timeline/axis/folds.ts'
 import { type AxisLabels, axisLabelsOf } from '../timeline/axis/ticks.ts'
 import { clampView } from '../timeline/axis/view.ts'
 import { markOfEvent } from '../timeline/hitTest.ts'
-import { SPACINGS } from '../timeline/laneRows.ts'
+import { SPACINGS, type Spacing } from '../timeline/laneRows.ts'
 import { layoutOf, OVERLAY_MARKERS, RIGHT_MARGIN } from '../timeline/layout.ts'
 import { outlineOf } from '../timeline/overlay/highlight.ts'
 import { drawScene, type TimelineScene } from '../timeline/scene.ts'
 import { type ImageBlock, moved, stack } from './block.ts'
 import { faultBars } from './faultBars.ts'
-import { headBlock, onBand, tallest } from './heads.ts'
+import { headBlock, onBand, shownHeadOf, tallest } from './heads.ts'
 import { laneName } from './laneNames.ts'
 import type { Sheet } from './sheet.ts'
 import { SvgCanvas } from './svgCanvas.ts'
@@ -28,12 +27,12 @@ export const AXIS_HEIGHT = 32
 export const AXIS_FONT = { size: 12 }
 
 /** The axis, and the head and the lanes of each drawn variant. */
-export function timelineBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
+export function timelineBlock(snapshot: Snapshot, sheet: Sheet, spacing: Spacing = SPACINGS[0]): ImageBlock {
   const { scenario, shown, faults, overlay } = snapshot
   // An edit that shortens the run keeps the axis, which has the outline of the earlier result.
   const until = Math.max(snapshot.until, snapshot.range.to)
   const heads = headsOf(snapshot, layoutOf(shown, { overlay }).left, sheet)
-  const layout = layoutOf(shown, { overlay, faults, header: tallest(heads), spacing: SPACINGS[0] })
+  const layout = layoutOf(shown, { overlay, faults, header: tallest(heads), spacing })
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
   const plotWidth = sheet.width - layout.left - RIGHT_MARGIN
   const axis = axisOf(axisLayoutOf(folds, until), clampView(snapshot.range, until), plotWidth)
@@ -79,7 +78,7 @@ const markerOf = ({ overlay }: Snapshot, variant: number): string =>
 function headsOf(snapshot: Snapshot, left: number, sheet: Sheet): ImageBlock[] {
   return snapshot.drawn.map((variant) => {
     const hasResultLane = snapshot.shown[variant].lanes.some(({ kind }) => kind === 'result')
-    const head = headContentOf(snapshot, variant, { hasResultLane, was: snapshot.was })
+    const head = shownHeadOf(snapshot, variant, { hasResultLane, was: snapshot.was })
     return headBlock({ ...head, name: markerOf(snapshot, variant) + head.name }, sheet, left)
   })
 }

@@ -22,7 +22,9 @@ export default function FigureShareMenu({ close, state, run }: Props) {
   const image = (): SvgImage =>
     figureImageOf(run, state, { url, date: documentOptions().date, theme: appState().theme })
   const png: Download = {
-    ...pngDownload,
+    label: pngDownload.label,
+    purpose: 'The figure as a file',
+    ending: '.png',
     source: 'draft',
     place: 3,
     title: run.scenario.title,

@@ -1,0 +1,80 @@
+import { useEffect, useRef, useState } from 'react'
+import { errorMessage } from '../../base/core/errorMessage.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
+import type { SvgImage } from '../../drawing/image/svg.ts'
+import { Menu } from '../controls/Menu.tsx'
+import { toPng } from '../share/png.ts'
+import { fileName, saveFile } from '../share/saveFile.ts'
+import { appState, type StoredRun } from '../state/state.ts'
+import { printSlides } from './printSlides.ts'
+import type { SlideOptions } from './slideImage.ts'
+
+/** The slides of a talk as images. */
+export type SlideImages = {
+  drawCurrent(options: SlideOptions): SvgImage
+  /** Goes through the slides, and returns to the current one. */
+  drawAll(options: SlideOptions): Promise<SvgImage[]>
+}
+
+type Props = { readonly run: StoredRun; readonly index: number; readonly images: SlideImages }
+
+const FORMATS = {
+  png: toPng,
+  svg: ({ text }: SvgImage): Blob => new Blob([text], { type: 'image/svg+xml' }),
+}
+
+/** Downloads the current slide, or prints all of them. The browser's key for printing does that too. */
+export function ExportMenu({ run, index, images }: Props) {
+  const [problem, setProblem] = useState<string>()
+  const download = async (format: keyof typeof FORMATS): Promise<void> => {
+    const name = fileName(shownTitle(run.scenario, { marksEdits: false }), `-slide-${index + 1}.${format}`)
+    saveFile(name, await FORMATS[format](images.drawCurrent({ theme: appState().theme })))
+  }
+  const printAll = async (): Promise<void> => printSlides(await images.drawAll({ theme: 'light' }))
+  const attempt = (action: () => Promise<void>): void => {
+    setProblem(undefined)
+    action().catch((error: unknown) => setProblem(`The slides could not be exported: ${errorMessage(error)}`))
+  }
+  usePrintKey(() => attempt(printAll))
+  const entries = [
+    { label: 'Download this slide as PNG', action: () => download('png') },
+    { label: 'Download this slide as SVG', action: () => download('svg') },
+    { label: 'Print all slides', action: printAll },
+  ]
+  return (
+    <>
+      {problem && <span role="alert">{problem}</span>}
+      <Menu label="Export" button="Export">
+        {(close) =>
+          entries.map(({ label, action }) => (
+            <button
+              key={label}
+              type="button"
+              onClick={() => {
+                close()
+                attempt(action)
+              }}
+            >
+              {label}
+            </button>
+          ))
+        }
+      </Menu>
+    </>
+  )
+}
+
+function usePrintKey(onPress: () => void): void {
+  const latest = useRef(onPress)
+  latest.current = onPress
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const hasModifier = event.ctrlKey || event.metaKey
+      if (event.key !== 'p' || !hasModifier) return
+      event.preventDefault()
+      latest.current()
+    }
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  }, [])
+}

@@ -1,0 +1,70 @@
+// The cluster on a slide: the variants side by side, or one of them if they need more room. Sizes are in pixels.
+
+import type { Snapshot } from '../../../analysis/export/snapshot.ts'
+import { begunVariantsOf } from '../../../analysis/present/toldVariants.ts'
+import { formatShortInstant } from '../../../analysis/results/text/instantText.ts'
+import { buildCluster } from '../../cluster/build.ts'
+import { readableWidth } from '../../cluster/layout/layout.ts'
+import { drawCluster, usualHeight } from '../../cluster/picture.ts'
+import { createClusterStateReader } from '../../cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../cluster/stillCursor.ts'
+import { shapesToXml } from '../../svg/shapes.ts'
+import { MARGIN, moved } from '../block.ts'
+import { hidesFuture } from '../headline.ts'
+import { onBand, shownHeadOf, tallest } from '../heads.ts'
+import { slideHeadBlock } from './head.ts'
+import { type PictureVersion, type SlidePicture, withFewerVariants, ZOOMS } from './picture.ts'
+import type { SlideWords } from './words.ts'
+
+const SPACE_BELOW_HEAD = 8
+/** The space between the bands of two variants. */
+const GUTTER = 4
+/** An enlarged picture keeps this many times its readable width, for whole sentences and the labels of messages. */
+const SPACIOUS = 1.5
+
+export function clusterPicture(snapshot: Snapshot, { namesTime }: Pick<SlideWords, 'namesTime'>): SlidePicture {
+  const { scenario, drawn, shownUntil, cursor } = snapshot
+  if (!shownUntil) {
+    const note = namesTime ? undefined : `The state at ${formatShortInstant(scenario, cursor)}`
+    return { note, versions: withFewerVariants(snapshot).flatMap(listVersions) }
+  }
+  // The variants share the cursor, so while they are told in turn, only the last one is drawn. The caption has its time.
+  return { versions: listVersions({ ...snapshot, drawn: begunVariantsOf(drawn, shownUntil).slice(-1) }) }
+}
+
+function listVersions(snapshot: Snapshot): PictureVersion[] {
+  const { scenario, groups, cursor, drawn } = snapshot
+  const { node, hideRoutine } = scenario.view ?? {}
+  const instantOf = (variant: number, offset: number): number =>
+    Math.max(Math.min(cursor + offset, snapshot.shownUntil?.[variant] ?? Infinity), 0)
+  const states = drawn.map((variant) => {
+    const stateAt = createClusterStateReader(buildCluster(snapshot, variant, groups[variant]))
+    return stateAt(instantOf(variant, STILL_CURSOR_OFFSET_MS), { hideRoutine })
+  })
+  const contents = drawn.map((variant) => {
+    const head = shownHeadOf(snapshot, variant, { at: instantOf(variant, 0) })
+    // A system to break has its figures in the headline.
+    return hidesFuture(snapshot) ? { ...head, figures: [] } : head
+  })
+  const neededWidth = Math.max(...states.map(readableWidth))
+  return ZOOMS.map((zoom) => ({
+    zoom,
+    draw(sheet, room) {
+      const column = sheet.width / drawn.length
+      const width = column - 2 * MARGIN
+      const band = { ...sheet, width: drawn.length > 1 ? column - GUTTER : column }
+      const heads = contents.map((head) => slideHeadBlock(head, band))
+      const top = tallest(heads) + SPACE_BELOW_HEAD
+      const height = room - top
+      const isRoomy = width >= SPACIOUS * neededWidth && states.every((state) => usualHeight(state, width) <= height)
+      if (zoom > 1 && !isRoomy) return undefined
+      if (width < neededWidth && drawn.length > 1) return undefined
+      const drawings = states.map((state) => drawCluster(state, { width, height, palette: sheet.palette, node }))
+      const parts = drawings.map(({ shapes }, n) => {
+        const content = onBand(heads[n], tallest(heads), band) + moved(shapesToXml(shapes), MARGIN, top)
+        return moved(content, n * column, 0)
+      })
+      return { xml: parts.join('\n'), height: top + Math.max(...drawings.map((drawing) => drawing.height)) }
+    },
+  }))
+}

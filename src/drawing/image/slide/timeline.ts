@@ -1,0 +1,74 @@
+// The timeline on a slide. If its lanes are too high, it leaves out the least important ones. The results always stay.
+
+import type { Snapshot } from '../../../analysis/export/snapshot.ts'
+import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { SPACINGS, type Spacing, TALL_SPACINGS } from '../../timeline/laneRows.ts'
+import { gap, stack } from '../block.ts'
+import { legendBlock } from '../captions.ts'
+import { timelineBlock } from '../timeline.ts'
+import { type PictureVersion, type SlidePicture, ZOOMS } from './picture.ts'
+
+/** Tells whether a lane of a variant is left out. */
+type Omission = (lane: Lane, variant: number) => boolean
+
+/** A time before the run, so that no playhead is drawn. */
+const NO_CURSOR = -1
+const SPACE_ABOVE_LEGEND = 8
+
+export const timelinePicture = (snapshot: Snapshot): SlidePicture => ({ versions: listVersions(snapshot) })
+
+function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
+  // The cursor of the page is always somewhere. On a slide, it means something only if somebody has put it there.
+  const hasPlayhead = snapshot.scenario.view?.playhead !== undefined
+  const cursor = hasPlayhead ? snapshot.cursor : NO_CURSOR
+  // The key of a setting is in smaller letters than a slide allows.
+  let shown = withoutSubtitles({ ...snapshot, cursor }, ({ hasKey }) => hasKey === true)
+  // Larger text is worth more than taller bars, as long as the lanes are not cramped.
+  for (const zoom of ZOOMS) {
+    for (const spacing of [...TALL_SPACINGS, ...SPACINGS.slice(0, 2)]) yield { zoom, ...versionOf(shown, spacing) }
+  }
+  // In a tighter spacing, the subtitle of a lane would touch the next name.
+  shown = withoutSubtitles(shown, ({ kind }) => kind !== undefined)
+  for (const spacing of SPACINGS.slice(2)) yield versionOf(shown, spacing)
+  for (const isLeftOut of listOmissions(snapshot)) {
+    shown = without(shown, isLeftOut)
+    for (const spacing of SPACINGS) yield versionOf(shown, spacing)
+  }
+}
+
+const versionOf = (snapshot: Snapshot, spacing: Spacing): PictureVersion => ({
+  draw: (sheet) =>
+    stack([timelineBlock(snapshot, sheet, spacing), gap(SPACE_ABOVE_LEGEND), legendBlock(snapshot, sheet)]),
+})
+
+/** Returns what is left out, in order. Each omission adds to those before it. */
+function listOmissions({ shownUntil }: Snapshot): Omission[] {
+  const told = toldVariantOf(shownUntil)
+  return [
+    ({ isUnfolded }) => isUnfolded === true,
+    ({ kind }, variant) => told !== undefined && variant !== told && kind !== 'result',
+    ({ kind }) => kind === 'state',
+    ({ timer }) => timer !== undefined && !timer.periods.some(({ end }) => end === 'expired'),
+    ({ kind }) => kind !== 'result' && kind !== 'timer',
+    ({ kind }) => kind !== 'result',
+  ]
+}
+
+const without = (snapshot: Snapshot, isLeftOut: Omission): Snapshot => ({
+  ...snapshot,
+  shown: snapshot.shown.map((group, variant) => ({
+    ...group,
+    lanes: group.lanes.filter((lane) => !isLeftOut(lane, variant)),
+  })),
+})
+
+const withoutSubtitles = (snapshot: Snapshot, isAffected: (lane: Lane) => boolean): Snapshot => ({
+  ...snapshot,
+  shown: snapshot.shown.map((group) => ({
+    ...group,
+    lanes: group.lanes.map((lane) => (isAffected(lane) ? withoutSubtitle(lane) : lane)),
+  })),
+})
+
+const withoutSubtitle = ({ hasKey: _, ...lane }: Lane): Lane => ({ ...lane, about: '' })

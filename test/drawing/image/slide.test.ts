@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest'
+import { documents } from '../../../src/analysis/documents/documents.ts'
+import type { Snapshot } from '../../../src/analysis/export/snapshot.ts'
+import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
+import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
+import { verdictSlideOf } from '../../../src/analysis/present/verdicts.ts'
+import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
+import { withSentMessages } from '../../../src/app/present/sentMessages.ts'
+import { memoize } from '../../../src/base/core/memoize.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { toSlide } from '../../../src/drawing/image/slide/slide.ts'
+import { toVerdictSlide } from '../../../src/drawing/image/slide/verdicts.ts'
+import { answerWordsOf } from '../../../src/drawing/image/slide/words.ts'
+import { galleryIds } from '../../support/examples.ts'
+import { variantsOf } from '../../support/pictures.ts'
+import { sampledInputs, sampledSlowInputs } from '../../support/sample.ts'
+import { flawsOfSlide, textsOfSlide } from '../../support/slides.ts'
+
+const presets = [...new Set(galleryIds)].map((id) => presetOf(id))
+const runOf = memoize((scenario) => {
+  const run = runScenario(scenario)
+  return { ...run, variants: variantsOf(run) }
+})
+
+const tabsOf = (scenario) => (isStepBased(scenario) ? [undefined, 'cluster'] : [undefined, 'messages', 'cluster'])
+
+function snapshotIn(scenario, view): Snapshot {
+  const shown = { ...scenario, view: { ...scenario.view, ...view } }
+  return snapshotOf({ ...runOf(scenario), scenario: shown }, { url: undefined, date: '2030-01-01' })
+}
+
+function answerSlideOf(scenario, tab) {
+  const snapshot = snapshotIn(scenario, { tab })
+  return toSlide(snapshot, answerWordsOf(snapshot))
+}
+
+/** The slides of a talk, as Present shows its steps. */
+function talkOf(scenario, tab) {
+  const whole = snapshotIn(scenario, {})
+  return withSentMessages(whole, automaticStepsOf(whole, { compared: whole.compared, tab })).map((step) => {
+    const { caption, text, range, playhead, shownUntil } = step
+    const snapshot = snapshotIn(scenario, { tab: step.tab, playhead })
+    const { groups: shown, faults } = timelineLanesOf(snapshot, snapshot.groups, { open: snapshot.drawn, shownUntil })
+    return { step, slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text] }) }
+  })
+}
+
+describe('a slide is 16:9, has no text below 16 px, and has nothing outside of it', () => {
+  test.each(sampledInputs(presets))('in each tab of $id', ({ scenario }) => {
+    for (const tab of tabsOf(scenario)) expect(flawsOfSlide(answerSlideOf(scenario, tab)), tab).toEqual([])
+  })
+
+  test.each(sampledSlowInputs(presets))('in each step of the talk about $id', ({ scenario }) => {
+    for (const tab of tabsOf(scenario))
+      for (const { step, slide } of talkOf(scenario, tab))
+        expect(flawsOfSlide(slide), `${tab}: ${step.caption}`).toEqual([])
+  })
+})
+
+describe.each(documents)('the example of $number', ({ example, claims }) => {
+  const { scenario } = presetOf(example)
+
+  test('has both variants on the slide of each tab', () => {
+    for (const tab of tabsOf(scenario)) {
+      const slide = answerSlideOf(scenario, tab)
+      expect(flawsOfSlide(slide), tab).toEqual([])
+      // Only the name of a variant has this font.
+      expect(slide.text.match(/<tspan font-size="15" font-weight="bold"/g), tab).toHaveLength(2)
+    }
+  })
+
+  test('ends with the verdict of each claim', () => {
+    const slide = toVerdictSlide(verdictSlideOf(scenario), {})
+    const texts = textsOfSlide(slide).map(({ content }) => content)
+    expect(flawsOfSlide(slide)).toEqual([])
+    for (const { title, isOurs = false } of claims) expect(texts.includes(title), title).toBe(!isOurs)
+  })
+})
+
+test('the slide that says that a record is sent has its arrow, and nothing of what follows', () => {
+  const { slide } = talkOf(presetOf('unanswered-request').scenario, 'messages').find(({ step }) =>
+    step.text.startsWith('The producer sends a record'),
+  )
+  const picture = textsOfSlide(slide)
+    .filter(({ isInPicture }) => isInPicture)
+    .map(({ content }) => content)
+    .join(' ')
+  expect(picture).toContain('Produce, lost')
+  expect(picture).not.toMatch(/retransmissions|fail|927 s|Kafka 0\.9/)
+})
