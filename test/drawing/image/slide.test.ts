@@ -7,6 +7,7 @@ import { verdictSlideOf } from '../../../src/analysis/present/verdicts.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
+import { givenValuesIn } from '../../../src/app/present/givenValues.ts'
 import { withSentMessages } from '../../../src/app/present/sentMessages.ts'
 import { memoize } from '../../../src/base/core/memoize.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -41,9 +42,14 @@ function talkOf(scenario, tab) {
   const whole = snapshotIn(scenario, {})
   return withSentMessages(whole, automaticStepsOf(whole, { compared: whole.compared, tab })).map((step) => {
     const { caption, text, range, playhead, shownUntil } = step
-    const snapshot = snapshotIn(scenario, { tab: step.tab, playhead })
+    const given = step.kind === 'situation' ? givenValuesIn(whole, whole.compared, undefined) : undefined
+    const view = { ...scenario.view, tab: step.tab, playhead }
+    const snapshot = { ...whole, scenario: { ...scenario, view }, cursor: playhead ?? whole.cursor }
     const { groups: shown, faults } = timelineLanesOf(snapshot, snapshot.groups, { open: snapshot.drawn, shownUntil })
-    return { step, slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text] }) }
+    return {
+      step,
+      slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text], given }),
+    }
   })
 }
 

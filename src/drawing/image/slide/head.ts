@@ -9,13 +9,10 @@ import { spansBlock } from '../spans.ts'
 const LINE_HEIGHT = 20
 const PADDING = 3
 
-/** Leaves out the remark, and then the last figures until the rest fits into one line. Only a long name can need more. */
-export function slideHeadBlock(head: HeadContent, { width, palette }: Sheet): ImageBlock {
+/** Leaves out the last figures until the rest fits into one line. `remark` replaces that of the head, which can be long. */
+export function slideHeadBlock(head: HeadContent, { width, palette }: Sheet, remark = ''): ImageBlock {
   const drawWith = (figureCount: number): ImageBlock => {
-    const { title, figures } = headSpansOf(
-      { ...head, figures: head.figures.slice(0, figureCount), remark: '' },
-      palette,
-    )
+    const { title, figures } = headSpansOf({ ...head, figures: head.figures.slice(0, figureCount), remark }, palette)
     return spansBlock([...title, ...figures], { x: MARGIN, width: width - 2 * MARGIN, lineHeight: LINE_HEIGHT })
   }
   let figureCount = head.figures.length

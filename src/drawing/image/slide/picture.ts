@@ -5,18 +5,21 @@ import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
 import type { ImageBlock } from '../block.ts'
 import type { Sheet } from '../sheet.ts'
 
+/** The size in which a slide is laid out. */
+export const LAYOUT_SIZE = { width: 960, height: 540 }
+
 /** One way to draw a picture. */
 export type PictureVersion = {
   /** The factor by which it is enlarged. By default, 1. */
   readonly zoom?: number
-  /** Tries to fill a height. The result can be higher, and is undefined if the sheet is too narrow. */
+  /** Tries to fill a height. The result can be higher, or undefined if it is clear that the picture has no room. */
   draw(sheet: Sheet, height: number): ImageBlock | undefined
 }
 
 export type SlidePicture = {
   /** A few words for the caption that a reader needs to understand the picture. */
   readonly note?: string | undefined
-  /** From the best to the shortest. The last one must accept a sheet of the slide's width. */
+  /** From the best to the shortest. The last one must always draw. */
   readonly versions: Iterable<PictureVersion>
 }
 

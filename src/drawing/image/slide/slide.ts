@@ -16,13 +16,12 @@ import { type Sheet, sheetOf } from '../sheet.ts'
 import { documentOf, type SvgImage, type SvgOptions } from '../svg.ts'
 import { clusterPicture } from './cluster.ts'
 import { messagesPicture } from './messages.ts'
-import type { PictureVersion, SlidePicture } from './picture.ts'
+import { LAYOUT_SIZE, type PictureVersion, type SlidePicture } from './picture.ts'
 import { stepsPicture } from './steps.ts'
 import { timelinePicture } from './timeline.ts'
 import { type SlideWords, wordsBlock } from './words.ts'
 
 const SLIDE_SIZE = { width: 1280, height: 720 }
-const LAYOUT_SIZE = { width: 960, height: 540 }
 const TOP_MARGIN = 12
 const SPACE_ABOVE_PICTURE = 6
 /** The bottom margin holds the credit. */

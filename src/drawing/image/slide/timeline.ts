@@ -4,9 +4,11 @@ import type { Snapshot } from '../../../analysis/export/snapshot.ts'
 import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS } from '../../timeline/laneRows.ts'
-import { gap, stack } from '../block.ts'
+import { layoutOf } from '../../timeline/layout.ts'
+import { gap, type ImageBlock, stack } from '../block.ts'
 import { legendBlock } from '../captions.ts'
-import { timelineBlock } from '../timeline.ts'
+import type { Sheet } from '../sheet.ts'
+import { AXIS_HEIGHT, timelineBlock } from '../timeline.ts'
 import { type PictureVersion, type SlidePicture, ZOOMS } from './picture.ts'
 
 /** Tells whether a lane of a variant is left out. */
@@ -35,12 +37,18 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
     shown = without(shown, isLeftOut)
     for (const spacing of SPACINGS) yield versionOf(shown, spacing)
   }
+  yield { draw: (sheet) => drawTimeline(shown, sheet, SPACINGS[SPACINGS.length - 1]) }
 }
 
-const versionOf = (snapshot: Snapshot, spacing: Spacing): PictureVersion => ({
-  draw: (sheet) =>
-    stack([timelineBlock(snapshot, sheet, spacing), gap(SPACE_ABOVE_LEGEND), legendBlock(snapshot, sheet)]),
-})
+function versionOf(snapshot: Snapshot, spacing: Spacing): PictureVersion {
+  const { shown, overlay, faults } = snapshot
+  // To measure the lanes is much faster than to draw them.
+  const leastHeight = AXIS_HEIGHT + layoutOf(shown, { overlay, faults, spacing }).height
+  return { draw: (sheet, height) => (leastHeight > height ? undefined : drawTimeline(snapshot, sheet, spacing)) }
+}
+
+const drawTimeline = (snapshot: Snapshot, sheet: Sheet, spacing: Spacing): ImageBlock =>
+  stack([timelineBlock(snapshot, sheet, spacing), gap(SPACE_ABOVE_LEGEND), legendBlock(snapshot, sheet)])
 
 /** Returns what is left out, in order. Each omission adds to those before it. */
 function listOmissions({ shownUntil }: Snapshot): Omission[] {
