@@ -110,7 +110,7 @@ test('each own step is printed with its own values, and the talk stays where it 
 })
 
 test('the presenter switches the view, prints each slide, and ends with the verdicts', async () => {
-  await openPage()
+  await openPage('offline-servers')
   act(startPresenting)
   await screen.findByRole('button', { name: 'Next' })
   await click('Messages')

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { verdictSlideOf } from '../../analysis/documents/verdictSlide.ts'
 import { type AutomaticStep, automaticStepsOf, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
-import { verdictSlideOf } from '../../analysis/present/verdicts.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { toVerdictSlide } from '../../drawing/image/slide/verdicts.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'

@@ -1,4 +1,4 @@
-import type { ListedVerdict } from '../../analysis/present/verdicts.ts'
+import type { ListedVerdict } from '../../analysis/documents/verdictSlide.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import '../documents/claimVerdict.css'
 

@@ -3,9 +3,11 @@
 import { useEffect, useState } from 'react'
 import { OnDemand } from '../controls/useOnDemand.ts'
 import { reportLoadError } from '../state/loadError.ts'
+import { loadWithLabs } from '../state/loadPage.ts'
 import { usePanels } from '../state/panels.ts'
 
-export const presentScreen = new OnDemand(() => import('./Present.tsx'))
+/** Any slide can be exported with the messages or the cards of its lab. */
+export const presentScreen = new OnDemand(() => loadWithLabs('clusterOf').then(() => import('./Present.tsx')))
 
 /** The screen, while the scenario is presented. */
 export function usePresentScreen(): typeof presentScreen.loaded {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { documents } from '../../../src/analysis/documents/documents.ts'
+import { verdictSlideOf } from '../../../src/analysis/documents/verdictSlide.ts'
 import type { Snapshot } from '../../../src/analysis/export/snapshot.ts'
 import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
-import { verdictSlideOf } from '../../../src/analysis/present/verdicts.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
@@ -68,10 +68,11 @@ describe('a slide is 16:9, has no text below 16 px, and has nothing outside of i
 describe.each(documents)('the example of $number', ({ example, claims }) => {
   const { scenario } = presetOf(example)
 
-  test('has both variants on the slide of each tab', () => {
+  test('has both variants in full on the slide of each tab', () => {
     for (const tab of tabsOf(scenario)) {
       const slide = answerSlideOf(scenario, tab)
       expect(flawsOfSlide(slide), tab).toEqual([])
+      expect(slide.text, tab).not.toMatch(/are left out|Not shown/)
       // Only the name of a variant has this font.
       expect(slide.text.match(/<tspan font-size="15" font-weight="bold"/g), tab).toHaveLength(2)
     }
@@ -94,5 +95,5 @@ test('the slide that says that a record is sent has its arrow, and nothing of wh
     .map(({ content }) => content)
     .join(' ')
   expect(picture).toContain('Produce, lost')
-  expect(picture).not.toMatch(/retransmissions|fail|927 s|Kafka 0\.9/)
+  expect(picture).not.toMatch(/retransmissions|fail|gives up|Kafka 0\.9/)
 })

@@ -1,6 +1,6 @@
 // The slide with the verdicts of a document's claims. Sizes are in pixels.
 
-import type { ListedVerdict, VerdictSlide } from '../../../analysis/present/verdicts.ts'
+import type { ListedVerdict, VerdictSlide } from '../../../analysis/documents/verdictSlide.ts'
 import { TONE_COLORS, TONE_GROUNDS } from '../../svg/palette.ts'
 import { gap, type ImageBlock, MARGIN, stack } from '../block.ts'
 import type { Sheet } from '../sheet.ts'

@@ -2,8 +2,8 @@
 
 import { isUnchangedPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { claimResults, documents, type ListedClaim, listedClaimsOf } from '../documents/documents.ts'
-import { type VerdictLook, verdictLabels } from '../documents/verdictLabels.ts'
+import { claimResults, documents, type ListedClaim, listedClaimsOf } from './documents.ts'
+import { type VerdictLook, verdictLabels } from './verdictLabels.ts'
 
 export type ListedVerdict = VerdictLook & {
   readonly title: string
