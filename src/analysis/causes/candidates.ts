@@ -18,7 +18,7 @@ import {
 } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { listReasons, type Reason } from '../results/explanations/reasons.ts'
+import { listReasons, type SuspectedReason } from '../results/explanations/reasons.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Share, Wait, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
@@ -257,7 +257,7 @@ function findConditionOfLargestShare({ shares, findInputs }: ObservedWait): Inpu
 /**
  * Returns the change with which the other timer wins a race: the first suspect of an explanation, set to its `reversedAt`.
  */
-function findRace(reasons: readonly Reason[], { findInputs }: ObservedWait): Candidates['race'] {
+function findRace(reasons: readonly SuspectedReason[], { findInputs }: ObservedWait): Candidates['race'] {
   for (const { suspects, reversedAt } of reasons) {
     if (reversedAt === undefined) continue
     const [input] = findInputs(suspects.slice(0, 1))

@@ -18,7 +18,7 @@ import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchNamed } from '../../base/scenario/switches.ts'
 import { type DecidingInput, type Explanation, nameOf } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
-import { explainResult, listReasons, type Reason } from '../results/explanations/reasons.ts'
+import { explainResult, listReasons, type SuspectedReason } from '../results/explanations/reasons.ts'
 import { stateReading } from '../results/headline/readingWords.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { formatMeasureAmount, isBad, isExactIn } from '../results/measures.ts'
@@ -95,8 +95,12 @@ function listTopics({ behavior, factors }: CauseFinding): string[] {
 }
 
 /** Returns the first explanation that is about all these topics, or else about the first of them. */
-function findReason(scenario: Scenario, reasons: readonly Reason[], topics: readonly string[]): Reason | undefined {
-  function isAbout({ suspects, about = [] }: Reason, topic: string): boolean {
+function findReason(
+  scenario: Scenario,
+  reasons: readonly SuspectedReason[],
+  topics: readonly string[],
+): SuspectedReason | undefined {
+  function isAbout({ suspects, about = [] }: SuspectedReason, topic: string): boolean {
     const suspectKeys = suspects.map((id) => idInForce(scenario, id))
     return [...suspectKeys, ...about].includes(topic)
   }
@@ -108,7 +112,7 @@ function findReason(scenario: Scenario, reasons: readonly Reason[], topics: read
 function describeInputsAsCause(
   scenario: Scenario,
   decidingInputs: readonly DecidingInput[],
-  reason: Reason | undefined,
+  reason: SuspectedReason | undefined,
 ): Sentences {
   const inputs = decidingInputs.map((input) => withKeyOfClient(scenario, input))
   if (!reason) return [asSentence(['the result depends on ', ...joinWithAnd(inputs.map(nameOf))])]
@@ -121,7 +125,7 @@ function describeInputsAsCause(
 }
 
 /** Returns the sentence that names the limit at which a wait fails, unless the explanation already does. */
-function describeLimit(scenario: Scenario, limit: Factor, reason: Reason | undefined): Sentences {
+function describeLimit(scenario: Scenario, limit: Factor, reason: SuspectedReason | undefined): Sentences {
   const input = withKeyOfClient(scenario, toDecidingInput(scenario, limit))
   if (reason) {
     // The timeout argument of a call has no key. An explanation about it has it as its first suspect.
@@ -131,7 +135,7 @@ function describeLimit(scenario: Scenario, limit: Factor, reason: Reason | undef
   return [asSentence(['the limit is ', ...nameOf(input)])]
 }
 
-function mentionsKey({ text }: Reason, key: string): boolean {
+function mentionsKey({ text }: SuspectedReason, key: string): boolean {
   return text.includes(withoutPrefix(key))
 }
 

@@ -91,7 +91,7 @@ test.each([
     'a fault lies within an equal one',
     '#c1.e.follower.1&faults=3&f3=cut-replication,2,35000-50000&v1.replica.lag.time.max.ms=120000&v1.broker.session.timeout.ms=3000&v2.replica.lag.time.max.ms=120000&v2.broker.session.timeout.ms=3000&preset=follower&range=0,60000&was=follower.1.830228aa',
     'why',
-    /^(?![^]*50000 Broker 2 can)[^]*55000 Broker 2 can fetch again/,
+    /^(?!.*50000 Broker 2 can).*55000 Broker 2 can fetch again/s,
   ],
   [
     'a fault of all brokers has no effect',
@@ -103,7 +103,7 @@ test.each([
     'a fault does not affect any call',
     '#c1.e.unanswered.1&faults=2&f1=black-hole,1,1000-1001000&f2=close-idle,1,500-700500&preset=unanswered&range=0,1200000&question=slowest,request,tcp-retries&was=unanswered.1.e82b948c',
     'why',
-    /^(?![^]*(idle|fault ends))/,
+    /^(?!.*(idle|fault ends))/s,
   ],
   [
     'a topic is missing for a moment',
@@ -127,7 +127,7 @@ test.each([
     'three rolling restarts run at once',
     '#c1.e.restart.2&faults=3&f2=rolling-restart,1,10000&f3=rolling-restart,1,10000&preset=restart&range=0,135000&question=rebalances,session&was=restart.2.4c348637',
     'why',
-    /^(?![^]*faults end)[^]*Consumer 1 starts again/,
+    /^(?!.*faults end).*Consumer 1 starts again/s,
   ],
 ])('the screen is right if %s', (_, link, part, expected) => expect(screenOf(fromLink(link))[part]).toMatch(expected))
 

@@ -1,8 +1,8 @@
 // The results of groups that start with a backlog.
 
 import { expect, test } from 'vitest'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import * as library from '../../../src/entry/library/index.ts'
-import { statements } from '../../../src/labs/groups/results/reason.ts'
 import { runOf } from '../../support/run.ts'
 
 const groupWith = (workload: object, variant: object, faults: object[] = []) =>
@@ -26,9 +26,7 @@ test('a backlog and the listener are kept in a link, and left out at their defau
 test('the result says when the backlog is gone', () => {
   // A consumer has 100,000 records, and gains 180 per second on them.
   const scenario = groupWith({ backlog: 50_000, timePerRecord: 5 }, { kafka: '3.9' })
-  expect(statements(runOf(scenario).traces[0], scenario, 'lag')[0].text[0]).toMatch(
-    /clears its backlog within 5[567]\d s/,
-  )
+  expect(writtenExplanationOf(runOf(scenario), 0, 'lag').text).toMatch(/clears its backlog within 5[567]\d s/)
 })
 
 test('a group whose ordinary batches remove its consumers again and again falls behind', () => {

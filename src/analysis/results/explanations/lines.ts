@@ -93,7 +93,7 @@ function findSharedExplanation(run: Run, compared: Compared): WrittenExplanation
 }
 
 /** Returns the explanation of what the headline says about one variant, or undefined if the lab's table has none. */
-export function explainHeadlineIn(
+function explainHeadlineIn(
   run: Run,
   compared: Compared,
   variant: number,

@@ -9,7 +9,7 @@ import type { DrawnRun, WrittenExplanation } from './table.ts'
 export type ResultExplanation = WrittenExplanation & { readonly portions: readonly Portion[] }
 
 /** An explanation whose suspects are spelled out. */
-export type Reason = WrittenExplanation & { readonly suspects: readonly string[] }
+export type SuspectedReason = WrittenExplanation & { readonly suspects: readonly string[] }
 
 /** An explanation describes at least this share of its result. */
 const MIN_COVERED_SHARE = 0.5
@@ -68,7 +68,7 @@ function isWorthMentioning({ main, share }: Portion): boolean {
 }
 
 /** Returns all that can take part in a result, for trials to test: its explanation, each portion, and the lab's side reasons. */
-export function listReasons(model: LabModel, drawn: DrawnRun): Reason[] {
+export function listReasons(model: LabModel, drawn: DrawnRun): SuspectedReason[] {
   const table = model.explanations
   const facts = table.factsOf(drawn)
   const problems = makeupOf(model, drawn).filter(({ main }) => !main.isOrdinary)
@@ -78,7 +78,7 @@ export function listReasons(model: LabModel, drawn: DrawnRun): Reason[] {
     .map((explanation) => withSuspects(model, drawn, explanation))
 }
 
-function withSuspects(model: LabModel, { scenario }: DrawnRun, explanation: WrittenExplanation): Reason {
+function withSuspects(model: LabModel, { scenario }: DrawnRun, explanation: WrittenExplanation): SuspectedReason {
   if (explanation.suspects) return { ...explanation, suspects: explanation.suspects }
   const declared = model.timers?.(scenario, 0) ?? []
   const inputs = (explanation.timers ?? []).map((id) => declared.find((timer) => timer.id === id)?.input)

@@ -60,8 +60,3 @@ export function asSentence(clause: RichText): TextPiece[] {
   if (toPlainText(clause).endsWith('.')) return [...clause]
   return [...capitalized(clause), '.']
 }
-
-export function countWords(text: RichText): number {
-  const words = toPlainText(text).match(/\S+/g) ?? []
-  return words.length
-}

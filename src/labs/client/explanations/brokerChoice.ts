@@ -16,7 +16,7 @@ import { nameSetting, settingInForce } from '../../shared/client/events/settingV
 import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
-import { type Setback } from './setbacks.ts'
+import type { Setback } from './setbacks.ts'
 
 type Explanation = WrittenExplanation | undefined
 

@@ -5,7 +5,7 @@
 // request of the next connection is another one, until the broker answers it at 41 s.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { type Range } from '../../../base/core/range.ts'
+import type { Range } from '../../../base/core/range.ts'
 import {
   armedByOf,
   type EventIndex,

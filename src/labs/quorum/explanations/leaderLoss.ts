@@ -1,7 +1,7 @@
 // Finds the times without a working leader that a fault has caused, and what happens during one.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
-import { type Range } from '../../../base/core/range.ts'
+import type { Range } from '../../../base/core/range.ts'
 import { hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'

@@ -138,7 +138,7 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
 }
 
 /** What makes a leader resign at this event, unless it is check-quorum. A leader that restarts always resigns. */
-export const describeResignation = (trace: Trace, event: EventIndex): string =>
+const describeResignation = (trace: Trace, event: EventIndex): string =>
   hasRule(trace, event, ROLE_AT_START) ? 'after its restart' : 'on request'
 
 const isResignation = (trace: Trace, event: EventIndex): boolean =>

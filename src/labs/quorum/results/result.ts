@@ -33,7 +33,7 @@ function findStartOfTrouble(trace: Trace, world: QuorumWorld): EventIndex {
 }
 
 /** Returns the first fetch timeout, or the timer or action that started the first election, whichever is earlier. */
-export function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
+function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
   const electionTrigger = electionsOf(trace, world).at(0)?.trigger
   const timeout = fetchTimeouts(trace).at(0)
   if (!timeout) return electionTrigger

@@ -87,7 +87,7 @@ export const electionSkipsLaggingFollower: PartitionEntry = (facts) => {
   return followerMustReachEpoch(facts) ?? followerMustReachWatermark(facts)
 }
 
-export const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {
+const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {
   if (behavior.truncation === 'high watermark') return undefined
   if (behavior.truncation === 'one epoch round')
     return {

@@ -13,7 +13,7 @@ import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
 import type { PartitionWordingId } from '../wordings.ts'
 
 /** Returns, for each measure, one event for each record or write that counts. */
-export function listCountedEvents(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
+function listCountedEvents(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
   const { records, blockedIntervals, refused, leaderless } = partitionOutcomes(trace)
   // Each of these fields of a record is the event at which that has happened to it, or undefined if it never did.
   const listRecordEvents = (outcome: 'lost' | 'unseen' | 'failed' | 'acked'): EventIndex[] =>

@@ -26,7 +26,7 @@ import { attemptsBefore, describeCallOutcome } from '../../../shared/client/even
 import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
-import { type NamedLimit } from './recordEnds.ts'
+import type { NamedLimit } from './recordEnds.ts'
 
 /** Returns the result of the call. Its `headline` is the time at which the call ends, with the `event` that ends it. */
 export function apiCallResult(trace: Trace): VariantResult {
