@@ -1,3 +1,4 @@
+import { useMemo } from 'react'
 import { basePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
@@ -15,9 +16,14 @@ export function FieldNotes({ input, variants }: Props) {
   const sideEffect = original && input.describeSideEffect?.(scenario, original)
   // During a drag, this can be the scenario from before it.
   const existingVariants = variants.filter((variant) => variant < scenario.variants.length)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each frame of a drag has new objects for the same input and variants.
+  const notes = useMemo(
+    () => valueNotesOf(input, scenario, existingVariants, page.model),
+    [input.id, scenario, existingVariants.join(), page.model],
+  )
   return (
     <>
-      {valueNotesOf(input, scenario, existingVariants, page.model).map(({ text, cap }) => (
+      {notes.map(({ text, cap }) => (
         <p key={text} className="field-note">
           {withNonBreakingSpaces(text)}{' '}
           {cap && (

@@ -6,6 +6,7 @@
 // (analysis/results/headline/variantNames.ts). A name that the user has typed is never dropped.
 
 import { isEqual } from '../../core/isEqual.ts'
+import { memoize } from '../../core/memoize.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { relatedPresets, sourcePresetOf } from '../findPreset.ts'
@@ -69,9 +70,16 @@ function hasUsersName(scenario: Scenario, index: number): boolean {
   return variant.name.split(SEPARATOR).some((phrase) => !ownPhrases.includes(phrase))
 }
 
+/** Each frame of a drag compares its scenario with the example and with the frame before. */
+const getPhraseCache = memoize((_: Scenario): string[][] => [])
+
 function listPhrases(scenario: Scenario, index: number): string[] {
-  const phrases = listNameParts(scenario, index).map(({ text }) => text)
-  return [releaseName(scenario.variants[index].kafka), ...phrases]
+  const cache = getPhraseCache(scenario)
+  cache[index] ??= [
+    releaseName(scenario.variants[index].kafka),
+    ...listNameParts(scenario, index).map(({ text }) => text),
+  ]
+  return cache[index]
 }
 
 /** Returns each variant's release and clients, and its value of everything else in which the variants differ. */
