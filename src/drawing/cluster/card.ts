@@ -15,6 +15,8 @@ export type Words = string | readonly string[]
 export type Card = {
   /** Its role or state: `Candidate`. */
   readonly status?: Words | undefined
+  /** The status only explains what the log on another card has. */
+  readonly explainsLog?: boolean
   /** Its state in Messages, which has no rows. By default, that is its status, and plain. */
   readonly summary?: string | undefined
   readonly tone?: Tone | undefined

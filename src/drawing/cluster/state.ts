@@ -31,6 +31,8 @@ export type ShownNode = {
   readonly strong: readonly RunningTimer[]
   /** The state machine on its card. */
   readonly machine?: CardMachine | undefined
+  /** As the only server, it does not grow to the height of its client. */
+  readonly isCompact?: true
 }
 
 export type ShownMessage = {

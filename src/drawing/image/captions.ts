@@ -16,12 +16,16 @@ const LEGEND_ROW_HEIGHT = 22
 /** Nobody would type a longer link from a picture. */
 const MAX_PRINTED_URL_LENGTH = 300
 
-export function legendBlock({ shown }: Pick<Snapshot, 'shown'>, sheet: Sheet): ImageBlock {
+export function legendBlock(
+  { shown }: Pick<Snapshot, 'shown'>,
+  sheet: Sheet,
+  entries: ReturnType<typeof legendOf> = legendOf(shown),
+): ImageBlock {
   const { width, palette } = sheet
   const style = { size: 12, color: palette.ink2 }
   const parts: string[] = []
   let [x, y] = [MARGIN, 0]
-  for (const [sample, meaning] of legendOf(shown)) {
+  for (const [sample, meaning] of entries) {
     const [xml, sampleWidth] = sampleOf(sample, sheet)
     const indent = sampleWidth + 6
     const entryWidth = indent + widthInImage(meaning, style)

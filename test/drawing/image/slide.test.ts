@@ -97,3 +97,18 @@ test('the slide that says that a record is sent has its arrow, and nothing of wh
   expect(picture).toContain('Produce, lost')
   expect(picture).not.toMatch(/retransmissions|fail|gives up|Kafka 0\.9/)
 })
+
+test.each([
+  ['KIP-1236', {}, /a message travels for 100.ms/, /BeginQuorumEpoch|›|^100$|^reset$|noticed late/m],
+  ['KIP-19', { tab: 'cluster', playhead: 26_000 }, /Request timeout/, /other record|pending|written|batch|Leads/],
+  ['KIP-601', { tab: 'messages' }, /SYN, lost/, /more SYNs|are offline/],
+])('the slide of %s leaves out what distracts from its point', (number, view, point, clutter) => {
+  const { example } = documents.find((document) => document.number === number)
+  const snapshot = snapshotIn(presetOf(example).scenario, view)
+  const picture = textsOfSlide(toSlide(snapshot, answerWordsOf(snapshot)))
+    .filter(({ isInPicture }) => isInPicture)
+    .map(({ content }) => content)
+    .join('\n')
+  expect(picture).toMatch(point)
+  expect(picture).not.toMatch(clutter)
+})

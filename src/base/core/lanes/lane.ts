@@ -75,6 +75,8 @@ export type TimerMarks = Timer & {
   /** In a nested picture: the forms of each period's own label, if they differ. */
   readonly periodCaptions?: readonly (readonly string[])[] | undefined
   readonly race?: Race | undefined
+  /** Its label has no arrow that points to later periods, because nobody can scroll to them. */
+  readonly hidesLater?: true
   /** The stretches in which the timer is reset about `every` ms. A single reset is a stretch without length. */
   readonly resets: readonly (Range & { readonly every: number })[]
 }

@@ -33,6 +33,13 @@ function stack(plans: readonly CardPlan[], { x, y }: Point, height: number, gap:
   )
 }
 
+/** Stacks the servers. A compact one that is alone stands in the middle of their room. */
+function stackServers(plans: readonly CardPlan[], { x, y }: Point, height: number, gap: number): PlacedCard[] {
+  const isCompact = plans.length === 1 && plans[0].shown.isCompact
+  const used = isCompact ? plans[0].height : height
+  return stack(plans, { x, y: y + (height - used) / 2 }, used, gap)
+}
+
 /** The heights of a lone client's sections about the servers, and of what is above and below those. */
 function levelsOf(side: readonly CardPlan[], servers: readonly CardPlan[]) {
   if (side.length !== 1 || servers.length < 2) return []
@@ -133,7 +140,7 @@ export function arrangeColumns(state: ClusterState, width: number, density: Dens
     place(y, height) {
       const column = [
         ...stack(top, { x: isTopWide ? leftX : middleX, y }, belowTop - gap, gap),
-        ...stack(rows, { x: middleX, y: y + serversY }, height - serversY - belowServers, gap),
+        ...stackServers(rows, { x: middleX, y: y + serversY }, height - serversY - belowServers, gap),
       ]
       const placeSide = (side: readonly CardPlan[], x: number): PlacedCard[] =>
         stack(side, { x, y: y + sidesY }, height - sidesY, gap).map((card) =>

@@ -16,6 +16,7 @@ import { hidesFuture } from '../headline.ts'
 import { onBand, shownHeadOf, tallest } from '../heads.ts'
 import { slideHeadBlock } from './head.ts'
 import { type PictureVersion, type SlidePicture, withFewerVariants, ZOOMS } from './picture.ts'
+import { withPlainCards } from './plainCards.ts'
 import type { SlideWords } from './words.ts'
 
 const SPACE_BELOW_HEAD = 8
@@ -39,10 +40,11 @@ function listVersions(snapshot: Snapshot): PictureVersion[] {
   const { node, hideRoutine } = scenario.view ?? {}
   const instantOf = (variant: number, offset: number): number =>
     Math.max(Math.min(cursor + offset, snapshot.shownUntil?.[variant] ?? Infinity), 0)
-  const states = drawn.map((variant) => {
+  const wholeStates = drawn.map((variant) => {
     const stateAt = createClusterStateReader(buildCluster(snapshot, variant, groups[variant]))
     return stateAt(instantOf(variant, STILL_CURSOR_OFFSET_MS), { hideRoutine })
   })
+  const states = withPlainCards(wholeStates)
   const contents = drawn.map((variant) => {
     const head = shownHeadOf(snapshot, variant, { at: instantOf(variant, 0) })
     // A system to break has its figures in the headline.

@@ -8,6 +8,8 @@ import { ascending } from '../../cluster/history.ts'
 import { layOutDiagrams } from '../../messages/diagram.ts'
 import type { Excerpt } from '../../messages/excerpt.ts'
 import { arrange } from '../../messages/layout/frame.ts'
+import type { DiagramNote } from '../../messages/parts/parts.ts'
+import { readLifelineState } from '../../messages/parts/states.ts'
 import type { ImageBlock } from '../block.ts'
 import { tallest } from '../heads.ts'
 import { diagramsBlock, excerptsOf, historiesOf, messageHeadsOf } from '../messages.ts'
@@ -17,6 +19,8 @@ import { type PictureVersion, type SlidePicture, withFewerVariants, ZOOMS } from
 
 /** A narrower diagram wraps most of its labels. In pixels. */
 const WIDTH_PER_LIFELINE = 120
+/** With more labels, notes and endings than this, the rows of a diagram touch each other. */
+const MAX_TEXTS = 12
 
 export function messagesPicture(snapshot: Snapshot): SlidePicture {
   // All messages of a range are a list to scroll through, so a slide has the story.
@@ -31,13 +35,32 @@ function listVersions(snapshot: Snapshot): PictureVersion[] {
     draw(sheet, height) {
       const { columns, width } = arrange(histories.length, sheet.width)
       if (columns < histories.length) return undefined
-      const excerpts = excerptsOf(snapshot, histories, sheet.width * zoom)
+      const excerpts = thinOut(excerptsOf(snapshot, histories, sheet.width * zoom))
       if (zoom === 1) return drawDiagrams(snapshot, excerpts, sheet, height, shorten)
       const isCramped = excerpts.some(({ nodes }) => nodes.length * WIDTH_PER_LIFELINE > width)
       return isCramped ? undefined : drawDiagrams(snapshot, excerpts, sheet, height, (excerpt) => excerpt)
     },
   })
   return ZOOMS.map(versionAt)
+}
+
+/** If one diagram is crowded, all leave out what they say twice, so that they can still be compared. */
+function thinOut(excerpts: readonly Excerpt[]): readonly Excerpt[] {
+  if (excerpts.every((excerpt) => countTexts(excerpt) <= MAX_TEXTS)) return excerpts
+  return excerpts.map((excerpt) => ({
+    ...excerpt,
+    arrows: excerpt.arrows.filter(({ isFolded }) => !isFolded),
+    notes: excerpt.notes.filter((note) => !repeatsHead(note, excerpt)),
+  }))
+}
+
+const countTexts = ({ arrows, notes, bars }: Excerpt): number =>
+  arrows.length + notes.length + bars.flatMap(({ ending }) => ending).length
+
+/** The box above a lifeline already names a fault that its node has from the start. */
+function repeatsHead({ at, node }: DiagramNote, { nodes }: Excerpt): boolean {
+  const owner = nodes.find(({ name }) => name === node)
+  return at === 0 && owner !== undefined && readLifelineState(owner, 0).tone === 'fault'
 }
 
 type Shortening = (excerpt: Excerpt, shownUntil: number, fits: (excerpt: Excerpt) => boolean) => Excerpt

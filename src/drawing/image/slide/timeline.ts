@@ -2,7 +2,8 @@
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
 import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
-import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { legendOf } from '../../../analysis/results/picture/legend.ts'
+import type { Lane, Race } from '../../../base/core/lanes/lane.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS } from '../../timeline/laneRows.ts'
 import { layoutOf } from '../../timeline/layout.ts'
 import { gap, type ImageBlock, stack } from '../block.ts'
@@ -25,10 +26,15 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
   const hasPlayhead = snapshot.scenario.view?.playhead !== undefined
   const cursor = hasPlayhead ? snapshot.cursor : NO_CURSOR
   // The key of a setting is in smaller letters than a slide allows.
-  let shown = withoutSubtitles({ ...snapshot, cursor }, ({ hasKey }) => hasKey === true)
+  let shown = withoutSubtitles(mapLanes({ ...snapshot, cursor }, withPlainTimer), ({ hasKey }) => hasKey === true)
   // Larger text is worth more than taller bars, as long as the lanes are not cramped.
   for (const zoom of ZOOMS) {
     for (const spacing of [...TALL_SPACINGS, ...SPACINGS.slice(0, 2)]) yield { zoom, ...versionOf(shown, spacing) }
+  }
+  // The lane of a check needs an explanation, so it goes before the others get cramped.
+  if (!isAboutChecks(shown)) {
+    shown = without(shown, ({ timer, kind }) => timer?.checks !== undefined || kind === 'events')
+    for (const spacing of SPACINGS.slice(0, 2)) yield versionOf(shown, spacing)
   }
   // In a tighter spacing, the subtitle of a lane would touch the next name.
   shown = withoutSubtitles(shown, ({ kind }) => kind !== undefined)
@@ -40,6 +46,27 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
   yield { draw: (sheet) => drawTimeline(shown, sheet, SPACINGS[SPACINGS.length - 1]) }
 }
 
+/** The picture of a claim about a check has the lane of the checked events, although nobody has unfolded it. */
+const isAboutChecks = ({ shown }: Snapshot): boolean =>
+  shown.some(({ lanes }) => lanes.some(({ kind, isUnfolded }) => kind === 'events' && !isUnfolded))
+
+/** Leaves out the marks of a timer that an audience cannot decode. Beside a request, a few resets look like stray marks. */
+function withPlainTimer(lane: Lane): Lane {
+  const { timer } = lane
+  if (!timer) return lane
+  const resets = timer.race ? [] : timer.resets
+  return { ...lane, timer: { ...timer, resets, race: timer.race && withUnits(timer.race), hidesLater: true } }
+}
+
+/** Drops the shortest label of each step, which is a bare number. */
+const withUnits = (race: Race): Race => ({
+  ...race,
+  steps: race.steps.map((step) => ({
+    ...step,
+    labels: step.labels.filter((label) => label !== String(step.to - step.from)),
+  })),
+})
+
 function versionOf(snapshot: Snapshot, spacing: Spacing): PictureVersion {
   const { shown, overlay, faults } = snapshot
   // To measure the lanes is much faster than to draw them.
@@ -48,7 +75,21 @@ function versionOf(snapshot: Snapshot, spacing: Spacing): PictureVersion {
 }
 
 const drawTimeline = (snapshot: Snapshot, sheet: Sheet, spacing: Spacing): ImageBlock =>
-  stack([timelineBlock(snapshot, sheet, spacing), gap(SPACE_ABOVE_LEGEND), legendBlock(snapshot, sheet)])
+  stack([
+    timelineBlock(snapshot, sheet, spacing),
+    gap(SPACE_ABOVE_LEGEND),
+    legendBlock(snapshot, sheet, slideLegendOf(snapshot)),
+  ])
+
+/** The way of a message is often too short for a label, so the legend explains its gray, unless that has another meaning. */
+function slideLegendOf({ shown }: Snapshot): ReturnType<typeof legendOf> {
+  const entries = legendOf(shown)
+  const steps = shown.flatMap(({ lanes }) => lanes).flatMap(({ timer }) => timer?.race?.steps ?? [])
+  const times = [...new Set(steps.filter(({ isTrip }) => isTrip).map(({ labels }) => labels.at(-1)))]
+  if (times.length === 0 || entries.some(([sample]) => sample === 'pending')) return entries
+  const commonTime = times.length === 1 ? times[0] : undefined
+  return [...entries, ['pending', commonTime ? `a message travels for ${commonTime}` : 'a message travels']]
+}
 
 /** Returns what is left out, in order. Each omission adds to those before it. */
 function listOmissions({ shownUntil }: Snapshot): Omission[] {
@@ -71,12 +112,12 @@ const without = (snapshot: Snapshot, isLeftOut: Omission): Snapshot => ({
   })),
 })
 
-const withoutSubtitles = (snapshot: Snapshot, isAffected: (lane: Lane) => boolean): Snapshot => ({
+const mapLanes = (snapshot: Snapshot, change: (lane: Lane) => Lane): Snapshot => ({
   ...snapshot,
-  shown: snapshot.shown.map((group) => ({
-    ...group,
-    lanes: group.lanes.map((lane) => (isAffected(lane) ? withoutSubtitle(lane) : lane)),
-  })),
+  shown: snapshot.shown.map((group) => ({ ...group, lanes: group.lanes.map(change) })),
 })
+
+const withoutSubtitles = (snapshot: Snapshot, isAffected: (lane: Lane) => boolean): Snapshot =>
+  mapLanes(snapshot, (lane) => (isAffected(lane) ? withoutSubtitle(lane) : lane))
 
 const withoutSubtitle = ({ hasKey: _, ...lane }: Lane): Lane => ({ ...lane, about: '' })

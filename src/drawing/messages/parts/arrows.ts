@@ -61,7 +61,14 @@ function groupLostRepeats(messages: readonly ClusterMessage[], bars: readonly Li
 
 function foldIntoOneArrow(lostRepeats: readonly ClusterMessage[]): Arrow {
   const knownAt = lostRepeats[lostRepeats.length - 1].endsAt
-  return { message: lostRepeats[0], label: describeLosses(lostRepeats), isFailure: true, knownAt, isExtra: false }
+  return {
+    message: lostRepeats[0],
+    label: describeLosses(lostRepeats),
+    isFailure: true,
+    knownAt,
+    isExtra: false,
+    isFolded: true,
+  }
 }
 
 function describeLosses(lostRepeats: readonly ClusterMessage[]): string {

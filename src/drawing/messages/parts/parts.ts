@@ -20,6 +20,8 @@ export type Arrow = {
   readonly knownAt: number
   /** It is drawn only because the user asks for all messages. */
   readonly isExtra: boolean
+  /** It stands for the lost repeats of an earlier arrow. */
+  readonly isFolded?: true
 }
 
 /** Something that happens at a participant. `event` is -1 if the trace has none for it. */

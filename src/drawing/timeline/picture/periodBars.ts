@@ -22,7 +22,7 @@ export const expiredOf = ({ isInterval, periods }: TimerMarks): TimerMarks['peri
 export function barsOf(
   paint: DrawContext,
   lane: Lane,
-  { periods, periodLabels, periodCaptions }: TimerMarks,
+  { periods, periodLabels, periodCaptions, hidesLater }: TimerMarks,
 ): PeriodBar[] {
   const [track] = lane.tracks
   return periods.flatMap(({ armedAt: from, endedAt, deadline, isPale = false }, i) => {
@@ -35,7 +35,7 @@ export function barsOf(
       right,
       isCut,
       isPale,
-      goesOn: track.to[track.to.length - 1] > paint.axis.view.to,
+      goesOn: hidesLater ? isCut === true : track.to[track.to.length - 1] > paint.axis.view.to,
       used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
       limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
       labels: periodLabels[i] ?? [],

@@ -25,6 +25,7 @@ export function clientCard(client: Client, at: number): Card {
   const kernelRow: CardRow = { kind: 'text', text: describeKernel(client, wait, at), isDetail: true }
   return {
     status: describeFinishedRecords(client, counts),
+    explainsLog: counts.failed === 0,
     // The sequence diagram shows this as the state of the client.
     summary,
     tone: summary ? 'pending' : undefined,
