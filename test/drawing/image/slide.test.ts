@@ -112,3 +112,12 @@ test.each([
   expect(picture).toMatch(point)
   expect(picture).not.toMatch(clutter)
 })
+
+test('the slide that says that BeginQuorumEpoch is sent again has its lane', () => {
+  const { example } = documents.find(({ number }) => number === 'KIP-1236')
+  const slides = talkOf(presetOf(example).scenario, undefined).filter(({ step }) =>
+    step.text.includes('BeginQuorumEpoch'),
+  )
+  expect(slides).not.toEqual([])
+  for (const { slide } of slides) expect(slide.text).toContain('Sent again')
+})

@@ -32,7 +32,9 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
     for (const spacing of [...TALL_SPACINGS, ...SPACINGS.slice(0, 2)]) yield { zoom, ...versionOf(shown, spacing) }
   }
   // The lane of a check needs an explanation, so it goes before the others get cramped.
-  if (!isAboutChecks(shown)) {
+  // But a step of a talk can be about that check.
+  const isStep = toldVariantOf(snapshot.shownUntil) !== undefined
+  if (!isStep && !isAboutChecks(shown)) {
     shown = without(shown, ({ timer, kind }) => timer?.checks !== undefined || kind === 'events')
     for (const spacing of SPACINGS.slice(0, 2)) yield versionOf(shown, spacing)
   }
