@@ -1,8 +1,8 @@
 // The gallery's examples on the screen of a laptop. Those of the Replication lab have a table of steps, and a law of their own.
 
 import { expect } from '@playwright/test'
-import { presetOf } from '../../src/base/scenario/findPreset.ts'
-import { galleryIds } from '../support/examples.ts'
+import { presetOf, questionsOf } from '../../src/base/scenario/findPreset.ts'
+import { labs } from '../support/labs.ts'
 import { sampledInputs } from '../support/sample.ts'
 import { framesLater, holdTrials, openLab, openMoreLanes, reopen } from './lab.ts'
 import { boxOf, expectBandsFit, overlappingTextsOf } from './measure.ts'
@@ -11,10 +11,11 @@ import { test } from './sharedTab.ts'
 test.use({ reducedMotion: 'reduce' })
 test.beforeEach(holdTrials)
 
-const links = [...new Set(galleryIds)]
-  .map(presetOf)
-  .filter(({ scenario }) => scenario.lab !== 'replication')
-  .map(({ link, revision }) => `c1.${link}.${revision}`)
+const presets = labs
+  .filter(({ name }) => name !== 'replication')
+  .flatMap((lab) => [...lab.presetGroups.examples.map(presetOf), ...questionsOf(lab)])
+const links = presets.map(({ link, revision }) => `c1.${link}.${revision}`)
+const documentLinks = ['kip-601', 'kip-19', 'kip-1236']
 
 for (const [width, height] of [
   [1366, 650],
@@ -23,7 +24,7 @@ for (const [width, height] of [
   test(`at ${width}x${height}, each variant has one heading, and all of its lanes are in view`, async ({ page }) => {
     test.slow()
     await page.setViewportSize({ width, height })
-    for (const link of sampledInputs(links)) {
+    for (const link of [...documentLinks, ...sampledInputs(links)]) {
       await openLab(page, link)
       await framesLater(page)
       await framesLater(page)
