@@ -34,7 +34,7 @@ for (const [width, height] of [
       await expect.soft(page.locator('.timeline-caption'), link).toHaveCount(0)
       expect.soft(await overlappingTextsOf(page), link).toEqual([])
       const cutNames = await page
-        .locator('.timeline-name > :is(span, small)')
+        .locator('.timeline-name > :is(span, small):not(.unseen)')
         .evaluateAll((names) =>
           names.filter((name) => name.scrollWidth > name.clientWidth + 1).map((name) => name.textContent),
         )
