@@ -126,16 +126,14 @@ test('exports have the range over seeds', async () => {
   await tested()
   const snapshot = currentSnapshot()
   const { range } = tableOf(snapshot).rows[snapshot.compared[0]].cells[0]
-  expect(range).toMatch(/^\d+ to \d+ ms$/)
+  expect(range).toMatch(/^\d\.\d to \d\.\d s$/)
   const plain = (text: string) => text.replace(/<br\/?>|<[^>]+>|\s+/g, ' ').replace(/ +/g, ' ')
-  for (const text of [
-    toMarkdownCard(snapshot),
-    toSvg(snapshot).text,
-    toMermaid(snapshot),
-    transcript(snapshot),
-    [...toJson(snapshot, {})].join(''),
-  ])
+  for (const text of [toMarkdownCard(snapshot), toSvg(snapshot).text, toMermaid(snapshot)])
     expect(plain(text)).toContain(plain(range))
+  // Only the table rounds a result that depends on chance.
+  const { min, max } = snapshot.analysis.answers[snapshot.compared[0]].spreads.leaderless
+  for (const text of [transcript(snapshot), [...toJson(snapshot, {})].join('')])
+    expect(plain(text)).toContain(`${min} to ${max} ms`)
   expect([...toCsv(snapshot, {})][0]).toContain('cause,cause_inputs,runs,min,median,max,chance_decides')
 })
 

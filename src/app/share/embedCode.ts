@@ -7,7 +7,7 @@ import { pageLanes } from '../state/view/visibleLanes.ts'
 import { urlOf } from './link.ts'
 
 /** The room for title, answer, axis and legend in a frame that is 800 px wide, in pixels. */
-const HEIGHT_AROUND_LANES = 230
+const HEIGHT_AROUND_LANES = 240
 /** The room for the head of a variant, or for the line of one that is not drawn. */
 const HEIGHT_OF_HEAD = 36
 /** The bands above the cluster, and the lanes below it. */

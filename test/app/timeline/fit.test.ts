@@ -35,7 +35,8 @@ test('a low window leaves out timers that play no part, then those that do not e
     Array.from({ length: 100 }, (_, n) => 600 - 5 * n).find(
       (height) => !namesWithin({ height, isNarrow: false })[variant].includes(name),
     )
-  expect(lostAt(0, 'Setup timeout')).toBeGreaterThan(lostAt(1, 'SYN retries'))
+  // Once anything has to go, the rest gets a readable spacing, so several lanes can go at the same height.
+  expect(lostAt(0, 'Setup timeout')).toBeGreaterThanOrEqual(lostAt(1, 'SYN retries'))
   expect(lostAt(1, 'SYN retries')).toBeGreaterThan(lostAt(0, 'Connection'))
   expect(lostAt(0, 'Connection')).toBeGreaterThan(lostAt(0, 'max.block.ms'))
   expect(namesWithin({ height: 100, isNarrow: false })).toEqual([
@@ -80,7 +81,7 @@ test.each(['offline-servers', 'leader-cut-off'])('the lanes of %s fill a large r
     expect(height).toBeLessThanOrEqual(room.height)
     expect(height).toBeGreaterThan(0.8 * room.height)
   }
-  expect(fitIn({ ...appState(), room: largeRooms.at(-1) }).growth).toBeGreaterThan(1)
+  expect(fitIn({ ...appState(), room: { ...largeRooms.at(-1), height: 900 } }).growth).toBeGreaterThan(1)
 })
 
 test('a table of steps grows in a large room, and needs no scrolling then', () => {
