@@ -56,6 +56,8 @@ export type Applied = {
   readonly heading: string
   /** The same without the owner. */
   readonly steps: string
+  /** What to do, as clauses for a headline: `set acks=all`. Empty if the part has no lines. */
+  readonly actions: readonly string[]
   /** The lines for the owner's configuration, sysctl.conf or java.security. Empty for an upgrade or a change of the design. */
   readonly lines: readonly string[]
   /** Those of `lines` that are comments. */
@@ -139,7 +141,8 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
   const comments = blocks.flatMap((block) => block.comments)
   const description = steps.map(describeStep).join(', ')
   const heading = `${capitalize(owner)}: ${description}`
-  return { owner, heading, steps: description, lines, comments, syntax: place.syntax }
+  const actions = settings.map(([key, value]) => `set ${key}=${value}`)
+  return { owner, heading, steps: description, actions, lines, comments, syntax: place.syntax }
 }
 
 /** Returns a comment for a setting that needs more than its line. */

@@ -215,6 +215,8 @@ export type LabReview = SystemDescription & {
   caveatsAbout(scenario: Scenario): string[]
   /** Sentences for the verdict, about harm that a single failure can do. `required` has the ids of the measures that count. */
   unrequiredRisksOf(system: Scenario, required: readonly string[]): string[]
+  /** A sentence without its period that must come before the verdict, because it explains most failures. */
+  weakestPointOf(system: Scenario): string | undefined
   /** The changes that would remove those caveats. */
   recommendedFor(system: Scenario): string[]
 }

@@ -68,6 +68,11 @@ export const review: LabReview = {
   asReviewed: withKafkaPlacement,
   recommendedFor,
   unrequiredRisksOf,
+  weakestPointOf,
+}
+
+function weakestPointOf(system: Scenario): string | undefined {
+  return failoverOf(system).replicas === 1 ? 'The topic has only one replica' : undefined
 }
 
 function listFacts(system: Scenario): SystemFact[] {
