@@ -43,7 +43,7 @@ test('3 files lead to tested changes and a document, and Back returns from a run
   await expect(page.getByRole('dialog')).not.toContainText('hunter2')
   await button(page, 'Done').click()
   await finished(page)
-  await expect(headline(page)).toContainText(/Records fail if.a.broker.crashes. 1.change fixes that/)
+  await expect(headline(page)).toContainText(/Records fail if.a.broker.crashes. To fix that, /)
   await expect(verdicts(page)).toHaveText(['fails', 'holds'])
   await expect(page.locator('.review-line.selected')).toContainText(/A broker crashes.*records\sfail/)
   await expect(pictureOf(page, 'A broker crashes')).toHaveAttribute('aria-busy', 'false')

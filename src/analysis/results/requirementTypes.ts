@@ -36,6 +36,8 @@ export type Doubt = {
   readonly effect: 'no pass' | 'no failure' | 'fails'
   /** Sentences that say why, and what to do. */
   readonly text: string
+  /** When the requirement is missed, with a number, as a sentence for a headline. `text` starts with it. */
+  readonly condition?: string | undefined
   /** The id of the lab's note that says the same. A review leaves that note out. */
   readonly note?: string
   /** The open setting whose assumption removes it. */

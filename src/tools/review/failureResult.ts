@@ -13,10 +13,10 @@ import { describeIdleFault } from '../../analysis/results/notes/untested.ts'
 import type { Doubt } from '../../analysis/results/requirementTypes.ts'
 import { allReasonsUntested } from '../../analysis/sweep/runs.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
-import type { Tally } from '../../analysis/trials/tally.ts'
+import { statusOfTally, type Tally } from '../../analysis/trials/tally.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { type FailureCause, type FailureTest, NO_REQUIREMENT, type WorstRun } from './failureTest.ts'
+import { type FailureCause, type FailureTest, NO_REQUIREMENT, ONLY_QUICK, type WorstRun } from './failureTest.ts'
 import { withLocksOf } from './locks.ts'
 import type { FailureResult, MeasureOutcome } from './types.ts'
 import { describeMiss } from './words.ts'
@@ -51,12 +51,26 @@ export function buildFailureResult(
     problems: describeProblems(test, tallies, cause),
     amounts: describeAmounts(test, tallies),
     open: [...new Set(openKeys)],
+    ...(status === 'not tested' && explainOpenStatus(test, tallies)),
     decidedBy: cause?.decidedBy,
     nearMiss: test.nearMiss,
     hasCaveats: notes !== undefined,
     declared: test.scenario,
     caveats: describeCaveats(notes ?? [], doubts, notesOfAllFailures),
   }
+}
+
+/** Says which of the meanings of the status `not tested` applies. The result is empty if the failure really was not tested. */
+function explainOpenStatus(
+  test: FailureTest,
+  tallies: readonly Tally[],
+): Pick<FailureResult, 'dependence' | 'passesQuickTest'> {
+  const openTallies = tallies.filter((tally) => statusOfTally(tally) === 'not tested')
+  const doubts = openTallies.flatMap(({ worst }) => worst.doubts ?? [])
+  const hasNotRun = Boolean(test.idleFaults?.length) || openTallies.some(({ worst }) => !worst.doubts?.length)
+  if (hasNotRun || test.obstacle === NO_REQUIREMENT) return {}
+  if (doubts.length === 0 && test.obstacle === ONLY_QUICK) return { passesQuickTest: true }
+  return { dependence: { condition: doubts.map(({ condition }) => condition).find(Boolean) } }
 }
 
 /** Returns the notes of a test, or undefined until they are known. A copy without its own has those of its original. */
@@ -119,7 +133,8 @@ function describeProblems(test: FailureTest, tallies: readonly Tally[], cause: F
   const allCauses = cause?.why.values() ?? []
   const problems = [...new Set([...failures, ...allCauses]), ...explainUntested(test, tallies)]
   // An obstacle is a sentence that says why no run can show that the failure holds. It no longer matters once the failure misses a requirement.
-  if (test.obstacle && failures.length === 0) problems.push(test.obstacle)
+  const isSecondReason = test.obstacle === ONLY_QUICK && problems.length > 0
+  if (test.obstacle && failures.length === 0 && !isSecondReason) problems.push(test.obstacle)
   return problems
 }
 

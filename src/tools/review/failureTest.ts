@@ -27,8 +27,8 @@ import type { Failure, FailureResult } from './types.ts'
 /** The last runs of a failure's test depend on each other, so a failure alone would leave the pool idle. */
 export const FAILURES_AT_ONCE = 3
 
-const ONLY_QUICK =
-  'A quick review makes only a few runs, and these found no problem. Run a full review to confirm that the requirements hold.'
+export const ONLY_QUICK =
+  'A quick review makes only a few runs. Run a full review to confirm that the requirements hold.'
 export const NO_REQUIREMENT =
   'None of your requirements applies here. Add a requirement that is not limited to certain faults, or remove this failure.'
 

@@ -15,7 +15,7 @@ import type { DrawnCase, PlannedBand, RanBand } from './failurePicture.ts'
 import { changedResultsOf } from './shownFailures.ts'
 import type { Failure, FailureResult, Review, VariantReview } from './types.ts'
 import { describeUncounted } from './uncounted.ts'
-import { requiredIn, verdictOf } from './words.ts'
+import { requiredIn, shownVerdictOf, verdictOf } from './words.ts'
 
 export type FailureNote = {
   /** The band that it is about. It is undefined if all bands have it. */
@@ -79,7 +79,7 @@ function buildFigure(
 /** Returns `holds` or `fails in 2 of 62 runs`. The band is the worst run, so without the numbers each run would seem to fail. */
 function describeVerdict(failure: FailureResult): string {
   const { failsByRule, failedRuns, runs } = failure
-  if (verdictOf(failure) !== 'fails') return verdictOf(failure)
+  if (verdictOf(failure) !== 'fails') return shownVerdictOf(failure)
   // A rule about the settings fails the failure, although no run misses a requirement.
   if (failsByRule) return 'fails: the settings are a risk'
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'

@@ -2,7 +2,7 @@
 
 import type { Advice, NearMiss } from '../../analysis/results/analysis.ts'
 import type { TestedStatus } from '../../analysis/results/notes/untested.ts'
-import type { Requirement } from '../../analysis/results/requirementTypes.ts'
+import type { Doubt, Requirement } from '../../analysis/results/requirementTypes.ts'
 import type { Case } from '../../analysis/trials/cases.ts'
 import type { Reading, Readings } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
@@ -78,8 +78,12 @@ export type FailureResult = {
   readonly problems: readonly string[]
   /** Those of `problems` that only put a value of `outcomes` into words. */
   readonly amounts?: readonly string[]
-  /** The keys of the open settings because of which it is not tested. */
+  /** The keys of the open settings on which its result depends. */
   readonly open: readonly string[]
+  /** Defined if it has run without a problem, but the result depends on something that we do not know. */
+  readonly dependence?: Pick<Doubt, 'condition'> | undefined
+  /** The few runs of a quick review have met the requirements, and nothing else is in doubt. */
+  readonly passesQuickTest?: boolean
   /** Sentences that change the meaning of the result, such as a known difference from real Kafka. */
   readonly caveats: readonly string[]
   /** False until `caveats` are known. */

@@ -17,6 +17,7 @@ import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { labReviewOf } from './failures.ts'
 import { isAbout } from './question.ts'
 import type { Failure, FailureResult, MeasureOutcome, Review } from './types.ts'
 
@@ -44,29 +45,48 @@ export function describeAsCondition({ title, faults }: Failure): string {
 }
 
 /**
- * Returns where something happens: `if a follower stalls`, or `in 2 failures`. With the noun `other failure`, it is
- * `in 2 other failures`.
+ * Returns one of these failures as the end of a sentence: `if a broker crashes`. It is the first in the lab's own order, so
+ * that a headline does not change with each run that arrives.
  */
-export function describeWhere(failures: readonly { readonly failure: Failure }[], noun = 'failure'): string {
-  return canBeNamed(failures) ? describeAsCondition(failures[0].failure) : `in ${formatFailureCount(failures, noun)}`
-}
-
-/** A headline names a single failure with a short title. Other failures are only counted. */
-export function canBeNamed(failures: readonly { readonly failure: Failure }[]): boolean {
-  return failures.length === 1 && failures[0].failure.title.length <= MAX_TITLE_LENGTH
+export function describeExample(results: readonly FailureResult[]): string {
+  const { failureIds } = labReviewOf(results[0].scenario)
+  const failures = results.map(({ failure }) => failure)
+  const [first] = failures.sort((a, b) => failureIds.indexOf(a.id) - failureIds.indexOf(b.id))
+  return first.title.length <= MAX_TITLE_LENGTH ? describeAsCondition(first) : 'in a failure that you have added'
 }
 
 /** Counts failures for the reader: `2 failures`, `normal operation`, or both with "and". */
-export function formatFailureCount(results: readonly { readonly failure: Failure }[], noun = 'failure'): string {
+export function formatFailureCount(results: readonly { readonly failure: Failure }[]): string {
   const failures = results.filter(({ failure }) => failure.faults.length > 0).length
-  if (failures === results.length) return formatCount(failures, noun)
-  return failures > 0 ? `${formatCount(failures, noun)} and normal operation` : 'normal operation'
+  if (failures === results.length) return formatCount(failures, 'failure')
+  return failures > 0 ? `${formatCount(failures, 'failure')} and normal operation` : 'normal operation'
 }
 
 /** Returns the verdict of a failure. One failing run decides it at once. Any other status can change until the test is final. */
 export function verdictOf({ status, isFinal }: FailureResult): TestedStatus | 'testing' {
   if (status === 'fails') return status
   return status && isFinal ? status : 'testing'
+}
+
+/**
+ * What a person reads for a failure. The status `not tested` of the JSON has three meanings, and each has its own words:
+ * the result `depends` on something that we do not know, a quick review has found `no problem`, or the failure was really
+ * `not tested`, for example because its fault has no target.
+ */
+export type ShownVerdict = TestedStatus | 'testing' | 'depends' | 'no problem'
+
+export function shownVerdictOf(result: FailureResult): ShownVerdict {
+  const verdict = verdictOf(result)
+  if (verdict !== 'not tested') return verdict
+  if (result.dependence) return 'depends'
+  return result.passesQuickTest ? 'no problem' : verdict
+}
+
+/** Returns whether the review has nothing against a failure, after a full test or after a quick one. */
+export const isMet = (result: FailureResult): boolean => ['holds', 'no problem'].includes(shownVerdictOf(result))
+
+export function holdsInPart(result: FailureResult): boolean {
+  return verdictOf(result) === 'holds' && result.uncounted !== undefined
 }
 
 /** Returns the status of several failures together. A failure that is listed only if it misses a requirement does not have to hold. */

@@ -1,12 +1,12 @@
 // librdkafka's commits, in both labs that have consumers.
 
 import { effectOfSetting } from '../../../src/base/kafka/settings/effects.ts'
+import { headlineNotesOf } from '../../../src/tools/review/headline/notes.ts'
 import { reasonsOfTrace } from '../../support/reasons.ts'
 import '../../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import * as library from '../../../src/entry/library/index.ts'
-import { headlineNotesOf } from '../../../src/tools/review/headline.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { command } from '../../support/command.ts'

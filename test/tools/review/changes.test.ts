@@ -7,7 +7,7 @@ import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { failureScenarioOf } from '../../../src/tools/review/failureTest.ts'
 import { reasonsOf } from '../../../src/tools/review/formats/reasons.ts'
-import { headlineOf } from '../../../src/tools/review/headline.ts'
+import { headlineOf } from '../../../src/tools/review/headline/headline.ts'
 import { failureIds } from '../../../src/tools/review/labs/failover/failures.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
@@ -48,9 +48,7 @@ test('the changes hold together, also in a failure that only the first of them b
   expect(linesOf(changes)).toContain('acks=all')
   expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
   expect(changes.advice.at(-1)).toMatchObject({ note: 'This change is needed only because of the other changes.' })
-  expect(toPlainText(headlineOf(review))).toMatch(
-    /^Orders meets its requirements in 1 of 2 failures, and in all 2 with/,
-  )
+  expect(toPlainText(headlineOf(review))).toMatch(/^Records (are|can be) lost if a broker freezes. To fix that, /)
 
   const requirements = ['lost = 0', 'failed = 0']
   const changed = changes.advice.reduce((before, { apply }) => apply(before, 0), system)

@@ -202,16 +202,8 @@ test('assumed sizes stand right after the headline', () => {
 })
 
 test.each([
-  [
-    ['delivery.timeout.ms=60 s'],
-    /With the proposal, the requirements hold in 1 failure and normal operation\..*delivery\.timeout\.ms=60000/,
-    true,
-  ],
-  [
-    ['delivery.timeout.ms=7 s'],
-    /With the proposal, the requirements are missed in 1 failure, and hold in normal operation\..*What fails with the changes/,
-    false,
-  ],
+  [['delivery.timeout.ms=60 s'], /Your change fixes that/, true],
+  [['delivery.timeout.ms=7 s'], /Your change does not fix that.*What fails with the changes/, false],
   [[], /The proposal is to change nothing\./, false],
   [['<img src=x>=1'], /It was not tested: The entry "<img src=x>=1" of the proposal/, false],
 ])('all formats say that %j is the user’s proposal, and how it does', (set, verdict, holdsWithChanges) => {

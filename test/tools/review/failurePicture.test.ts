@@ -160,13 +160,13 @@ test('a failure that misses a requirement by the rule about acks says so once', 
   expect(texts.filter((text) => text.includes('no follower has fetched yet'))).toHaveLength(1)
 })
 
-test('a band that is not tested says so, and why, and gives no all-clear', () => {
+test('a band of a quick review says so, and gives no all-clear', () => {
   const heads = bandsOf(stall.review, stallFailures, 'outage').map((band, n) =>
     bandHeadOf(stall.review, stallFailures[n], band, ['outage']),
   )
   expect(heads[0].release).toBe('fails')
   expect(heads[0].figures[0].words.join('')).toMatch(/^Failed: \d+\srecords$/)
-  expect(heads[1]).toMatchObject({ release: 'not tested', remark: '' })
+  expect(heads[1]).toMatchObject({ release: 'no problem', remark: '' })
   expect(failureNotesOf(stall.variant, stallFailures[0].failure)).toContainEqual(
     expect.objectContaining({ band: 'Proposed', kind: 'problem', text: expect.stringContaining('quick review') }),
   )

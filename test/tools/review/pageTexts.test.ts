@@ -11,7 +11,8 @@ import {
   describeDrawnCase,
   failureNotesOf,
 } from '../../../src/tools/review/failureTexts.ts'
-import { shortHeadlineOf, unlimitedStopOf } from '../../../src/tools/review/pageHeadline.ts'
+import { headlineOf } from '../../../src/tools/review/headline/headline.ts'
+import { unlimitedStopOf } from '../../../src/tools/review/headline/unlimitedStop.ts'
 import { uncountedIn } from '../../../src/tools/review/uncounted.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 
@@ -32,7 +33,7 @@ function variantWith(failures, changedResults?, fields = {}) {
   return { name: 'Old', system, failures, changes, isTesting: { today: false, changes: false }, ...fields }
 }
 
-const headlineOf = (...variants) => withPlainSpaces(toPlainText(shortHeadlineOf({ variants })))
+const textOf = (...variants) => withPlainSpaces(toPlainText(headlineOf({ variants })))
 const failing = missing(['failed'])
 const holding = failureWith('holds')
 const holdingInPart = failureWith('holds', { uncounted: {} })
@@ -47,25 +48,56 @@ test.each([
   ['losses come first and share their subject', missing(['outage', 'failed', 'lost']), 'Records are lost or fail, or writes stop for too long,'],
   ['of four harms, two are named', missing(['readGap', 'outage', 'failed', 'lost']), 'Records are lost or fail, or other requirements are not met,'],
 ])('%s', (_, failure, harm) => {
-  expect(headlineOf(variantWith([failure]))).toBe(`${harm} if a broker crashes`)
+  expect(textOf(variantWith([failure]))).toBe(`${harm} if a broker crashes`)
 })
 
 // biome-ignore format: one line a case
 test.each([
-  ['counts the failures that are not tested', variantWith([failing, failureWith('not tested')]), 'if a broker crashes (1 failure was not tested)'],
-  ['names no failure while it is testing', variantWith([failing, holding], undefined, { isTesting: { today: true } }), 'in 1 of 2 failures so far'],
-  ['says that the changes do not help', variantWith([failing], [failing]), 'if a broker crashes. Your changes do not fix that'],
-  ['says that all fixes are partial', variantWith([failing, failing], [holdingInPart, holdingInPart]), 'in 2 of 2 failures. Your changes fix 2 of them only in part'],
-  ['says that the changes are still being tested', variantWith([failing], [holding], { isTesting: { changes: true } }), 'if a broker crashes. Your changes fix that so far'],
-  ['blames the changes for a new problem', variantWith([failing, holding], [holding, failing]), 'if a broker crashes. Your changes fix that. They cause a new problem if a broker crashes'],
-  ['does not blame them for a failure with a warning', variantWith([failing, failureWith('holds', { warning: 'Rare.' })], [holding, failing]), 'if a broker crashes. Your changes fix that. An extra run also finds a problem if a broker crashes'],
+  ['does not count the failures that are not tested', variantWith([failing, failureWith('not tested')]), ' if a broker crashes'],
+  ['gives an example of several failures', variantWith([failing, failing, holding]), ', for example if a broker crashes'],
+  ['says that the changes do not help', variantWith([failing], [failing]), ' if a broker crashes. Your changes do not fix that'],
+  ['says that all fixes are partial', variantWith([failing], [holdingInPart]), ' if a broker crashes. Your changes fix that only in part'],
+  ['says that the changes are still being tested', variantWith([failing], [holding], { isTesting: { changes: true } }), ' if a broker crashes. Your changes fix that (still being tested)'],
+  ['blames the changes for a new problem', variantWith([failing, holding], [holding, failing]), ' if a broker crashes. Your changes fix that. With the changes, there is a new problem if a broker crashes'],
+  ['does not blame them for a failure with a warning', variantWith([failing, failureWith('holds', { warning: 'Rare.' })], [holding, failing]), ' if a broker crashes. Your changes fix that. An extra run finds another problem if a broker crashes'],
 ])('the headline %s', (_, variant, text) => {
-  expect(headlineOf(variant)).toBe(`Records fail ${text}`)
+  expect(textOf(variant)).toBe(`Records fail${text}`)
+})
+
+const quick = failureWith('not tested', { passesQuickTest: true })
+const depending = (condition?, open = []) => failureWith('not tested', { dependence: { condition }, open })
+const ours = (variant, ...actions) => ({
+  ...variant,
+  changes: {
+    ...variant.changes,
+    isOwn: false,
+    proposal: actions,
+    advice: actions.map((action) => ({ applied: [{ actions: [action] }] })),
+  },
+})
+
+// biome-ignore format: one line a case
+test.each([
+  [variantWith([holding, holding]), 'The system meets your requirements'],
+  [variantWith([holding, holding], [holding, holding]), 'The system meets your requirements. Your changes cause no new problem'],
+  [variantWith([holding, holding], [holding, depending()]), 'The system meets your requirements. With the changes, the result is no longer certain if a broker crashes'],
+  [variantWith([quick, quick]), 'No problem found in a quick test'],
+  [variantWith([holding, failureWith('not tested')]), 'No problem found, but the review did not test what happens if a broker crashes'],
+  [variantWith([quick, depending(undefined, ['client.rack'])]), 'The result depends on client.rack'],
+  [ours(variantWith([quick, depending('Records fail if it rains')], [quick, quick]), 'set a=1'), 'Records fail if it rains. To fix that, set a=1'],
+  [ours(variantWith([failing, failing], [holding, failing]), 'set a=1', 'set b=2'), 'Records fail, for example if a broker crashes. To fix that in part, set a=1 and set b=2'],
+  [ours(variantWith([failing], [holding]), 'set a=1', 'set b=2', 'set c=3'), 'Records fail if a broker crashes. To fix that, make the 3 proposed changes'],
+  [ours(variantWith([failing], [depending()]), 'set a=1'), 'Records fail if a broker crashes. Set a=1, which may fix that'],
+  [ours(variantWith([failing], [failing])), 'Records fail if a broker crashes. The review found no setting that fixes that'],
+])('the headline says what can go wrong and what to do (%#)', (variant, text) => {
+  expect(textOf(variant)).toBe(text)
 })
 
 test('the headline names each of several variants', () => {
   const testing = variantWith([holding], undefined, { name: 'New', isTesting: { today: true } })
-  expect(headlineOf(variantWith([failing]), testing)).toBe('Old: records fail if a broker crashes. Reviewing New')
+  expect(textOf(variantWith([failing]), testing)).toBe(
+    'Old: records fail if a broker crashes. New: reviewing the system',
+  )
 })
 
 const stopping = (reading, fields = {}) => failureWith('holds', { outcomes: { outage: { reading } }, ...fields })

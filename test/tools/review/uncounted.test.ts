@@ -1,6 +1,5 @@
 // Laws: no output of a review reads as an all-clear if a failure holds only in part, or if no failure could be tested.
 
-import { shortHeadlineOf } from '../../../src/tools/review/pageHeadline.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/smallReview.ts'
 import fc from 'fast-check'
@@ -12,9 +11,11 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { failureNotesOf } from '../../../src/tools/review/failureTexts.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../src/tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../src/tools/review/formats/report.ts'
-import { headlineNotesOf, headlineOf } from '../../../src/tools/review/headline.ts'
+import { headlineOf } from '../../../src/tools/review/headline/headline.ts'
+import { headlineNotesOf } from '../../../src/tools/review/headline/notes.ts'
 import { writeReviewDocument } from '../../../src/tools/review/html/reviewDocument.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
+import { shownVerdictOf } from '../../../src/tools/review/words.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
@@ -33,7 +34,7 @@ function reviewed(id, cluster, rest, isQuick = false) {
   return perform(reviewOf({ ...readSmallReview(fromValue({ ...file, review }).scenario), isQuick }))
 }
 
-const headlinesOf = (review): string[] => [headlineOf, shortHeadlineOf].map((of) => plain(toPlainText(of(review))))
+const headlineTextOf = (review): string => plain(toPlainText(headlineOf(review)))
 const documentsOf = (review): string[] =>
   [reviewTextOf(review, options), reviewMarkdownOf(review, options), writeReviewDocument(review, options, [])].map(
     plain,
@@ -65,7 +66,7 @@ test('each output says that a failure holds although it misses a requirement, an
     )
     expect([report.status, ofFailures]).toEqual(['holds', misses])
     const isMissed = misses.includes(true)
-    for (const text of headlinesOf(review)) expect(text.includes('only in part'), text).toBe(isMissed)
+    expect(headlineTextOf(review).includes('only in part'), headlineTextOf(review)).toBe(isMissed)
     const notes = [headlineNotesOf(review), failureNotesOf(variant, both[0].failure)].map((all) =>
       plain(JSON.stringify(all)),
     )
@@ -84,12 +85,32 @@ test('each output says that a failure holds although it misses a requirement, an
   expect(seen.size).toBe(4)
 })
 
+// biome-ignore format: one line a case
 test.each([
-  ['a quick review', {}, true],
-  ['a failure that no requirement is about', { requirements: ['failed = 0 with no faults'] }, false],
-])('the headline of %s says that no failure could be tested, and the outputs say why', (_, rest, isQuick) => {
-  const review = reviewed('broker-crashes', {}, rest, isQuick)
-  const [reason] = review.variants[0].failures[1].problems
-  for (const text of headlinesOf(review)) expect(text).toContain('no failure could be tested')
-  for (const text of [JSON.stringify(headlineNotesOf(review)), ...documentsOf(review)]) expect(text).toContain(reason)
+  ['a quick review', {}, {}, true, 'no problem', /^No problem found in a quick test$/],
+  ['a failure that no requirement is about', {}, { requirements: ['failed = 0 with no faults'] }, false, 'not tested', /did not test what happens if a broker crashes$/],
+  ['a setting that is not simulated', {}, { unsimulated: ['transactional.id'] }, false, 'depends', /^The result depends on transactional.id$/],
+])('%s has the status "not tested", and the outputs say what that means', (_, cluster, rest, isQuick, word, headline) => {
+  const review = reviewed('broker-crashes', cluster, rest, isQuick)
+  const result = review.variants[0].failures[1]
+  expect([reviewReportOf(review).status, shownVerdictOf(result)]).toEqual(['not tested', word])
+  expect(headlineTextOf(review)).toMatch(headline)
+  for (const text of [JSON.stringify(headlineNotesOf(review)), ...documentsOf(review)]) expect(text).toContain(plain(result.problems[0]))
 })
+
+test('with few retries, each output gives the one condition with its number, and none says "not tested"', () =>
+  fc.assert(
+    fc.property(fc.integer({ min: 3, max: 5 }), fc.boolean(), (retries, isQuick) => {
+      const review = reviewed('broker-crashes', { retries }, { requirements: ['failed = 0'] }, isQuick)
+      const result = review.variants[0].failures[1]
+      expect([result.status, shownVerdictOf(result), result.problems.length]).toEqual(['not tested', 'depends', 1])
+      const threshold = { 3: '700 ms', 4: '1.5 s', 5: '2.5 s' }[retries]
+      const condition = `Records fail if the brokers need more than ${threshold} to learn of a new leader`
+      expect(headlineTextOf(review)).toMatch(new RegExp(`^${condition}. To fix that, .*retries`))
+      for (const text of documentsOf(review)) {
+        expect(text).toContain(`${condition}, because of retries=${retries}.`)
+        expect(text.replace('Also recommended, but not tested', '')).not.toContain('not tested')
+      }
+    }),
+    { numRuns: sampledRuns(4), endOnFailure: true },
+  ))

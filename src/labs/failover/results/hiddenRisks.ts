@@ -8,6 +8,7 @@ import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'
 import { holds } from '../../../analysis/trials/requirement.ts'
 import type { Reading, Readings } from '../../../base/core/measure.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { SECOND_MS } from '../../../base/core/time.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
@@ -20,6 +21,7 @@ import { effectOnBroker, isAbrupt } from '../../../simulation/cluster/input/faul
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { requestTimeOf } from '../../../simulation/cluster/input/world.ts'
 import { longestLatencyOf } from '../../../simulation/network/zones.ts'
+import { describeRetryCondition, retryWindowMsOf } from '../../shared/client/retryCondition.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../shared/group/faults.ts'
 import { compileMembers } from '../../shared/group/scenario/compile.ts'
 import { skipDoubtsAbout } from '../../shared/group/skipRisk.ts'
@@ -163,9 +165,11 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
   const workload = failoverOf(scenario)
   const recentRecordCount = Math.ceil((recordRateOf(workload) * FOLLOWER_LAG_MS) / SECOND_MS)
   if (workload.keys || allowsLoss(recentRecordCount)) return undefined
+  const condition = `A leader that fails loses ${formatCount(recentRecordCount, 'record')} if its followers are ${FOLLOWER_LAG_MS} ms behind`
   return {
     effect: 'no pass',
-    text: `${UNFETCHED_RISK} Because the records have no keys, it can lose ${formatCount(recentRecordCount, 'record')}. Set acks=all, or allow that loss in your requirement.`,
+    condition,
+    text: `${condition}. ${UNFETCHED_RISK} Because the records have no keys, they can all be in its partition. Set acks=all, or allow that loss in your requirement.`,
     note: UNFETCHED_NOTE,
   }
 }
@@ -187,9 +191,11 @@ function checkMissingRecordSize(facts: RunFacts): Doubt | undefined {
   if (hasSize || !['failed', 'blocked', 'age'].includes(facts.measure)) return undefined
   const isAtRisk = (fillsBufferInOutage(facts) && mayBlockTooLong(facts)) || isOverloaded(facts)
   if (!isAtRisk) return undefined
+  const condition = 'The producer’s buffer fills up if each record has 1 kB or more'
   return {
     effect: 'no pass',
-    text: 'You have not entered a record size, and records of 1 kB would fill the producer’s buffer. Enter their size as recordSize.',
+    condition,
+    text: `${condition}. You have not entered a record size, so enter it as recordSize.`,
   }
 }
 
@@ -230,31 +236,24 @@ function checkFewRetries(facts: RunFacts): Doubt | undefined {
   const { scenario, measure, setting } = facts
   // With acks=0, the producer gets no errors from a broker, so stale metadata uses up no retries.
   if (measure !== 'failed' || setting('acks') === 0) return undefined
-  if (!canRunOutOfRetries(facts) || !losesBroker(scenario)) return undefined
+  const retrySettings = {
+    retries: setting('retries'),
+    backoffMs: setting('retry.backoff.ms'),
+    maxBackoffMs: setting('retry.backoff.max.ms') || undefined,
+  }
+  const canRunOut = retryWindowMsOf(retrySettings) < STALE_METADATA_MS
+  if (!canRunOut || !losesBroker(scenario)) return undefined
   // A partition with one replica never gets a new leader.
   if (failoverOf(scenario).replicas <= 1) return undefined
 
-  const retries = setting('retries')
+  const condition = describeRetryCondition(retrySettings)
   return {
     effect: 'no pass',
-    text: `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. If your brokers learn of a new leader later than the simulated ones, a record gets more errors. Remove the setting retries, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or add retries to your assumptions.`,
+    condition,
+    text: `${condition}, because of retries=${retrySettings.retries}. Without that limit, only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies. If your brokers are always faster, add retries to your assumptions.`,
     key: 'retries',
     asksForChange: true,
   }
-}
-
-/** Returns whether the backoffs of all retries together are shorter than metadata can be stale. */
-function canRunOutOfRetries({ setting }: RunFacts): boolean {
-  const retries = setting('retries')
-  let backoffMs = Math.max(setting('retry.backoff.ms'), 1)
-  // Since Kafka 3.7, each backoff is twice as long as the one before, up to this limit. Before that, it is constant.
-  const maxBackoffMs = setting('retry.backoff.max.ms') || backoffMs
-  let totalMs = 0
-  for (let retry = 0; retry < retries && totalMs < STALE_METADATA_MS; retry++) {
-    totalMs += Math.min(backoffMs, maxBackoffMs)
-    backoffMs *= 2
-  }
-  return totalMs < STALE_METADATA_MS
 }
 
 /** A restarted broker cannot register while its old session lasts, and it exits if registering takes too long. */
@@ -266,9 +265,11 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
     return state === 'down' ? until < Infinity : ends !== undefined
   })
   if (!restartsBroker) return undefined
+  const condition = `A restarted broker exits if it has to wait more than ${formatDuration(setting(keys.registration))} for its old session to expire`
   return {
     effect: 'no pass',
-    text: `A restarted broker can give up and exit while it waits for its old session to expire. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, add ${keys.registration} to your assumptions.`,
+    condition,
+    text: `${condition}. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, add ${keys.registration} to your assumptions.`,
     key: keys.registration,
     asksForChange: true,
   }

@@ -10,24 +10,19 @@ import type { Advice } from '../../../analysis/results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../../analysis/results/applied.ts'
 import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { code, joinRichText, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
-import { labReviewOf } from '../failures.ts'
-import { headlineOf, uncountedNotesOf } from '../headline.ts'
+import { labReviewOf, removedFailuresOf } from '../failures.ts'
+import { headlineOf } from '../headline/headline.ts'
+import { headlineNotesOf } from '../headline/notes.ts'
+import { unlimitedStopOf } from '../headline/unlimitedStop.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import { changedResultsOf, listedFailuresOf } from '../shownFailures.ts'
 import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
-import {
-  describeRequirements,
-  describeSample,
-  describeUpgrade,
-  describeWhere,
-  formatFailureCount,
-  SCOPE,
-} from '../words.ts'
+import { describeRequirements, describeSample, describeUpgrade, SCOPE } from '../words.ts'
 import type { DocumentOptions, Pictures } from './blocks.ts'
 import { reasonsOf, type Topic } from './reasons.ts'
 import { comparisonTable, resultsTable } from './tables.ts'
@@ -62,15 +57,21 @@ export function outlineWithPicturesOf(review: Review, options: DocumentOptions):
   const settings = ofVariants((variant) => changedSettingsOf(variant.system))
   const assumed = ofVariants((variant) => sentences(variant.assumed))
   const leftOut = ofVariants((variant) => {
-    const reasons = reasonsOf(variant)
+    const reasons = reasonsOf(variant, [])
     return sentences(variant.leftOut.filter((sentence) => !reasons.some(({ text }) => text.includes(sentence))))
   })
+  const stops = ofVariants((variant) => {
+    const stop = unlimitedStopOf(review, variant)
+    return stop ? [[stop.text]] : []
+  })
+  const removedCount = removedFailuresOf(system).length
   const described = system.title ? labeled(system.title, [facts.join(' ')]) : [facts.join(' ')]
   return [
     { kind: 'heading', level: 1, text: headlineOf(review) },
-    ...uncountedNotesOf(review).map((text) => paragraph(...labeled('Not counted', [text]))),
+    ...headlineNotesOf(review).map((text) => paragraph(text)),
+    ...(removedCount > 0 ? [paragraph(`The review leaves out ${formatCount(removedCount, 'failure')}.`)] : []),
     ...sizeBlocks(system),
-    paragraph(`${describeRequirements(review)} ${SCOPE}`),
+    paragraph(...joinRichText([[describeRequirements(review)], ...stops, [SCOPE]], ' ')),
     ...section(2, 'Parts of the configuration that could not be used', list(sentences(problems))),
     ...(hasVariants
       ? section(2, 'Comparison', [comparisonTable(review), ...(upgrade ? [paragraph(upgrade)] : [])])
@@ -140,11 +141,13 @@ function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: D
   const numbered = notes.filter((text) => !common.includes(text))
   const numbers = ofFailures.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
   const isAnyFailing = [...variant.failures, ...last].some(({ status }) => status === 'fails')
+  const isAnyQuick = [...variant.failures, ...last].some(({ passesQuickTest }) => passesQuickTest)
   const item = (label: string, text: string): RichText =>
     labeled(last.some((failure) => notesOf(failure, failure).includes(text)) ? label : `${label}, today`, [text])
   return [
     paragraph(
       'Each value is the worst that the runs of that failure found.',
+      isAnyQuick ? ' A quick review makes only a few runs, so “no problem” is not yet “holds”.' : '',
       isPlainText && isAnyFailing ? ' A value with "!" misses a requirement.' : '',
       changedResults
         ? ' An arrow leads from today’s value to the value with the changes. The review stops testing a failure once a requirement is missed, so the real worst value can be higher.'
@@ -166,7 +169,7 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level, opt
     ...section(level, 'Changes', changes ? [...ownershipBlocks(changes), ...changes.advice.flatMap(adviceBlocks)] : []),
   ]
   if (rejection !== undefined && !changedResults) return first
-  const reasons = reasonsOf(variant)
+  const reasons = reasonsOf(variant, headlineNotesOf(review))
   const about = (topic: Topic): Block[] =>
     list(reasons.filter((each) => each.topic === topic).map(({ titles, text }) => labeled(titles, [text])))
   const said = [...reasons.map(({ text }) => text), rejection ?? '']
@@ -177,32 +180,21 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level, opt
     ...first,
     ...section(level, 'Results', [...resultBlocks(review, variant, options), pictures]),
     ...section(level, changedResults ? failsWithChanges : 'What fails', about('fails')),
+    ...section(level, 'What the result depends on', about('depends')),
     ...section(level, 'What was not tested', about('untested')),
     ...section(level, 'What fails without the changes', about('fixed')),
     ...section(level, 'Also recommended, but not tested', list(sentences(changes?.recommended ?? []))),
   ]
 }
 
-/** Says that the changes are the user's proposal, and what its test found. */
-function ownershipBlocks({ isOwn, rejection, advice, failures }: Changes): Block[] {
+/** Says that the changes are the user's proposal. The headline says what they achieve. */
+function ownershipBlocks({ isOwn, rejection, advice }: Changes): Block[] {
   if (!isOwn) return []
   const whose = 'This is the user’s own proposal, so the review did not search for changes.'
   if (rejection !== undefined) return [paragraph(whose), paragraph(...labeled('It was not tested', [rejection]))]
   if (advice.length === 0) return [paragraph(`${whose} The proposal is to change nothing.`)]
-  const verdicts = VERDICT_VERBS.flatMap(([status, verb]) => {
-    const withStatus = failures.filter((failure) => failure.status === status)
-    return withStatus.length > 0 ? `${verb} in ${formatFailureCount(withStatus)}` : []
-  })
-  const inPart = failures.filter(({ status, uncounted }) => status === 'holds' && uncounted)
-  const part = inPart.length > 0 ? ` They hold only in part ${describeWhere(inPart)}.` : ''
-  return [paragraph(`${whose} With the proposal, the requirements ${verdicts.join(', and ')}.${part}`)]
+  return [paragraph(whose)]
 }
-
-const VERDICT_VERBS = [
-  ['fails', 'are missed'],
-  ['not tested', 'are not tested'],
-  ['holds', 'hold'],
-] as const
 
 /** A change has 1 heading, because its result and costs are those of all its parts. */
 const adviceBlocks = ({ applied, result, note, costs }: Advice): Block[] => [

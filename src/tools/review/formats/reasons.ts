@@ -1,4 +1,4 @@
-// Collects the sentences with which a review's document explains the failures that miss a requirement or were not tested. Many failures have
+// Collects the sentences with which a review's document explains the failures that do not hold. Many failures have
 // the same reason, so each sentence stands once, with the titles of its failures:
 //
 //   { topic: 'fails', titles: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
@@ -7,30 +7,33 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { changedResultsOf } from '../shownFailures.ts'
 import type { FailureResult, VariantReview } from '../types.ts'
+import { type ShownVerdict, shownVerdictOf } from '../words.ts'
 
 /** The heading that a reason stands under. `fixed` is about a failure of today that the changes remove or alter. */
-export type Topic = 'untested' | 'fails' | 'fixed'
+export type Topic = 'depends' | 'untested' | 'fails' | 'fixed'
 
 export type Reason = { readonly topic: Topic; readonly titles: string; readonly text: string }
 
 /** One sentence about the failure with this title. */
 type FailureSentence = { readonly topic: Topic; readonly title: string; readonly text: string }
 
+const OPEN_TOPICS: { readonly [verdict in ShownVerdict]?: Topic } = { depends: 'depends', 'not tested': 'untested' }
+
 /** If at most this share of its runs fail, the worst values of a failure say little about a usual run. */
 const RARE_SHARE = 0.25
 
-/** Returns the reasons for all failures of a variant, without repeating a sentence. */
-export function reasonsOf(variant: VariantReview): Reason[] {
+/** Returns the reasons for all failures of a variant, without repeating a sentence, or one of the notes below the headline. */
+export function reasonsOf(variant: VariantReview, headlineNotes: readonly string[]): Reason[] {
   // If Kafka rejects today's settings, today's failures have no reasons of their own.
   const todayResults = variant.rejection === undefined ? variant.failures : []
-  const sentences = collectSentences(variant, todayResults)
+  const sentences = collectSentences(variant, todayResults).filter(({ text }) => !headlineNotes.includes(text))
   const reasons = mergeEqualSentences(sentences, todayResults)
   return joinReasonsOfSameFailures(reasons)
 }
 
 /**
  * Returns the sentences of all failures, topic by topic. A sentence of several topics will stand under the first. So
- * `untested` comes first, because a failure that was not tested has nothing but its reason.
+ * the open failures come first, because such a failure has nothing but its reason.
  */
 function collectSentences(variant: VariantReview, todayResults: readonly FailureResult[]): FailureSentence[] {
   const finalResults = changedResultsOf(variant) ?? todayResults
@@ -39,14 +42,16 @@ function collectSentences(variant: VariantReview, todayResults: readonly Failure
     for (const text of texts) sentences.push({ topic, title, text })
   }
 
-  for (const result of todayResults) {
-    if (result.status === 'not tested') add('untested', result.failure.title, describeProblems(result))
+  function addOpen(result: FailureResult, title: string): void {
+    const topic = OPEN_TOPICS[shownVerdictOf(result)]
+    if (topic) add(topic, title, describeProblems(result))
   }
+
+  for (const result of todayResults) addOpen(result, result.failure.title)
   for (const [index, result] of finalResults.entries()) {
-    if (result.status !== 'not tested') continue
-    const isUntestedToday = todayResults.at(index)?.status === 'not tested'
-    const title = isUntestedToday ? result.failure.title : `${result.failure.title}, with the changes`
-    add('untested', title, describeProblems(result))
+    const today = todayResults.at(index)
+    const isAsToday = today !== undefined && shownVerdictOf(today) === shownVerdictOf(result)
+    addOpen(result, isAsToday ? result.failure.title : `${result.failure.title}, with the changes`)
   }
   for (const result of finalResults) {
     if (result.status === 'fails') add('fails', result.failure.title, describeProblems(result))

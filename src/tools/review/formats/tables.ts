@@ -21,7 +21,7 @@ import {
   waitBarOf,
 } from '../shownFailures.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
-import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
+import { buildReviewCell, comparisonOf, isMet, shownVerdictOf } from '../words.ts'
 
 /** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.failures`. */
 export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
@@ -69,9 +69,9 @@ function compareVerdicts(today: FailureResult, changed: FailureResult): Document
 }
 
 function buildVerdictCell(failure: FailureResult): DocumentCell {
-  const verdict = verdictOf(failure)
+  const verdict = shownVerdictOf(failure)
   if (failure.status === 'fails') return { text: [verdict], tone: 'failed' }
-  if (failure.status !== 'holds') return { text: [verdict], tone: 'near' }
+  if (failure.status !== 'holds') return { text: [verdict], tone: isMet(failure) ? 'plain' : 'near' }
   // The failure holds, but its runs miss a requirement that it does not count. For example, records fail in a failure that only
   // tests that none are lost.
   if (failure.uncounted) return { text: [verdict, ' in part'], tone: 'near' }

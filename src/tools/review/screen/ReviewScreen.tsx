@@ -14,8 +14,9 @@ import { cannotRun, useAppState } from '../../../app/state/state.ts'
 import type { Problem } from '../../../base/core/problem.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { removedFailuresOf } from '../failures.ts'
-import { headlineNotesOf } from '../headline.ts'
-import { shortHeadlineOf, unlimitedStopOf } from '../pageHeadline.ts'
+import { headlineOf } from '../headline/headline.ts'
+import { headlineNotesOf } from '../headline/notes.ts'
+import { unlimitedStopOf } from '../headline/unlimitedStop.ts'
 import type { Review, VariantReview } from '../types.ts'
 import { titleOf } from '../words.ts'
 import { EditedFailure } from './FailureDialog.tsx'
@@ -100,10 +101,10 @@ function Progress({ review: { activity, progress } }: { readonly review: Review 
   )
 }
 
-/** Returns the parts of the headline. Figures such as `2 of 12` and `1 change` are colored as good or bad. */
+/** Returns the parts of the headline. The problem and the fix are colored as good or bad. */
 function writeHeadline(review: Review | undefined): Headline['sentence'] {
   if (!review) return ['The review cannot run']
-  return shortHeadlineOf(review).map((part) => {
+  return headlineOf(review).map((part) => {
     if (typeof part === 'string') return part
     return { text: part.text, tone: part.isGood ? 'good' : 'bad' }
   })

@@ -11,8 +11,7 @@ import { fromFile } from '../../../../src/base/scenario/file.ts'
 import { labOf } from '../../../../src/base/scenario/labs.ts'
 import { decode } from '../../../../src/base/scenario/link/link.ts'
 import { asReview } from '../../../../src/tools/review/failures.ts'
-import { headlineOf } from '../../../../src/tools/review/headline.ts'
-import { shortHeadlineOf } from '../../../../src/tools/review/pageHeadline.ts'
+import { headlineOf } from '../../../../src/tools/review/headline/headline.ts'
 import { ownProposalOf, withProposal } from '../../../../src/tools/review/proposal.ts'
 import { readReview } from '../../../../src/tools/review/question.ts'
 import { ReviewWork } from '../../../../src/tools/review/review.ts'
@@ -123,7 +122,7 @@ test('failures that miss a requirement are first and name their harm, and a fail
           if (status === 'fails') expect(line.querySelector('small.failed').textContent).toMatch(/2800\srecords fail/)
         }
       if (changes.failures.some(({ status, isFinal }) => status !== 'fails' && !isFinal))
-        expect(toPlainText(shortHeadlineOf(review))).not.toMatch(/^(?!.*so far).*change/)
+        expect(toPlainText(headlineOf(review))).not.toMatch(/^(?!.*still being tested).*fix/)
     }),
     runs,
   ))
@@ -242,7 +241,7 @@ test('a view with "withChanges", or with a failure that the review lacks, opens 
   expect(selected()).toBe(all('th > button')[0].title)
 })
 
-test('the headline of a running review counts a failure once, even if it fails in both variants', () => {
+test('the headline of a running review names what has failed so far in each variant', () => {
   const headlineWith = (failing) => {
     const found = Array.from({ length: 16 }, (_, n) => ({
       status: failing.includes(n) ? 'fails' : 'holds',
@@ -251,9 +250,8 @@ test('the headline of a running review counts a failure once, even if it fails i
     }))
     return toPlainText(headlineOf(reviewWith(two, found)))
   }
-  expect(headlineWith([])).toMatch(/^Reviewing /)
-  expect(headlineWith([1, 9])).toContain('in 1 failure so far')
-  expect(headlineWith([1, 10])).toContain('in 2 failures so far')
+  expect(headlineWith([])).toMatch(/^[^:]+: reviewing the system. [^:]+: reviewing the system$/)
+  expect(headlineWith([1])).toMatch(/^[^:]+: records fail if a broker crashes. [^:]+: reviewing the system$/)
 })
 
 /** A finished review. `today` and `proposed` have a letter for each failure: it holds, holds in part, fails or is untested. */
@@ -276,22 +274,21 @@ function finishedReview(today, proposed, changes = {}) {
   return { ...review, variants: [finished] }
 }
 
-const TWO_OF_OURS = { isOwn: false, proposal: [{}, {}] }
+const TWO_OF_OURS = { isOwn: false, proposal: [{}, {}], advice: [{ applied: [{ actions: [] }] }] }
 
 // biome-ignore format: a case is one line.
 test.each([
   ['hhf', 'hhf', {}, 'Records fail if a follower stalls. Your change does not fix that'],
-  ['hhf', 'hhh', TWO_OF_OURS, 'Records fail if a follower stalls. 2 changes fix that'],
+  ['hhf', 'hhh', TWO_OF_OURS, 'Records fail if a follower stalls. To fix that, make the 2 proposed changes'],
   ['hhf', 'hhp', {}, 'Records fail if a follower stalls. Your change fixes that only in part'],
-  ['hhf', 'hhu', {}, 'Records fail if a follower stalls. Your change could not be tested in full'],
-  ['hhf', 'phh', {}, 'Records fail if a follower stalls. Your change fixes that. The requirements hold only in part if a broker crashes'],
-  ['hhf', 'fff', {}, 'Records fail if a follower stalls. Your change does not fix that. It causes a new problem in 2 other failures'],
-  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail in 2 of 3 failures. 2 changes fix 1 of them, and 1 more only in part. They cause a new problem if a follower stalls'],
-  ['ffh', 'hhh', {}, 'Records fail in 2 of 3 failures. Your change fixes both'],
-  ['fff', 'hhf', {}, 'Records fail in 3 of 3 failures. Your change fixes 2 of them'],
-  ['fff', 'hhh', {}, 'Records fail in 3 of 3 failures. Your change fixes all 3'],
+  ['hhf', 'hhu', {}, 'Records fail if a follower stalls. Your change may fix that'],
+  ['hhf', 'phh', {}, 'Records fail if a follower stalls. Your change fixes that. With the change, the requirements hold only in part if a broker crashes'],
+  ['hhf', 'fff', {}, 'Records fail if a follower stalls. Your change does not fix that. With the change, there is a new problem if a broker crashes'],
+  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail, for example if a broker crashes. To fix that in part, make the 2 proposed changes. With the changes, there is a new problem if a follower stalls'],
+  ['ffh', 'hhh', {}, 'Records fail, for example if a broker crashes. Your change fixes that'],
+  ['fff', 'hhf', {}, 'Records fail, for example if a broker crashes. Your change fixes that only in part'],
 ])('the headline for %s today and %s as proposed says what the changes do', (today, proposed, changes, text) => {
-  expect(toPlainText(shortHeadlineOf(finishedReview(today, proposed, changes))).replace(/\s/g, ' ')).toBe(text)
+  expect(toPlainText(headlineOf(finishedReview(today, proposed, changes))).replace(/\s/g, ' ')).toBe(text)
 })
 
 test.each([
@@ -307,7 +304,7 @@ test.each([
       failure.open = failure.status === 'holds' ? [] : ['retries']
     show(review)
     render(<Remaining {...{ review, variant }} />)
-    expect(document.body.textContent.includes('not tested because')).toBe(isBlamed)
+    expect(document.body.textContent.includes('depend on these settings')).toBe(isBlamed)
   },
 )
 

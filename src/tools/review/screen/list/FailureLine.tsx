@@ -6,7 +6,7 @@ import { labReviewOf } from '../../failures.ts'
 import { type Harm, harmsOf } from '../../shownFailures.ts'
 import type { FailureResult, Review } from '../../types.ts'
 import { remarkAbout } from '../../uncounted.ts'
-import { buildReviewCell, verdictOf } from '../../words.ts'
+import { buildReviewCell, shownVerdictOf } from '../../words.ts'
 import { type FailureVersions, WaitCell } from './WaitCell.tsx'
 
 type Props = FailureVersions & {
@@ -63,7 +63,7 @@ export function FailureLine({ review, name, hasId, scale, measure, onSelect, onO
         </td>
       ))}
       <Verdict failure={result} />
-      <Verdict failure={proposed} isChanged={proposed && verdictOf(proposed) !== verdictOf(result)} />
+      <Verdict failure={proposed} isChanged={proposed && shownVerdictOf(proposed) !== shownVerdictOf(result)} />
     </tr>
   )
 }
@@ -102,7 +102,14 @@ function namedHarmsOf(review: Review, failure: FailureResult): Harm[] {
   return withoutColumn.length > 0 ? withoutColumn : harms.slice(0, 1)
 }
 
-const tones = { fails: 'bad', holds: 'good', 'not tested': 'plain', testing: 'open' }
+const tones = {
+  fails: 'bad',
+  holds: 'good',
+  depends: 'plain',
+  'no problem': 'plain',
+  'not tested': 'plain',
+  testing: 'open',
+}
 
 /** `failure` is undefined until there is a proposal. */
 function Verdict({
@@ -112,7 +119,7 @@ function Verdict({
   readonly failure: FailureResult | undefined
   readonly isChanged?: boolean | undefined
 }) {
-  const verdict = failure && verdictOf(failure)
+  const verdict = failure && shownVerdictOf(failure)
   return (
     <td className={`review-verdict tone-${tones[verdict ?? 'testing']}${isChanged ? ' changed' : ''}`}>
       {verdict ?? (

@@ -34,7 +34,7 @@ export function Remaining({ review, variant }: Props) {
       {open.length > 0 && (
         <Sentences
           title="Settings that are not known or not simulated"
-          texts={['Some failures are not tested because of these settings. Select such a failure to see why.']}
+          texts={['Some results depend on these settings. Select such a failure to see how.']}
         >
           <KeyButtons list="assume" names={open} />
         </Sentences>

@@ -25,7 +25,7 @@ export function whyNoChanges({ changes, rejection, failures }: VariantReview): s
     holds: failures.some(({ uncounted }) => uncounted)
       ? 'The requirements hold wherever they count. The review does not propose changes for results that are marked “not counted”.'
       : 'The system meets these requirements without any change.',
-    'not tested': 'The review found no problem, but it could not test everything.',
+    'not tested': 'No run has missed a requirement, but the review cannot confirm that they all hold.',
     fails: 'The review did not find a change of the settings that helps.',
   }[statusOfFailures(failures)]
 }
