@@ -14,7 +14,7 @@ test.each<[string, object, RegExp]>([
   ['the lag of skipped time', { lab: 'groups', until: '1h', measure: 'lag', world: { nodes: 1, faults: crash('20s') } }, /a lag of 143,2\d\d records/],
   ['records that are due after the end', { lab: 'requests', until: '10s', world: { faults: [{ kind: 'black hole', node: 0, at: '5s' }], workload: { calls: [{ what: 'send', count: 10, every: '30s' }] } } }, /so its results are not final.* fails to send 3 records/],
   ['failed records that were written', { lab: 'requests', world: { faults: [{ kind: 'cut link', way: 'from broker', node: 0, at: '1.5s' }], workload: { partitions: 1, calls: [{ what: 'send', count: 5, every: '1s' }] } } }, /3 failed records are in the log/],
-  ['a leader that restarts', { lab: 'quorum', world: { faults: [{ kind: 'stop', node: 0, at: '5s', until: '6s' }] } }, /n1 resigns after its restart/],
+  ['a leader that restarts', { lab: 'quorum', world: { faults: [{ kind: 'stop', node: 0, at: '5s', until: '6s' }] } }, /cannot keep its role after a restart. It resigns/],
   ['the elections of an isolated voter', { lab: 'quorum', world: { faults: [{ kind: 'cut link', node: 2, at: '2s' }] }, variants: [{ kafka: '3.9' }, {}] }, /elections with Kafka 3.9, but no elections with Kafka 4.4/],
   ['a schedule with commas', { lab: 'replication', until: undefined, world: { workload: { schedule: 'produce a record, crash A, mark A as failed' } }, variants: [{ config: { acks: 1 } }] }, /loses 1 acknowledged record/],
 ])('%s', (_, input, expected) => {

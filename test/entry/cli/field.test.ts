@@ -52,7 +52,7 @@ test('a slow broker serves 1 request at a time, so the last records expire', asy
   // A real producer fails 81 records if only PRODUCE is slow. Here, API_VERSIONS also takes 1 s.
   expect(variants[0].measures.failed.value).toBe(82)
   expect(Math.round(variants[0].measures.slowest.value / 1000)).toBe(120)
-  expect(reason).toMatch(/one request at a time.*delivery.timeout.ms=120000/)
+  expect(reason).toMatch(/they queue up.*delivery.timeout.ms=120000/)
 })
 
 test('without a coordinator, a consumer before 2.5 stops reading, and commitSync() throws after 60 s', async () => {
@@ -69,7 +69,7 @@ const secondsOf = ({ value }: { readonly value: number }): number => Math.round(
 test('a dropped idle connection costs 1 request timeout, or 2 with rebootstrap, unless the client closes it first', async () => {
   const { variants, reason } = await reportOf('idle-connection')
   expect([0, 1, 2].map((n) => secondsOf(variants[n].measures.slowest))).toEqual([30, 0, 60])
-  expect(reason).toMatch(/dropped the idle connection.*connections.max.idle.ms/)
+  expect(reason).toMatch(/drops an idle connection.*connections.max.idle.ms/)
 })
 
 test('a record for a missing topic fails after max.block.ms, with the error of the topic as its cause', async () => {

@@ -62,7 +62,9 @@ test.each([
   [{ kafka: '2.8', faults: [kill()] }, 'a cluster with ZooKeeper has no KRaft controllers'],
   [{ nodes: 2, workload: { combinedNodes: true, replicas: 2 }, faults: [kill({ controller: 2 })] }, 'controller 2 does not exist'],
   [{ faults: [kill({ controller: 1, at: 1000 }), cut()] }, 'the controller is already down at 5 s'],
-  [{ workload: { combinedNodes: true }, faults: [fault('kill', 0, 1000), cut()] }, 'the controller is already down at 5 s'],
+  [{ workload: { combinedNodes: true }, faults: [fault('kill', 0, 1000), kill({ at: 5000 })] }, 'the controller is already down at 5 s'],
+  // The host of the killed broker refuses connections until it is cut off.
+  [{ workload: { combinedNodes: true }, faults: [fault('kill', 0, 1000), cut()] }, undefined],
   [{ faults: [kill({ controller: 2, at: 1000 }), cut()] }, undefined],
 ])('why a fault has no effect, case %#', (setup, because) =>
   expect(model.faultRemarks(scenarioOf(setup)).at(-1)?.noEffect?.because).toBe(because))

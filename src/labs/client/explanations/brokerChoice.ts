@@ -209,7 +209,8 @@ export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {
   if (!getsMetadata || !setback) return undefined
   // The sentence calls the first broker silent. So its setback must still go on when the metadata arrives, and must not
   // end with an error.
-  const outlastsWait = setback.to > wait.to
+  // librdkafka closes its bootstrap connections at the moment when it gets the metadata.
+  const outlastsWait = setback.end === 'closed' ? setback.to >= wait.to : setback.to > wait.to
   const endsWithError = setback.end === 'refused' || setback.end === 'unreachable' || setback.end === 'reset'
   if (!outlastsWait || endsWithError) return undefined
 

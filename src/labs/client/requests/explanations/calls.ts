@@ -10,6 +10,7 @@ import type { DrawnRun, WrittenExplanation } from '../../../../analysis/results/
 import type { Range } from '../../../../base/core/range.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { formatSettingAsCode } from '../../../shared/client/events/settingValue.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
 import { mainSetbackIn } from '../../explanations/episodes.ts'
@@ -57,10 +58,13 @@ export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   // A run with records is explained by one of them, unless the result is the time for which a call blocks.
   const hasRecords = record !== NO_RECORD
   if (hasRecords && measure !== 'blocked') return undefined
-  if (hasRecords && readings.blocked?.severity === 'none')
+  if (hasRecords && readings.blocked?.severity === 'none') {
+    if (usesLibrdkafka(scenario.variants[0], 'producer'))
+      return { text: 'produce() only puts a record into the queue, and returns.' }
     return {
       text: 'send() only puts a record into the buffer, and returns. It waits only for metadata or for free memory.',
     }
+  }
 
   // `calls` does not include send(). If that is the longest call, the explanations of its record apply.
   const longestCallEvent = findLongestCall(trace)?.event
