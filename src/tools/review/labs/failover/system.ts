@@ -161,7 +161,7 @@ function describeFailingZone(system: Scenario): string {
 }
 
 function describeAssumedSizes(system: Scenario): string | undefined {
-  if (system.example) return 'The system has the settings of our example, and not yours.'
+  if (system.example) return 'The values that you have not changed are those of our example.'
   const sizes = assumedSizesOf(system).map(({ text }) => text)
   return sizes.length > 0
     ? `You did not state these values, so the review assumes them: ${formatList(sizes)}.`

@@ -6,6 +6,7 @@
 import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../../analysis/export/document/blocks.ts'
 import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
+import { formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { differsIn, hasArrow, waitBarOf } from '../../shownFailures.ts'
 import type { FailureResult, Review } from '../../types.ts'
 import { buildReviewCell } from '../../words.ts'
@@ -37,7 +38,11 @@ export function WaitCell({ review, id: measureId, scale: scaleMs, failure: today
 
   const renderFigure = (result: FailureResult) => {
     const { text, tone } = buildReviewCell(review, result, measureId)
-    return <span className={canBeCompared(result) ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
+    const reading = result.outcomes[measureId]?.reading
+    // Beside an arrow, the cell has no room for `over 259 s`.
+    const isShortened = changedByProposal && reading?.atLeast && !reading.isEndless
+    const figure = isShortened ? `>${formatResultDuration(reading.value)}` : text
+    return <span className={canBeCompared(result) ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(figure)}</span>
   }
   return (
     <>

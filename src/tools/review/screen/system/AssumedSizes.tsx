@@ -26,7 +26,7 @@ export function AssumedSizes() {
   if (system.example)
     return (
       <p className="assumed-sizes">
-        <b>Example</b> These settings are not yours. Paste your files, or{' '}
+        <b>Example</b> Values that you have not changed are ours. Paste your files, or{' '}
         <button type="button" className="link" onClick={leaveExample}>
           start from Kafka’s defaults
         </button>
