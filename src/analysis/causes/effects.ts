@@ -5,7 +5,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
 import { hasAmount, stateReading, wordingIdOf } from '../results/headline/readingWords.ts'
-import { formatMeasureAmount } from '../results/measures.ts'
+import { formatCounted, formatMeasureAmount } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
 import type { Move } from '../trials/compare.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
@@ -60,5 +60,9 @@ export function describeMove(
   const endsAlike = wordingIdOf(was) === wordingIdOf(is) && was.value > 0 && is.value > 0
   if (isTime && endsAlike && hasAmount(scenario, is))
     return stateReading(scenario, is, `${amountAfter} instead of ${amountBefore}`)
+  // A count that stays above 0 needs no second clause: `the group processes 4 records twice (3 today)`.
+  const isCount = labOf(scenario).measures[id].unit === 'count'
+  if (isCount && endsAlike && before === 'today' && hasAmount(scenario, is))
+    return `${stateReading(scenario, is, amountAfter)} (${formatCounted(was)} today)`
   return `${stateReading(scenario, is, amountAfter)} (${before}, ${stateReading(scenario, was, amountBefore)})`
 }

@@ -1,6 +1,5 @@
 // Puts the result of a search for values into the form of advice.
 
-import type { Reading } from '../../base/core/measure.ts'
 import { type Experiment, together, unless } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
@@ -14,7 +13,7 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { describeTriedChange, toFixGoal, writeRemedyNote } from './change.ts'
 import { describeMove, writeBenefit } from './effects.ts'
-import { type FailureRequirement, Probes } from './probes.ts'
+import { type FailureRequirement, type Probed, Probes } from './probes.ts'
 import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
 
 /** The cases in which a change is compared for its costs. */
@@ -24,14 +23,14 @@ const MAX_ROUNDS = 3
 export type SearchedAdvice = Advice & {
   readonly need: FailureRequirement
   readonly chosen: Chosen
-  /** The clause of `result` that says what improves. */
-  readonly gain: string
+  /** The clause of `result` that says what improves. Undefined if the need is met today, and only the other changes miss it. */
+  readonly gain: string | undefined
+  /** The worst run of the need with only the other changes. */
+  readonly withOthers: Probed
 }
 
 /** What a caller with several failures knows from its full tests. */
 type TestedFailures = {
-  /** The worst value with all changes, or undefined if the need still fails. The few probes can miss that value. */
-  readonly worstOf: (need: FailureRequirement) => Reading | undefined
   /** What the changes cost in a failure and a measure. Empty if its worst value stays, or if the caller reports that by itself. */
   readonly costsOf: (failureIndex: number, measure: string) => readonly Cost[]
 }
@@ -72,17 +71,14 @@ export function* adviceOfSearch(search: ValueSearch, failures?: TestedFailures):
       .flatMap(({ moves }) => moves.flatMap((move) => failures?.costsOf(need.failureIndex, move.id) ?? []))
     const described = describeTriedChange({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
-    const [was, is] = [(today.isMet ? lacking : today).reading, failures?.worstOf(need) ?? after.reading]
-    const gain =
+    const [was, is] = [today.reading, after.reading]
+    const improvement =
       was && is && was.value !== is.value
-        ? describeMove(system, { id, was, is }, today.isMet ? 'without the change' : 'today')
+        ? describeMove(system, { id, was, is }, 'today')
         : `the requirement “${requirement}” is met`
-    const result = writeBenefit([gain])
-    const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
-    const note =
-      [isOnlyForOthers && 'This change is needed only because of the other changes.', writeRemedyNote(remedy, changed)]
-        .filter(Boolean)
-        .join(' ') || undefined
+    const gain = today.isMet ? undefined : improvement
+    const result = gain ? writeBenefit([gain]) : 'This change is needed only because of the other changes'
+    const note = writeRemedyNote(remedy, changed)
     return [
       {
         ...described,
@@ -90,6 +86,7 @@ export function* adviceOfSearch(search: ValueSearch, failures?: TestedFailures):
         need,
         chosen,
         gain,
+        withOthers: lacking,
         measure: id,
         requirement,
         result,
@@ -142,8 +139,10 @@ export function* adviceForRequirements(
 function asOneAdvice({ changed, chosen }: ValueSearch, parts: readonly SearchedAdvice[]): Advice[] {
   const settings = stepsOf(chosen)
   const apply = (scenario: Scenario, variant: number): Scenario => applyValueChanges(scenario, variant, settings)
-  const gains = new Set(parts.map(({ gain }) => gain))
-  return parts.slice(0, 1).map(({ measure, requirement, shortResult }) => ({
+  const gains = new Set(parts.map(({ gain }) => gain).filter((gain) => gain !== undefined))
+  if (gains.size === 0) gains.add('the requirements are met')
+  const withGainFirst = parts.toSorted((a, b) => Number(a.gain === undefined) - Number(b.gain === undefined))
+  return withGainFirst.slice(0, 1).map(({ measure, requirement, shortResult }) => ({
     ...describeTriedChange({ scenario: changed, settings, apply, costs: [] }),
     ...{ measure, requirement, shortResult, verified: 'It meets the requirements in the full test.' },
     result: writeBenefit([...gains]),

@@ -35,6 +35,8 @@ export type Advice = {
   readonly result: string
   /** The same with only its first measure, for where there is little room. */
   readonly shortResult: string
+  /** True if nothing improves. `result` then says why the change is proposed, as in `This change adds a safety margin`. */
+  readonly lacksBenefit?: boolean
   /** A case that shows it, if the run on the screen lacks the problem. */
   readonly example?: ShownCase | undefined
   /** A sentence about what it leaves open. */

@@ -42,4 +42,6 @@ export type Doubt = {
   readonly key?: string
   /** True if `text` asks for another value of `key`. A review then proposes one. */
   readonly asksForChange?: true
+  /** What that other value gains, as a clause. */
+  readonly gainOfChange?: string
 }

@@ -6,24 +6,23 @@
 //
 // The system has one variant, with index 0.
 
-import { describeMove, writeBenefit } from '../../analysis/causes/effects.ts'
 import type { FailureRequirement, Probes } from '../../analysis/causes/probes.ts'
 import { adviceOfSearch, type SearchedAdvice } from '../../analysis/causes/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
 import type { Advice, Cost } from '../../analysis/results/analysis.ts'
 import { applyValueChanges } from '../../analysis/results/applied.ts'
-import { holds } from '../../analysis/trials/requirement.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
+import { describeBenefitIn, describeReasonIn } from './benefit.ts'
 import type { ComparedFailure } from './failureComparison.ts'
 import { costsInFailures, type FailureCost, isListed, shownMeasuresOf } from './failureCosts.ts'
 import { type FailureTest, failureScenarioOf } from './failureTest.ts'
 import type { Unmet } from './types.ts'
 import { explainUnmetNeed } from './unmet.ts'
-import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
+import { describeAsCondition } from './words.ts'
 
 /** The advice names this many costs for each measure. The list of failures shows the others. */
 const COSTS_PER_MEASURE = 2
@@ -33,30 +32,30 @@ type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }
 /** Returns an advice for each change of the search. `failures` have the full tests without any change and with all of them. */
 export function* adviceOfReview(search: ValueSearch, failures: readonly ComparedFailure[]): Experiment<Advice[]> {
   const listedFailures = failures.filter(isListed)
-  const largestCosts = shownMeasuresOf(failures).flatMap((id) =>
-    costsInFailures(listedFailures, id).slice(0, COSTS_PER_MEASURE),
-  )
-  const costsWithCauses = yield* together(largestCosts.map((cost) => findCauseOfCost(search, cost)))
   const drafts = yield* draftAdvice(search, failures)
+  const namedCosts = listNamedCosts(failures, drafts)
+  const costsWithCauses = yield* together(namedCosts.map((cost) => findCauseOfCost(search, cost)))
   const upgradeNotes = yield* findUpgradeNotes(search)
   const warning = describeNewlyUntested(listedFailures)
 
   return drafts.map((draft): Advice => {
-    const { need: draftedNeed, chosen, gain: draftedGain, ...draftedAdvice } = draft
+    const { need: draftedNeed, chosen, gain: _, withOthers, ...draftedAdvice } = draft
     // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
     // so the largest one can be shown.
     const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, failures) : draftedNeed
-    const { before, after } = failures[need.failureIndex]
-    const gain = describeGainOverToday(search.system, need, failures[need.failureIndex]) ?? draftedGain
-    const benefit = writeBenefit([gain], describeAsCondition(before.failure))
-    const heldToday = before.statusAt(need.index) === 'holds'
+    const failure = failures[need.failureIndex]
+    const benefit = describeBenefitIn(failure, need)
+    const result = benefit
+      ? `${benefit}${describeSharing(draft, drafts)}`
+      : describeReasonIn(failure, need, drafts.length > 1 ? withOthers : undefined)
     const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
     const causedCosts = costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
-    const isVerified = !warning && after.statusAt(need.index) === 'holds'
+    const isVerified = !warning && failure.after.statusAt(need.index) === 'holds'
     return {
       ...draftedAdvice,
-      result: `${benefit}${describeBasis(draft, drafts, heldToday)}`,
-      shortResult: writeBenefit([gain]),
+      result,
+      shortResult: result,
+      lacksBenefit: benefit === undefined,
       note: notes.join(' ') || undefined,
       ...(isVerified && {
         verified: 'This change was tested in every failure, together with any other proposed changes.',
@@ -77,17 +76,21 @@ export function* findUnmetRequirements(
   )
 }
 
-/** Returns the search's own advice. It gets the worst values of the full tests, which its few probes can miss. */
+/** Returns the costs that remain where a change limits the harm of the others, and then the largest in each measure. */
+function listNamedCosts(failures: readonly ComparedFailure[], drafts: readonly SearchedAdvice[]): FailureCost[] {
+  const isAboutNeed = ({ id, tests }: FailureCost): boolean =>
+    drafts.some(({ need }) => need.requirement.id === id && tests.includes(failures[need.failureIndex].after))
+  const listedFailures = failures.filter(isListed)
+  const costsByMeasure = shownMeasuresOf(failures).map((id) => costsInFailures(listedFailures, id))
+  const largest = costsByMeasure.flatMap((costs) => costs.slice(0, COSTS_PER_MEASURE))
+  return [...new Set([...costsByMeasure.flat().filter(isAboutNeed), ...largest])]
+}
+
+/** Returns the search's own advice. Its costs get the worst values of the full tests, which its few probes can miss. */
 function draftAdvice(search: ValueSearch, failures: readonly ComparedFailure[]): Experiment<SearchedAdvice[]> {
   const listedFailures = failures.filter(isListed)
   const shownMeasures = shownMeasuresOf(failures)
   return adviceOfSearch(search, {
-    // The worst value of a need with all changes. A need that still fails has no gain to show.
-    worstOf({ failureIndex, index, requirement }) {
-      const { after } = failures[failureIndex]
-      if (after.statusAt(index) === 'fails') return undefined
-      return after.worst.get(requirement.id)?.reading
-    },
     costsOf(failureIndex, measureId) {
       // `adviceOfReview` adds the costs in the shown measures by itself. A failure that the review does not list has no costs.
       if (shownMeasures.includes(measureId) || !listedFailures.includes(failures[failureIndex])) return []
@@ -96,28 +99,8 @@ function draftAdvice(search: ValueSearch, failures: readonly ComparedFailure[]):
   })
 }
 
-/** Returns a clause about what improves. Returns undefined unless the need fails today and has a gain to show. */
-function describeGainOverToday(
-  system: Scenario,
-  { requirement, index }: FailureRequirement,
-  { before, after }: ComparedFailure,
-): string | undefined {
-  if (before.statusAt(index) !== 'fails') return undefined
-  const { id } = requirement
-  const was = before.worst.get(id)?.reading
-  const is = after.worst.get(id)?.reading
-  // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
-  // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
-  const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
-  if (lacksUsefulFigure) return describeRequirement(requirement)
-  if (!was || !is || was.value === is.value) return undefined
-  return describeMove(system, { id, was, is }, 'today')
-}
-
-/** Returns a sentence to add to a result whose gain is not simply that of this one change over today, or an empty string. */
-function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
-  // The need holds today, and only the other changes would break it. So the earlier figure is not today's.
-  if (heldToday) return '. This comparison assumes that you make the other changes'
+/** Returns a sentence to add to a benefit that several changes bring together, or an empty string. */
+function describeSharing(draft: SearchedAdvice, drafts: readonly SearchedAdvice[]): string {
   const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
   return sharesNeed ? '. This result also needs another of the proposed changes' : ''
 }
@@ -147,7 +130,7 @@ function findLargestGain(
 /** Repeats the run of a cost without each change in turn. The cause is the change without which that run is best. */
 function* findCauseOfCost(
   { system, chosen }: ValueSearch,
-  { cost, id: measureId, test, worst }: FailureCost,
+  { cost, id: measureId, tests: [test], worst }: FailureCost,
 ): Experiment<CostWithCause> {
   if (chosen.length === 1) return { cause: chosen[0], cost }
   // For each change, run the worst case (`where`) of the cost with all the other changes.

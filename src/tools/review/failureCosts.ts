@@ -20,8 +20,8 @@ export type FailureCost = {
   readonly cost: Cost
   /** The id of the measure that gets worse. */
   readonly id: string
-  /** The test with the changes of the first failure that the cost names, and its worst run. */
-  readonly test: FailureTest
+  /** The tests with the changes of the failures that the cost names, and the worst run of the first one. */
+  readonly tests: readonly FailureTest[]
   readonly worst: WorstRun
 }
 
@@ -37,12 +37,16 @@ export function costsInFailures(failures: readonly ComparedFailure[], measureId:
 
   const failuresByFigures = groupBy(worseFailures, ({ figures }) => figures)
   return [...failuresByFigures].map(([figures, group]) => {
-    const conditions = formatList(group.map((failure) => describeAsCondition(failure.test.failure)))
+    const tests = group.map((failure) => failure.test)
+    const conditions = formatList(
+      tests.map(({ failure }) => describeAsCondition(failure)),
+      'or',
+    )
     const { test, worst } = group[0]
     const text = `${capitalize(conditions)}, ${figures}.`
     // The scenario lets the user open the worst run. `where` is its case: a seed and a start of the faults.
     const cost = { text, measures: [measureId], scenario: test.cases.shown(worst.where) }
-    return { id: measureId, test, worst, cost }
+    return { id: measureId, tests, worst, cost }
   })
 }
 

@@ -2,9 +2,10 @@
 // user's proposal, a draft, or a result of the search.
 //
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
-// do with that value, the advice says "The system now meets the requirements if a follower stalls".
+// do with that value, the advice says "Benefit: the system now meets the requirements if a follower stalls".
 
 import { describeTriedChange } from '../../analysis/causes/change.ts'
+import { writeBenefit } from '../../analysis/causes/effects.ts'
 import type { Advice, Cost } from '../../analysis/results/analysis.ts'
 import { applyValueChanges } from '../../analysis/results/applied.ts'
 import type { TestedStatus } from '../../analysis/results/notes/untested.ts'
@@ -119,7 +120,12 @@ export class ProposalTest {
     const fixed = failures.filter(
       (failure) => failure.after.statusFor() === 'holds' && this.statusToday(failure) !== 'holds',
     )
-    if (fixed.length > 0) return `The system now meets the requirements ${nameFailures(fixed)}`
+    if (fixed.length > 0) return writeBenefit([`the system now meets the requirements ${nameFailures(fixed)}`])
+    // A quick review confirms nothing, but it does show which problems are gone from its runs.
+    const improved = failures.filter(
+      (failure) => failure.after.statusFor() === 'not tested' && this.statusToday(failure) === 'fails',
+    )
+    if (improved.length > 0) return writeBenefit([`the runs no longer miss a requirement ${nameFailures(improved)}`])
     return isFinished ? 'This does not fix any failure' : ''
   }
 

@@ -47,7 +47,9 @@ test('the changes hold together, also in a failure that only the first of them b
   expect(verdictsOf(failures)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
   expect(linesOf(changes)).toContain('acks=all')
   expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
-  expect(changes.advice.at(-1)).toMatchObject({ note: 'This change is needed only because of the other changes.' })
+  expect(changes.advice.at(-1).result).toMatch(
+    /^With only the other changes, .* if a follower stalls. This change prevents that$/,
+  )
   expect(toPlainText(headlineOf(review))).toMatch(
     /^Orders meets its requirements in 1 of 2 failures, and in all 2 with/,
   )
@@ -168,9 +170,10 @@ test('a change that only the others make necessary states the worst value of its
     config: { acks: 1 },
     requirements: ['lost = 0', 'outage <= 30 s'],
   }).variants
-  const { result, note } = changes.advice.at(-1)
-  expect(note).toBe('This change is needed only because of the other changes.')
-  expect(result).toContain(
-    `writes stop for ${formatResultDuration(changes.failures.at(-1).outcomes.outage.reading.value)} instead of`,
+  const outage = formatResultDuration(changes.failures.at(-1).outcomes.outage.reading.value)
+  expect(changes.advice.at(-1).result).toMatch(/^With only the other changes, writes stop for .* if a follower stalls/)
+  expect(changes.advice.at(-1).result).toContain(`This change shortens that to ${outage}`)
+  expect(JSON.stringify(changes.advice.flatMap(({ costs }) => costs.map(({ text }) => text)))).toContain(
+    `follower stalls, writes stop for ${outage} (today, writes do not stop)`,
   )
 })

@@ -9,6 +9,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../../src/drawing/htmlFile/htmlFile.ts'
 import { withAssumedSizes } from '../../../src/tools/review/assumedSizes.ts'
+import { writeDrawback } from '../../../src/tools/review/benefit.ts'
 import { asReview } from '../../../src/tools/review/failures.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../src/tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../src/tools/review/formats/report.ts'
@@ -89,7 +90,7 @@ test('the changes come before the only table, and the limit to settings is said 
   expect(body.textContent.match(/code of your application/g)).toHaveLength(1)
   const costs = review.variants[0].changes.advice.flatMap((advice) => advice.costs)
   expect(costs).not.toEqual([])
-  for (const { text } of costs) expect(body.textContent).toContain(text)
+  for (const cost of costs) expect(textsOf(body, 'li')).toContain(writeDrawback(cost))
 })
 
 const STATUSES = ['holds', 'fails', 'not tested']

@@ -240,6 +240,7 @@ function checkFewRetries(facts: RunFacts): Doubt | undefined {
     text: `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. If your brokers learn of a new leader later than the simulated ones, a record gets more errors. Remove the setting retries, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or add retries to your assumptions.`,
     key: 'retries',
     asksForChange: true,
+    gainOfChange: 'records no longer depend on how fast the brokers learn of a new leader',
   }
 }
 
@@ -271,6 +272,7 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
     text: `A restarted broker can give up and exit while it waits for its old session to expire. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, add ${keys.registration} to your assumptions.`,
     key: keys.registration,
     asksForChange: true,
+    gainOfChange: 'a restarted broker no longer exits while it waits for its old session to expire',
   }
 }
 

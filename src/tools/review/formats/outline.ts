@@ -15,6 +15,7 @@ import { code, joinRichText, type RichText, strong, toPlainText } from '../../..
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
+import { writeDrawback } from '../benefit.ts'
 import { labReviewOf } from '../failures.ts'
 import { headlineOf, uncountedNotesOf } from '../headline.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
@@ -216,5 +217,5 @@ const adviceBlocks = ({ applied, result, note, costs }: Advice): Block[] => [
         syntax,
       }),
     ),
-  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(({ text }) => `Drawback: ${text}`)])),
+  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(writeDrawback)])),
 ]

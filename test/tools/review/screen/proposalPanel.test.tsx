@@ -197,14 +197,14 @@ test('an edit removes what was said about our values, and one click returns to t
   await open(failing)
   await finished()
   const [ours, lines] = [panel().textContent, await copied()]
-  expect(ours).toMatch(/tested in each failure.*if a broker crashes, no records fail/)
+  expect(ours).toMatch(/ran in each failure.*if a broker crashes, no records fail/)
   holdTrials()
   type(changes()[0], '100 s')
   expect(panel().textContent).toMatch(/your values, \d+ tests? remaining/)
-  expect(panel().textContent).not.toMatch(/tested in each failure|if a broker crashes/)
+  expect(panel().textContent).not.toMatch(/ran in each failure|if a broker crashes/)
   click('Use our proposal')
   expect(await copied()).toEqual(lines)
-  expect(panel().textContent).toMatch(/tested in each failure.*if a broker crashes, no records fail/)
+  expect(panel().textContent).toMatch(/ran in each failure.*if a broker crashes, no records fail/)
 
   const { name } = fieldOf(changes()[0])
   click(/^Keep/)
@@ -224,7 +224,7 @@ test('a change with which a failure misses a requirement is called worse than to
   runTrials()
   type(delivery, '3 s')
   await finished()
-  expect(panel().textContent).toMatch(/your values, tested in each failure/)
+  expect(panel().textContent).toMatch(/Your values ran in each failure/)
   expect(panel().textContent).toMatch(/Worse than today\. .*It breaks a requirement if a broker crashes/)
 })
 

@@ -1,5 +1,5 @@
 // Says what the changed settings of a review gain and cost: first a warning if they are worse than today's, then the gains,
-// and then the drawbacks.
+// and then the drawbacks. Each has a line of its own.
 //
 // The changes are the result of the review's search, a draft that the search can still replace, or the user's own
 // proposal. The review has these texts only for the values on screen.
@@ -8,6 +8,7 @@ import type { Advice, Cost } from '../../../../analysis/results/analysis.ts'
 import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
 import { usePrinting } from '../../../../app/frame/screenSize.ts'
 import { formatCount, formatList } from '../../../../base/core/text/grammar.ts'
+import { writeDrawback } from '../../benefit.ts'
 import type { Changes, FailureResult } from '../../types.ts'
 import { describeAsCondition, verdictOf } from '../../words.ts'
 import { openRun } from '../openRun.ts'
@@ -51,7 +52,11 @@ export function Effects({ today, changes, advice }: Props) {
           </p>
         )}
       </div>
-      {gains.length > 0 && <p title={advice[0].verified}>{withNonBreakingSpaces(gains.join(' '))}</p>}
+      {gains.map((text) => (
+        <p key={text} className="proposal-effect" title={advice[0].verified}>
+          {withNonBreakingSpaces(text)}
+        </p>
+      ))}
       <Costs costs={openCosts} />
       {foldsCosts && (
         <details>
@@ -78,9 +83,10 @@ function isHarm(cost: Cost, proposed: readonly FailureResult[]): boolean {
 /** Returns the sentences about what improves, without repeats. A note says what a change leaves open. */
 function listGains(advice: readonly Advice[], { includesNotes }: { readonly includesNotes: boolean }): string[] {
   const sentences = new Set<string>()
-  for (const { label, result, note } of advice) {
-    if (result) sentences.add(`${result}.`)
-    if (note && includesNotes) sentences.add(advice.length > 1 ? `${label}: ${note}` : note)
+  for (const { label, result, note, lacksBenefit } of advice) {
+    const withLabel = (text: string): string => (advice.length > 1 ? `${label}: ${text}` : text)
+    if (result) sentences.add(lacksBenefit ? withLabel(`${result}.`) : `${result}.`)
+    if (note && includesNotes) sentences.add(withLabel(note))
   }
   return [...sentences]
 }
@@ -99,18 +105,19 @@ function describeNewFailures(today: readonly FailureResult[], proposed: readonly
   return `A requirement now fails ${conditions}.`
 }
 
-/** If a run shows the cost, the word "Drawback" opens it. */
+/** If a run shows the cost, a link opens it. */
 function Costs({ costs }: { readonly costs: readonly Cost[] }) {
-  return costs.map(({ text, scenario }) => (
-    <p key={text} className="quiet">
-      {scenario ? (
-        <button type="button" className="link" title="Show this run" onClick={() => openRun(scenario)}>
-          Drawback:
-        </button>
-      ) : (
-        'Drawback:'
-      )}{' '}
-      {withNonBreakingSpaces(text)}
-    </p>
-  ))
+  return costs.map((cost) => {
+    const { text, scenario } = cost
+    return (
+      <p key={text} className="proposal-effect">
+        {withNonBreakingSpaces(writeDrawback(cost))}{' '}
+        {scenario && (
+          <button type="button" className="link" onClick={() => openRun(scenario)}>
+            Show this run
+          </button>
+        )}
+      </p>
+    )
+  })
 }

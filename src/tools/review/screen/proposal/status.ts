@@ -10,9 +10,8 @@ export function describeTest({ changes, isTesting }: VariantReview): string {
   const open = failures.filter((failure) => verdictOf(failure) === 'testing').length
   if (rejection) return `${whose}not tested`
   if (isTesting.changes) return `${whose}${open > 0 ? `${formatCount(open, 'test')} remaining` : 'still being tested'}`
-  return (
-    whose + (failures.some(({ status }) => status === 'not tested') ? 'only partly tested' : 'tested in each failure')
-  )
+  if (failures.some(({ status }) => status === 'not tested')) return `${whose}only partly tested`
+  return isOwn ? 'Your values ran in each failure.' : 'These values ran in each failure.'
 }
 
 export function whyNoChanges({ changes, rejection, failures }: VariantReview): string {
