@@ -253,6 +253,7 @@ function checkFewRetries(facts: RunFacts): Doubt | undefined {
     text: `${condition}, because of retries=${retrySettings.retries}. Without that limit, only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies. If your brokers are always faster, add retries to your assumptions.`,
     key: 'retries',
     asksForChange: true,
+    gainOfChange: 'records no longer depend on how fast the brokers learn of a new leader',
   }
 }
 
@@ -272,6 +273,7 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
     text: `${condition}. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, add ${keys.registration} to your assumptions.`,
     key: keys.registration,
     asksForChange: true,
+    gainOfChange: 'a restarted broker no longer exits while it waits for its old session to expire',
   }
 }
 
