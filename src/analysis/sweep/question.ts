@@ -134,9 +134,11 @@ export function describeSkippedSides(scenario: Scenario): string | undefined {
 }
 
 /** Returns a sentence if the scenario has `bothSides`, which neither a run nor a review tests. */
-export const describeUntestedSides = ({ bothSides }: Scenario, work: 'run' | 'review'): string | undefined =>
-  bothSides &&
-  `This ${work} does not test the scenario’s bothSides. Use "timeout-lab verify" to test your value, or "timeout-lab sweep" to find a safe range.`
+export function describeUntestedSides({ bothSides }: Scenario, work: 'run' | 'review'): string | undefined {
+  if (!bothSides) return undefined
+  if (work === 'review') return 'This review does not use the limits from “Choose a timeout”.'
+  return 'This run does not test the scenario’s bothSides. Use "timeout-lab verify" to test your value, or "timeout-lab sweep" to find a safe range.'
+}
 
 /** A variant as a sweep tests it. */
 export type SweptVariant = {

@@ -93,6 +93,26 @@ export function ignoredSetting(key: string, written?: unknown): Open {
   return { key, reason: 'ignored', ...(isBound(key) && Number(written) > 0 ? { value: Number(written) } : {}) }
 }
 
+const placeByOwner: { readonly [owner: string]: string | undefined } = {
+  topic: 'topic',
+  broker: 'brokers',
+  controller: 'controllers',
+}
+
+/** Returns `topic`, `brokers` or `controllers`. Returns undefined for a client's setting, and for one that is not simulated. */
+export function placeOfSetting(key: string): string | undefined {
+  return settingKeys.includes(key) ? placeByOwner[declaredSetting(key).owners?.[0] ?? ''] : undefined
+}
+
+const mayDiffer: OpenRule['says'] = (names) =>
+  `Your system may have a different value of ${names} than the simulation, such as a default of your platform.`
+
+const misplacedRule: OpenRule = {
+  reason: 'ignored',
+  says: (_, { key, misplaced }) =>
+    `Your files have ${withoutPrefix(key)}=${misplaced?.value} among the settings of a ${misplaced?.owner}, which ignores it. Is it the value of your ${placeOfSetting(key)}?`,
+}
+
 const aboutTransactions: OpenRule['says'] = (_names, _open, { world }) =>
   `Transactions are not simulated. So a real producer can fail or wait because of a transaction timeout or the transaction coordinator, even if it works here.${
     componentOf(world.workload) === 'cluster' && world.nodes.length < 3
@@ -319,7 +339,7 @@ const rules: readonly OpenRule[] = [
     on: 'writes',
     when: 'controller fails',
     says: (names) => `${names} lists fewer than three controllers.`,
-    remedy: 'Enter the real number of controllers (the input "controllers").',
+    remedy: 'Enter the real number of controllers.',
     bound: ({ isKRaft, scenario }) => (isKRaft && !('controllers' in scenario.world.workload) ? NO_PASS : undefined),
   },
   ageRule('reads', 'deletes', /retention/),
@@ -357,11 +377,22 @@ const rules: readonly OpenRule[] = [
   },
   {
     reason: 'ignored',
-    key: (key) =>
-      settingKeys.includes(settingIdOf(key)) || key === 'replication.factor' || key === 'default.replication.factor',
-    says: (names) =>
-      `Your system may have a different value of ${names} than the simulation, such as a default of your platform.`,
-    remedy: 'Enter the value for the client or server that reads it.',
+    key: (key) => key === 'replication.factor' || key === 'default.replication.factor',
+    says: () =>
+      'Your topic may have a different number of replicas than the simulation. Unless it was created with its own number, it has the brokers’ default.replication.factor.',
+    remedy: 'Enter the number of replicas of your topic.',
+  },
+  {
+    reason: 'ignored',
+    key: 'min.insync.replicas',
+    says: mayDiffer,
+    remedy: 'Enter the min.insync.replicas of your topic.',
+  },
+  {
+    reason: 'ignored',
+    key: (key) => settingKeys.includes(settingIdOf(key)),
+    says: mayDiffer,
+    remedy: 'Enter the value that your system really uses.',
   },
   {
     reason: 'ignored',
@@ -380,11 +411,16 @@ const unknownRule: OpenRule = {
     `The simulation does not include ${names}${detail ? ` ${detail}` : ''}, which could change the outcome.`,
 }
 
-const ruleOf = (open: Open): OpenRule =>
-  rules.find(
-    ({ reason, key = open.key }) =>
-      [reason].flat().includes(open.reason) && (typeof key === 'string' ? key === open.key : key(open.key, open.value)),
-  ) ?? unknownRule
+function ruleOf(open: Open): OpenRule {
+  if (open.misplaced && placeOfSetting(open.key)) return misplacedRule
+  return (
+    rules.find(
+      ({ reason, key = open.key }) =>
+        [reason].flat().includes(open.reason) &&
+        (typeof key === 'string' ? key === open.key : key(open.key, open.value)),
+    ) ?? unknownRule
+  )
+}
 
 function effectOfKey(key: string): SettingEffect {
   if (key === 'max.partition.fetch.bytes' || key === 'fetch.max.bytes') return { on: 'reads', when: 'any' }

@@ -35,6 +35,8 @@ export type Command = {
   readonly options: OptionTable
   /** The kind of file that its arguments name. */
   readonly takes?: FileKind
+  /** A further kind that an argument can name, if that is a file and not standard input. */
+  readonly alsoTakes?: FileKind
   /** Returns the exit code. Throws an InputError for a user's mistake. All labs are loaded. */
   run(args: readonly string[], terminal: Terminal, budget: CaseBudget): number | Promise<number>
 }

@@ -90,8 +90,9 @@ export async function runCommandLine(
   const command = named ?? open
   const own = args.slice(named ? 1 : 0)
   const stdin: Uint8Array[] = []
-  const code = await runCommand(command, own, keepingStdin(terminal, stdin), budget)
+  const { code, errors } = await runCommand(command, own, keepingStdin(terminal, stdin), budget)
   for (const hint of await fileHints(own, command, { hasFailed: code === EXIT.unusable, stdin })) terminal.warn(hint)
+  for (const error of errors) terminal.warn(error)
   return code
 }
 
@@ -100,16 +101,15 @@ async function runCommand(
   args: readonly string[],
   terminal: Terminal,
   budget: CaseBudget,
-): Promise<number> {
+): Promise<{ readonly code: number; readonly errors: readonly string[] }> {
   try {
     const errors = optionErrors(args, command, listed)
     if (errors.length > 0) throw new UsageError(errors.join('\n'))
-    return await command.run(args, terminal, budget)
+    return { code: await command.run(args, terminal, budget), errors: [] }
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    terminal.warn(error.message)
-    if (error instanceof UsageError) terminal.warn(`${usageOf(command)}\nSee --help.`)
-    return EXIT.unusable
+    const usage = error instanceof UsageError ? [`${usageOf(command)}\nSee --help.`] : []
+    return { code: EXIT.unusable, errors: [error.message, ...usage] }
   }
 }
 

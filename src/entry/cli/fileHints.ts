@@ -2,7 +2,7 @@
 //
 //   The file 'app.log' looks like a log. Use: timeout-lab diagnose app.log
 //
-// The hints follow the command's own output, and change neither that nor its exit code.
+// The hints come before an error message, and after a result. They change neither of those, nor the exit code.
 //
 // A command declares the kind of file that it expects in `takes`, and so does each of its options that names a file.
 
@@ -39,7 +39,8 @@ export async function fileHints(
     const acceptsAnyText = expectedKind === 'log' || expectedKind === 'configuration'
     if (!hasFailed && !acceptsAnyText) continue
     const actualKind = await findUnexpectedKindOfArgument(file, expectedKind, stdin)
-    if (actualKind) hints.push(fileHint(file, actualKind, command))
+    const isAccepted = actualKind === command.alsoTakes && file !== STDIN_ARGUMENT
+    if (actualKind && !isAccepted) hints.push(fileHint(file, actualKind, command))
   }
   return hints
 }

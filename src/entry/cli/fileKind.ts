@@ -1,7 +1,7 @@
 // Guesses from the start of a file whether it is a scenario, a configuration, a log, or a recording of real Kafka.
 //
 // Each command reads one of these kinds. If a user writes `run app.log`, this file finds lines with a time and a level, so
-// the command can suggest `diagnose` instead. The guess only adds such a hint, and never rejects a file.
+// the command can suggest `diagnose` instead. The guess never rejects a file.
 
 import { readInput } from '../../analysis/configFiles/read.ts'
 import { readExport } from '../../analysis/export/reopen.ts'
@@ -52,6 +52,8 @@ function guessKind(
   }
   // The only kind that is left is the expected one, so the settings need not be read.
   if (expectsConfiguration) return undefined
+  // A scenario can have other text around it, such as a code fence.
+  if (SCENARIO_FIELD.test(text)) return undefined
   return hasSettings(text, fileName) ? 'configuration' : undefined
 }
 

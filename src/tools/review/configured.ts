@@ -14,6 +14,8 @@ export type ConfiguredSystem = {
   readonly notes: readonly string[]
   /** What makes a review of the system misleading. `path` is the name of a file, and `what` does not repeat it. */
   readonly problems: readonly Problem[]
+  /** True if no file shows a consumer. */
+  readonly lacksConsumer?: boolean
 }
 
 /** The settings go to all variants. With `keepsRelease`, a release that a file names is not used. Needs the part `lab`. */

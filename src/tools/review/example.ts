@@ -3,6 +3,7 @@
 // The example has settings that make a failure miss a requirement, such as a short delivery timeout. A user's file that does not name that
 // key means Kafka's default. So the first files replace all settings, and not only those that they name. The example's
 // 2 records per second would never fill a buffer, so a size that nobody states becomes the usual one, and stays assumed.
+// Only the brokers stay as the user has seen them.
 
 import type { Client, ClientRole } from '../../base/kafka/clients.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
@@ -10,11 +11,14 @@ import { resetSettings, setReviewFailures, setSetting, setTitle, setView } from 
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { assumedIdsOf, RELEASE, sizeValuesOf, withAssumedSizes } from './assumedSizes.ts'
+import { assumedIdsOf, assumedSizesOf, RELEASE, sizeValuesOf, withAssumedSizes } from './assumedSizes.ts'
 import type { ConfigurationFile, ConfiguredSystem, WithConfigurations } from './configured.ts'
 import { labReviewOf } from './failures.ts'
 import { withProposal } from './proposal.ts'
 import type { LabReview } from './types.ts'
+
+const BROKERS = 'nodes'
+const CONSUMERS = 'consumers'
 
 export function exampleOf({ exampleSystem, optionalIdsOfExample, draftOfExample }: LabReview): Scenario {
   const ids = sizeValuesOf(exampleSystem).map(({ id }) => id)
@@ -74,12 +78,45 @@ export function withFiles(
   files: readonly ConfigurationFile[],
   read: WithConfigurations,
 ): ConfiguredSystem {
+  const configured = applyFiles(given, files, read)
+  if (!letsFilesDecideConsumers(given)) return configured
+  return { ...configured, system: withoutAssumedConsumers(configured.system, configured) }
+}
+
+/** Returns whether no earlier file has configured a consumer. The consumers of any other system stay. */
+export const letsFilesDecideConsumers = (system: Scenario): boolean => Boolean(system.example) || awaitsConsumer(system)
+
+const awaitsConsumer = (system: Scenario): boolean =>
+  assumedSizesOf(system).some(({ id, value }) => id === CONSUMERS && value === 0)
+
+/** Does the same as `withFiles`, but leaves the assumed consumers in, so that further edits can be about them. */
+export function applyFiles(
+  given: Scenario,
+  files: readonly ConfigurationFile[],
+  read: WithConfigurations,
+): ConfiguredSystem {
   const omitted = assumedIdsOf(given)
-  const base = given.example ? withUsualSizes(withDefaultSettings(given), omitted) : given
+  // Earlier files had no consumer, but these may have one.
+  let base = awaitsConsumer(given) ? withUsualSizes(given, [CONSUMERS]) : given
+  if (given.example)
+    base = withUsualSizes(
+      withDefaultSettings(given),
+      omitted.filter((id) => id !== BROKERS),
+    )
   const configured = read(base, files, { omitted })
   const stated = [{ id: RELEASE, keys: [RELEASE] }, ...labReviewOf(given).sizes]
     .filter(({ keys }) => configured.applied.some(({ key }) => keys.includes(key)))
     .map(({ id }) => id)
   const assumed = omitted.filter((id) => !stated.includes(id))
   return { ...configured, system: withAssumedSizes(configured.system, assumed) }
+}
+
+/** Removes the consumers if neither the files nor the user have said anything about them. `system` can have later edits. */
+export function withoutAssumedConsumers(
+  system: Scenario,
+  files: Pick<ConfiguredSystem, 'system' | 'lacksConsumer'>,
+): Scenario {
+  const assumed = assumedIdsOf(system)
+  if (!files.lacksConsumer || !assumed.includes(CONSUMERS)) return system
+  return withAssumedSizes(labReviewOf(system).withoutUnaskedConsumers(system, files.system), assumed)
 }

@@ -217,6 +217,8 @@ export type LabReview = SystemDescription & {
   unrequiredRisksOf(system: Scenario, required: readonly string[]): string[]
   /** A sentence without its period that must come before the verdict, because it explains most failures. */
   weakestPointOf(system: Scenario): string | undefined
+  /** Removes the consumers, unless the system asks about them. The settings that `ofFiles` has too do not ask. */
+  withoutUnaskedConsumers(system: Scenario, ofFiles: Scenario): Scenario
   /** The changes that would remove those caveats. */
   recommendedFor(system: Scenario): string[]
 }

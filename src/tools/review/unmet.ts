@@ -12,6 +12,7 @@ import type { Advice } from '../../analysis/results/analysis.ts'
 import { appliedOf, applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
+import type { Remedy } from '../../analysis/results/remedy.ts'
 import { waitContextOf } from '../../analysis/results/waits/waitContext.ts'
 import { summarizeWait, waitSentenceOf } from '../../analysis/results/waits/waitSummary.ts'
 import { Cases } from '../../analysis/trials/cases.ts'
@@ -113,8 +114,12 @@ function* findDesignChange(search: ValueSearch, need: FailureRequirement): Exper
   // `scenarioOf` adds the failure's faults to a system. The lab needs them to propose its remedies.
   const { scenarioOf } = probes.failures[need.failureIndex]
   const [before] = yield* probes.probe(changedSystem, [need])
+  // A measure has a shortcut if it does not depend on the consumers. A remedy for them can then help only by chance.
+  const isOfWrites = (id: string): boolean => probes.model.shortcutFor?.(changedSystem, [id]) !== undefined
+  const isOnlyForReads = ({ avoids = [], reduces = [] }: Remedy): boolean => ![...avoids, ...reduces].some(isOfWrites)
   const designs = candidatesIn(probes.model, scenarioOf(changedSystem))
     .filter(({ remedy }) => remedy.isDesign)
+    .filter(({ remedy }) => !(isOfWrites(need.requirement.id) && isOnlyForReads(remedy)))
     .flatMap(({ changes }) => changes)
 
   let firstThatEndsWait: TriedChange | undefined

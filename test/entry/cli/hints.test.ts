@@ -34,8 +34,9 @@ test.each([...ofScenarios, 'doctor', 'diagnose', 'replay', 'check', 'presets'])(
   async (name) => {
     for (const [owner, path] of files) {
       if (owner === (ofScenarios.includes(name) ? 'run' : name)) continue
-      const right = name === 'review' && owner === 'doctor' ? 'review --config' : owner
-      expect((await command([name, path])).stderr).toContain(`Use: timeout-lab ${right} `)
+      // A review accepts a configuration.
+      if (name === 'review' && owner === 'doctor') continue
+      expect((await command([name, path])).stderr).toContain(`Use: timeout-lab ${owner} `)
     }
   },
 )

@@ -117,10 +117,11 @@ test('run and review say that they do not test bothSides', async () => {
     [withSides, true],
     [noFailure, false],
   ] as const)
-    for (const name of ['run', 'review']) {
+    for (const [name, sentence] of [
+      ['run', 'This run does not test the scenario’s bothSides'],
+      ['review', 'This review does not use the limits from “Choose a timeout”.'],
+    ]) {
       const { stdout, stderr } = await command([name, file, '--quick'])
-      expect(
-        `${stdout}${stderr}`.replace(/\s+/g, ' ').includes(`This ${name} does not test the scenario’s bothSides`),
-      ).toBe(isSaid)
+      expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').includes(sentence)).toBe(isSaid)
     }
 })

@@ -99,7 +99,7 @@ export const optionalFields = {
   }),
   unsimulatedValues: typedTexts({
     of: 'values',
-    help: 'The values of those settings in "unsimulated" that set a limit, such as "transaction.timeout.ms=10000".',
+    help: 'The values of those settings in "unsimulated" that set a limit, such as "transaction.timeout.ms=10000", or that a file has in the wrong place, such as "min.insync.replicas=2 in producer".',
     max: MAX_UNSIMULATED,
   }),
   assume: typedTexts({

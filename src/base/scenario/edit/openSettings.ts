@@ -33,6 +33,8 @@ export type Open = {
   readonly value?: number
   /** For `differs`, the kind of process that has another value. For `unknown`, the stored words. */
   readonly detail?: string
+  /** The value that a file has for the wrong process, and that process, such as `producer`. */
+  readonly misplaced?: { readonly value: string; readonly owner: string }
 }
 
 /** The part of a file that could not be used. */
@@ -43,6 +45,8 @@ export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'
 
 /** The keys that a user can assume although they are not open, because a risk of a run names them. */
 export const assumableKeys: readonly string[] = [ZOOKEEPER_SERVERS, 'retries', 'initial.broker.registration.timeout.ms']
+
+const MISPLACED_IN = ' in '
 
 const encode = ({ key, reason, detail }: Open): string => [key, storedWords[reason], detail].filter(Boolean).join(' ')
 
@@ -59,9 +63,25 @@ function decode(phrase: string): Open {
 export const openLimitOf = ({ unsimulatedValues = [] }: Scenario, key: string): number | undefined =>
   Number(unsimulatedValues.map((each) => each.split('=')).find(([name]) => name === key)?.[1]) || undefined
 
+/** Reads an entry such as `min.insync.replicas=2 in producer`. */
+function findMisplaced({ unsimulatedValues = [] }: Scenario, key: string): Open['misplaced'] {
+  const entry = unsimulatedValues.find((each) => each.startsWith(`${key}=`) && each.includes(MISPLACED_IN))
+  if (!entry) return undefined
+  const [value, owner] = entry.slice(key.length + 1).split(MISPLACED_IN)
+  return { value, owner }
+}
+
+function encodeValue({ key, value, misplaced }: Open): string | undefined {
+  if (misplaced) return `${key}=${misplaced.value}${MISPLACED_IN}${misplaced.owner}`
+  return value === undefined ? undefined : `${key}=${value}`
+}
+
 export const openOf = (scenario: Scenario): Open[] =>
   (scenario.unsimulated ?? []).map(decode).map((open) => {
-    const value = open.reason === 'ignored' && openLimitOf(scenario, open.key)
+    if (open.reason !== 'ignored') return open
+    const misplaced = findMisplaced(scenario, open.key)
+    if (misplaced) return { ...open, misplaced }
+    const value = openLimitOf(scenario, open.key)
     return value ? { ...open, value } : open
   })
 
@@ -71,7 +91,8 @@ export function withOpenSettings(scenario: Scenario, added: readonly Open[]): Sc
   // The first value of a key counts, which is its tightest limit.
   const values = added
     .toSorted((a, b) => (a.value ?? 0) - (b.value ?? 0))
-    .flatMap(({ key, value }) => (value === undefined ? [] : `${key}=${value}`))
+    .map(encodeValue)
+    .filter((entry) => entry !== undefined)
   const joined = (first: readonly string[] = [], second: readonly string[] = []): string[] =>
     [...new Set([...first, ...second])].slice(0, MAX_UNSIMULATED)
   return {

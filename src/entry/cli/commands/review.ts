@@ -4,10 +4,10 @@ import { readJson } from '../../../base/scenario/file/json.ts'
 import { omittedSizesIn } from '../../../base/scenario/file.ts'
 import { labOf, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { listAnswerOptions } from '../../../tools/review/answers.ts'
 import { RELEASE, sizeValuesOf, withAssumedSizes } from '../../../tools/review/assumedSizes.ts'
-import { assumptionOf } from '../../../tools/review/assumptions.ts'
-import type { ConfigurationFile, WithConfigurations } from '../../../tools/review/configured.ts'
-import { withFiles } from '../../../tools/review/example.ts'
+import type { ConfigurationFile, ConfiguredSystem, WithConfigurations } from '../../../tools/review/configured.ts'
+import { applyFiles, letsFilesDecideConsumers, withoutAssumedConsumers } from '../../../tools/review/example.ts'
 import type { DocumentOptions } from '../../../tools/review/formats/blocks.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../tools/review/formats/report.ts'
@@ -23,10 +23,11 @@ import { statusOfReview } from '../../../tools/review/words.ts'
 import { systemOf, usualSystem } from '../../reviewedSystem.ts'
 import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
 import { builtPage, htmlFileOf } from '../builtPage.ts'
-import { type Command, EXIT_BY_STATUS, type Terminal, UsageError } from '../command.ts'
+import { type Command, EXIT_BY_STATUS, InputError, type Terminal, UsageError } from '../command.ts'
+import { findUnexpectedKindOfArgument } from '../fileHints.ts'
 import { baseOption, pageAddress, teamAddress } from '../pageAddress.ts'
 import { applyQuestionOptions, cardOptionsOf, requireOption, throwIfProblems } from '../question.ts'
-import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { readOnlyScenario, readScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { openInput, readText } from '../readText.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { createTrialRunner } from '../threads.ts'
@@ -73,12 +74,13 @@ const options = {
 
 export const review: Command = {
   name: 'review',
-  usage: '[SCENARIO] [--config FILE]... [options]',
+  usage: '[SCENARIO] [FILE]... [options]',
   options,
   takes: 'scenario',
+  alsoTakes: 'configuration',
   summary: 'tests your system against the usual failures, and proposes better settings',
   help: `Simulates the usual failures of your system, such as a broker that crashes or a zone that goes offline. If a requirement is missed, it proposes new settings, and tests them in all failures. This takes a minute or more.
-Describe the system in a scenario of the Broker failover lab. Without SCENARIO, the review starts from a default system, and applies --config and --set to it.
+Describe the system with its configuration files, or in a scenario of the Broker failover lab. Without SCENARIO, the review starts from a default system, and applies the files and --set to it.
 If you give no requirements, no record may be lost or fail. If the scenario has the key "proposals", the review tests those values and does not search for others.
 ${SCENARIO_HELP}
 
@@ -87,27 +89,31 @@ ${describeOptions(options)}
 The exit code is about the system without the proposed changes: 0 if all requirements hold, 1 if a requirement fails, and 2 if a requirement was not tested or the usage is wrong.`,
 
   async run(args, terminal, budget) {
-    const { values, positionals } = parseArguments(args, options)
-    const { config = [], base, kafka, quick, ...others } = values
+    const { values, positionals: named } = parseArguments(args, options)
+    const { config: _, base, kafka, quick, ...others } = values
+    const namedFiles = await findConfigurations(named, terminal)
+    const positionals = named.filter((argument) => !namedFiles.includes(argument))
+    const config = [...namedFiles, ...(values.config ?? [])]
     const write = choiceOf('--format', values.format ?? 'text', formats)
     // These throw, which must not wait until the review is done.
     pageAddress(base)
     if (write === toHtml) builtPage()
-    if (positionals.length === 0 && !values.config && !values.set)
+    if (positionals.length === 0 && config.length === 0 && !values.set)
       throw new UsageError('Specify a scenario, or describe the system with --config or --set.')
     const { given, omitted } =
-      positionals.length === 0 ? { given: assumedSystem(values), omitted: [] } : await readSystem(positionals, terminal)
+      positionals.length === 0
+        ? { given: assumedSystem(values), omitted: asksAboutCluster(values) ? [] : ['nodes'] }
+        : await readSystem(positionals, terminal)
     // The release decides what the files mean.
     const released = applyOptions({ scenario: given }, kafka ? { kafka } : {}, terminal).scenario
-    const { system, notes } = await withFilesAt(
-      released,
-      config,
-      { keepsRelease: kafka !== undefined, omitted },
-      terminal,
-    )
-    const { scenario } = applyOptions({ scenario: system }, others, terminal)
+    const choice = { keepsRelease: kafka !== undefined, omitted }
+    const configured = await withFilesAt(released, config, choice, terminal)
+    const { notes } = configured
+    const asked = applyQuestionOptions(applyOptions({ scenario: configured.system }, others, terminal).scenario, values)
+    const filesDecideConsumers = positionals.length === 0 || letsFilesDecideConsumers(given)
+    const system = filesDecideConsumers ? withoutAssumedConsumers(asked, configured) : asked
     const question = {
-      ...throwIfProblems(readReview(applyQuestionOptions(scenario, values)), values),
+      ...throwIfProblems(readReview(system), values),
       isQuick: quick === true,
       budget,
     }
@@ -124,7 +130,7 @@ The exit code is about the system without the proposed changes: 0 if all require
 
 /** It comes before the first run, so that the user can stop the command and answer. */
 function describeQuestions(system: Scenario, { keys, reasons }: OpenQuestions): string {
-  const answers = keys.map((key) => `To assume that ${assumptionOf(system, key)}, add --assume ${key}`)
+  const answers = keys.flatMap((key) => listAnswerOptions(system, key))
   return [NEEDS_ANSWER, ...reasons, ...answers].join('\n')
 }
 
@@ -149,6 +155,35 @@ function assumedSystem({ set = [], kafka }: { readonly set?: readonly string[]; 
   )
 }
 
+/** Matches an input or an assumption about several brokers, such as `zones` or `min.insync.replicas`. */
+const CLUSTER_KEY = /nodes|zone|controller|coordinator|placement|replica/i
+
+/** Returns whether an option is about several brokers. The file of a single node then does not decide their number. */
+function asksAboutCluster({
+  set = [],
+  assume = [],
+}: {
+  readonly set?: readonly string[]
+  readonly assume?: readonly string[]
+}): boolean {
+  return [...set, ...assume].some((entry) => CLUSTER_KEY.test(entry.split('=')[0]))
+}
+
+/** Returns the arguments that are configuration files. What can be read as a scenario is one. */
+async function findConfigurations(args: readonly string[], terminal: Terminal): Promise<string[]> {
+  const paths: string[] = []
+  for (const argument of args) {
+    if ((await findUnexpectedKindOfArgument(argument, 'scenario')) !== 'configuration') continue
+    try {
+      await readScenario(argument, { ...terminal, warn: () => undefined })
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error
+      paths.push(argument)
+    }
+  }
+  return paths
+}
+
 async function readSystem(
   args: readonly string[],
   terminal: Terminal,
@@ -168,7 +203,7 @@ async function withFilesAt(
   paths: readonly string[],
   choice: Parameters<WithConfigurations>[2],
   terminal: Terminal,
-): Promise<{ readonly system: Scenario; readonly notes: readonly string[] }> {
+): Promise<Pick<ConfiguredSystem, 'system' | 'notes' | 'lacksConsumer'>> {
   const withConfigurations = partOf(system.lab, 'withConfigurations')
   if (paths.length === 0 || !withConfigurations) return { system, notes: [] }
   const files: ConfigurationFile[] = []
@@ -176,6 +211,6 @@ async function withFilesAt(
     const text = await readText(...openInput(path, terminal), 'Kafka settings', { keepBom: true })
     files.push({ name: path === '-' ? 'stdin' : basename(path), text })
   }
-  const { problems, ...configured } = withFiles(system, files, (given) => withConfigurations(given, files, choice))
+  const { problems, ...configured } = applyFiles(system, files, (given) => withConfigurations(given, files, choice))
   return throwIfProblems<typeof configured>(problems.length > 0 ? { problems } : configured, {})
 }

@@ -19,6 +19,8 @@ import { withReleaseOf } from './files/release.ts'
 import { type ReadFile, Remarks } from './files/remarks.ts'
 import { review } from './system.ts'
 
+const CONSUMER_FACTS = ['behavior', 'concurrency', 'instance id']
+
 /** A file that another one names, such as an `env_file`, need not have Kafka settings. */
 function readAll(system: Scenario, files: readonly ConfigurationFile[], options?: ReadOptions): ReadFile[] {
   const named = new Set<ConfigurationFile | undefined>()
@@ -57,7 +59,7 @@ export const withConfigurations: WithConfigurations = (given, files, { keepsRele
     withConcurrency(zoned, all, omitted.includes('consumers'), remarks),
     all.flatMap(withNewTopic),
     remarks,
-    isUsual ? ['partitions', 'replicas'] : omitted,
+    isUsual ? [...omitted, 'zones', 'partitions', 'replicas'] : omitted,
   )
   // The link of a review must not hold either if a part of the files is missing.
   const isIncomplete =
@@ -74,5 +76,13 @@ export const withConfigurations: WithConfigurations = (given, files, { keepsRele
     ...(isIncomplete ? [unreadLines] : []),
   ])
   const notes = [...configured.notes, ...broken.map(({ note }) => note)]
-  return { ...configured, notes, system: renameOutdatedVariants(given, marked) }
+  const lacksConsumer = !all.some(mentionsConsumer)
+  return { ...configured, notes, lacksConsumer, system: renameOutdatedVariants(given, marked) }
+}
+
+function mentionsConsumer({ input: { sections, facts } }: ReadFile): boolean {
+  if (sections.some(({ component }) => component === 'consumer')) return true
+  return facts.some((fact) =>
+    fact.kind === 'unread setting' ? fact.client === 'consumer' : CONSUMER_FACTS.includes(fact.kind),
+  )
 }

@@ -27,6 +27,7 @@ import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
 import { hasZoneLatency } from '../../../../simulation/network/zones.ts'
 import { assumedSizesOf } from '../../assumedSizes.ts'
 import type { LabReview, SystemFact } from '../../types.ts'
+import { withoutUnaskedConsumers } from './assumedConsumers.ts'
 import { description, draftOfExample, exampleSystem, usualSystem } from './description.ts'
 import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures.ts'
 import { obstacleIn } from './obstacles.ts'
@@ -69,10 +70,14 @@ export const review: LabReview = {
   recommendedFor,
   unrequiredRisksOf,
   weakestPointOf,
+  withoutUnaskedConsumers,
 }
 
 function weakestPointOf(system: Scenario): string | undefined {
-  return failoverOf(system).replicas === 1 ? 'The topic has only one replica' : undefined
+  if (system.world.nodes.length === 1)
+    return 'This is one broker and its topics have one replica, so any failure stops it'
+  if (failoverOf(system).replicas > 1) return undefined
+  return 'The topic has only one replica, so a partition stops whenever its broker fails'
 }
 
 function listFacts(system: Scenario): SystemFact[] {
@@ -258,7 +263,10 @@ function listOmissions(system: Scenario): string[] {
     )
   if (modeOf(system.variants[0]) === 'ZooKeeper')
     omissions.push('ZooKeeper and its controller do not fail in this simulation.')
-  if (consumers === 0) omissions.push('The system has no consumers, so the review does not test reads.')
+  if (consumers === 0)
+    omissions.push(
+      'The system has no consumers, so the review does not test reads. To test them, add the file of a consumer, or enter the number of consumers. The command takes it as --set consumers=3.',
+    )
   omissions.push(
     'The review tests one failure at a time, unless the name of a failure says otherwise. Lost disks, full disks, overloaded brokers and preferred leader elections are not simulated.',
   )

@@ -11,7 +11,7 @@ import { setTitle, setView } from '../../../../base/scenario/edit/edit.ts'
 import { removeProposal } from '../../../../base/scenario/edit/proposal.ts'
 import { differsFromPreset, relatedPresets, sourcePresetOf } from '../../../../base/scenario/findPreset.ts'
 import { listVariantDifferences, type VariantPair } from '../../../../base/scenario/inputs/variantDifferences.ts'
-import { allOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
+import { allOf, labOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
 import { encode } from '../../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { exampleOf } from '../../example.ts'
@@ -19,6 +19,8 @@ import { asReview } from '../../failures.ts'
 import { withProposal } from '../../proposal.ts'
 
 let lastSystem: Scenario | undefined
+/** The link of the last system that was taken over from a lab. */
+let takenLink: string | undefined
 
 /** The links of the scenarios that are not new: those that were reviewed, and the runs that a review has opened. */
 const knownLinks = new Set<string>()
@@ -59,7 +61,17 @@ function takeNewSystem(): Scenario | undefined {
   const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
   if (isUneditedPreset) return undefined
 
-  return toSystem(scenario)
+  const system = toSystem(scenario)
+  takenLink = linkWithoutView(system)
+  return system
+}
+
+/** Returns where a system comes from, if the review has taken it over and the user has not changed it since. */
+export function describeOrigin(system: Scenario): string | undefined {
+  if (takenLink === undefined || takenLink !== linkWithoutView(system)) return undefined
+  return system.bothSides
+    ? 'This is the system that you had open in “Choose a timeout”.'
+    : `This is the system that you had open in the ${labOf(system).title} lab.`
 }
 
 /**

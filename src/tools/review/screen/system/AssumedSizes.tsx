@@ -6,6 +6,7 @@ import { formatList } from '../../../../base/core/text/grammar.ts'
 import { partOf } from '../../../../base/scenario/labs.ts'
 import { assumedSizesOf, withConfirmedSizes } from '../../assumedSizes.ts'
 import { withoutExample } from '../../example.ts'
+import { SystemOrigin } from './SystemOrigin.tsx'
 import './system.css'
 
 /** The button disappears with its edit, so the focus moves on to the system. */
@@ -33,7 +34,7 @@ export function AssumedSizes() {
       </p>
     )
   const sizes = assumedSizesOf(system)
-  if (sizes.length === 0) return null
+  if (sizes.length === 0) return <SystemOrigin />
   return (
     <p className="assumed-sizes">
       <b>Assumed</b> {formatList(sizes.map(({ text }) => text))}.{' '}

@@ -113,8 +113,9 @@ export function ConfigurationDialog({ dropped, onClose }: Props) {
             />
           </label>
           <small className="quiet">
-            {isExample && 'Your files replace all settings of the example. '}Nothing leaves your browser. Passwords and
-            host names are not kept.
+            {isExample &&
+              'Your files replace all settings of the example. Unless you state them, the review assumes more records and partitions. '}
+            Nothing leaves your browser. Passwords and host names are not kept.
           </small>
         </p>
         <div role="status">

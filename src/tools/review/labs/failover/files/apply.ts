@@ -20,6 +20,7 @@ import { withExpressValues } from './express.ts'
 import { withRacksOfFiles } from './racks.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { withCluster, withWorkload } from './servers.ts'
+import { findSingleNode, withSingleNode } from './singleNode.ts'
 import { formatNames, type Source, sourcesOf } from './sources.ts'
 import { withTargets } from './targets.ts'
 import { collectFileValues, type FileValue } from './values.ts'
@@ -45,7 +46,9 @@ export function withReadFiles(
   // written.
   let system = withClientsOf(original, sources, remarks)
   const values = collectFileValues(system, sources, remarks)
-  system = withCluster(system, sources, omitted, remarks)
+  const singleNode = findSingleNode(sources, omitted)
+  if (singleNode) system = withSingleNode(system, singleNode, remarks)
+  system = withCluster(system, sources, omitted, remarks, singleNode !== undefined)
   system = withRacksOfFiles(system, files, sources, remarks)
   system = withValues(system, values, remarks)
   system = withConsumersIfConfigured(system, sources, remarks)

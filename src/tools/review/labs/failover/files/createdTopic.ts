@@ -22,6 +22,7 @@ type TopicSizes = { [size in TopicSize]?: number }
 export function assumeAutoCreatedSizes(
   sources: readonly Source[],
   unstated: readonly TopicSize[],
+  brokerCount: number,
   remarks: Remarks,
 ): TopicSizes {
   if (!unstated.includes('replicas')) return {}
@@ -44,10 +45,11 @@ export function assumeAutoCreatedSizes(
   )
   const mayCreateTopic = (broker: Source): boolean => hasStrimziTopic || readAutoCreate(broker) !== 'false'
   const creatingBroker = brokers.find((broker) => isWholeConfiguration(broker) && mayCreateTopic(broker))
-  if (creatingBroker) {
+  // With one broker, the topic cannot have another number of replicas.
+  if (creatingBroker && brokerCount > 1) {
     remarks.note(
       creatingBroker.file,
-      'You did not state how many replicas the topic has. By default, these brokers create a topic with only one replica. Enter the real number.',
+      'You did not state how many replicas the topic has. This file does not set default.replication.factor, so these brokers create a topic with only one replica. Enter the real number. The command takes it as --set replicas=1.',
     )
     remarks.open.push({ key: 'replication.factor', reason: 'ignored' })
   }
@@ -59,7 +61,7 @@ function assumeDefaults(broker: Source, includesPartitions: boolean, remarks: Re
   const sizeText = includesPartitions ? 'one partition and one replica' : 'one replica'
   remarks.note(
     broker.file,
-    `You did not state how many replicas the topic has. These brokers create topics with ${sizeText}, so the review assumes that. If your topic has more, enter the real number.`,
+    `You did not state how many replicas the topic has. These brokers create topics with ${sizeText}, so the review assumes that. If your topic has more, enter the real number. The command takes it as --set replicas=3.`,
   )
   // The setting has now had an effect, so it leaves the list of those that have none.
   remarks.harmless.delete(AUTO_CREATE_KEY)

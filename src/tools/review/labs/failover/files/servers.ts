@@ -10,6 +10,7 @@ import {
 } from '../../../../../base/kafka/settings/effects.ts'
 import type { Settings } from '../../../../../base/kafka/verdicts/types.ts'
 import { setNodeCount } from '../../../../../base/scenario/edit/edit.ts'
+import type { Open } from '../../../../../base/scenario/edit/openSettings.ts'
 import { storedValues } from '../../../../../base/scenario/fields/fieldSet.ts'
 import { readClusterLayout } from '../../../../../base/scenario/file/accounts.ts'
 import { type Input, parseInput } from '../../../../../base/scenario/inputs/input.ts'
@@ -31,7 +32,7 @@ import { isExpress } from './express.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
-const VOTERS = 'controller.quorum.voters'
+export const VOTERS = 'controller.quorum.voters'
 export const RACK = 'broker.rack'
 export const ROLES = 'process.roles'
 
@@ -65,10 +66,12 @@ export function withCluster(
   sources: readonly Source[],
   omitted: readonly string[],
   remarks: Remarks,
+  isSingleNode = false,
 ): Scenario {
   const servers = sources.filter(({ config }) => config.component === 'broker')
   const systemInMode = withStatedMode(system, servers, remarks)
   const sizedSystem = withSize(systemInMode, sources, omitted, remarks)
+  if (!isSingleNode) remarks.open.push(...listSmallQuorums(servers))
   return withLayout(sizedSystem, servers, remarks)
 }
 
@@ -130,10 +133,15 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
     if (controllers <= MAX_CONTROLLERS) apply(source, 'controllers', String(controllers), { controllers })
     if (controllers !== failoverOf(changed).controllers) remarks.open.push({ key: VOTERS, reason: 'ignored' })
   }
-  // The address that a chart or an operator sets is a stand-in, so only entries count.
-  for (const { key, value } of servers.flatMap(({ section }) => section.entries))
-    if (suggestsSmallQuorum(key, value)) remarks.open.push({ key, reason: 'ignored' })
   return changed
+}
+
+/** The address that a chart or an operator sets is a stand-in, so only entries count. */
+function listSmallQuorums(servers: readonly Source[]): Open[] {
+  const entries = servers.flatMap(({ section }) => section.entries)
+  return entries
+    .filter(({ key, value }) => suggestsSmallQuorum(key, value))
+    .map(({ key }) => ({ key, reason: 'ignored' }))
 }
 
 /** Returns the system with a changed workload. Fields with their usual value are left out, as the parser does. */
@@ -154,7 +162,7 @@ function withSize(
   const ownReplicas = hasOwnReplicas ? workload.replicas : undefined
   const ownPartitions = omitted.includes('partitions') ? undefined : workload.partitions
 
-  const nodes = findBrokerCount(sources, remarks)
+  const nodes = findBrokerCount(system, sources, remarks)
   const replicas = findTopicSize(sources, 'replicas', ownReplicas, remarks)
   if (replicas && replicas.value > 1 && isOnlyBroker(replicas.source))
     remarks.open.push({ key: replicas.key, reason: 'controller' })
@@ -162,7 +170,7 @@ function withSize(
 
   const stated = { nodes, replicas, partitions }
   const unstatedSizes = (['replicas', 'partitions'] as const).filter((size) => omitted.includes(size) && !stated[size])
-  const assumedSizes = assumeAutoCreatedSizes(sources, unstatedSizes, remarks)
+  const assumedSizes = assumeAutoCreatedSizes(sources, unstatedSizes, system.world.nodes.length, remarks)
   let changed = Object.keys(assumedSizes).length > 0 ? withWorkload(system, assumedSizes) : system
   for (const [id, number] of Object.entries(stated)) if (number) changed = withStated(changed, id, number, remarks)
 
@@ -170,7 +178,7 @@ function withSize(
   return replicas ? addBrokersForReplicas(changed, replicas, remarks) : changed
 }
 
-function findBrokerCount(sources: readonly Source[], remarks: Remarks): StatedNumber | undefined {
+function findBrokerCount(system: Scenario, sources: readonly Source[], remarks: Remarks): StatedNumber | undefined {
   const counts = []
   for (const source of sources) {
     const { brokers } = source.section.context
@@ -178,7 +186,7 @@ function findBrokerCount(sources: readonly Source[], remarks: Remarks): StatedNu
   }
   const used = counts.find(({ basis, value }) => basis !== 'guess' && value > 0)
   for (const { source, value, evidence } of counts)
-    if (value !== used?.value)
+    if (value !== (used?.value ?? system.world.nodes.length))
       remarks.note(
         source.file,
         `This file suggests ${formatCount(value, 'broker')}, but the review does not use that number. ${evidence}`,

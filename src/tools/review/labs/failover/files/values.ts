@@ -11,10 +11,12 @@ import { javaEquivalents } from '../../../../../base/kafka/settings/librdkafkaKe
 import { ASSIGNOR_KEY, type SettingRow, simulatedAssignorOf } from '../../../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../../../base/kafka/verdicts/definitions.ts'
+import type { Open } from '../../../../../base/scenario/edit/openSettings.ts'
 import { type Account, controllerSetsMinIsr, isOwnSession, isUsed } from '../../../../../base/scenario/file/accounts.ts'
 import { asSimulatedChoice, ownersOf } from '../../../../../base/scenario/file/settingSections.ts'
+import { parseInput } from '../../../../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../../../../base/scenario/inputs/inputs.ts'
-import { ignoredSetting } from '../../../../../base/scenario/openRules.ts'
+import { ignoredSetting, placeOfSetting } from '../../../../../base/scenario/openRules.ts'
 import { settingProblem } from '../../../../../base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../../../../base/scenario/scenario.ts'
 import { isRealSetting } from '../../../../../base/scenario/unsimulated.ts'
@@ -116,7 +118,7 @@ function reportUnusedSetting(
   if (couldMatter && hasValueAnyway(system, account)) {
     remarks.harmless.add(given.key)
   } else if (fate === 'misplaced') {
-    reportMisplaced(account, remarks)
+    reportMisplaced(system, account, remarks)
   } else if (fate === 'overridden') {
     reportOverridden(account, accounts, remarks)
   } else if (fate === 'open' && !mayBeSecret(given.key)) {
@@ -152,7 +154,7 @@ const ACKS_ALL = /^(all|-1)$/i
 /**
  * Reports a setting of another process. Kafka ignores it too, unless the file was taken for that of the wrong process.
  */
-function reportMisplaced(account: FileAccount, remarks: Remarks): void {
+function reportMisplaced(system: Scenario, account: FileAccount, remarks: Remarks): void {
   const { key, given } = account
   const { file, config, owner } = given.source
   const rightOwners = ownersOf('cluster', key)
@@ -176,7 +178,18 @@ function reportMisplaced(account: FileAccount, remarks: Remarks): void {
 
   // If a controller reads the setting, its value is in another file, and the reason `controller` says so.
   const belongsToSeparateController = isOnlyBroker(given.source) && rightOwners.includes('controller')
-  remarks.misplaced.push(belongsToSeparateController ? { key, reason: 'controller' } : ignoredSetting(key))
+  remarks.misplaced.push(belongsToSeparateController ? { key, reason: 'controller' } : offerValue(system, account))
+}
+
+/** Returns a misplaced setting as open, with its value if the topic or the servers could take that. */
+function offerValue(system: Scenario, account: FileAccount): Open {
+  const { key, given } = account
+  const open = ignoredSetting(key)
+  if (!placeOfSetting(key) || isOwnSession(account, 'cluster')) return open
+  const input = inputOf(system, key)
+  const parsed = input && parseInput(input, system, 0, String(account.value), key)
+  if (!parsed || 'problem' in parsed) return open
+  return { ...open, misplaced: { value: String(parsed.value), owner: given.source.owner } }
 }
 
 /** Reports a setting whose value differs from that of the source that counts. */
