@@ -39,6 +39,8 @@ const CAUSE_EVENTS = 1_000_000
 const MIN_CAUSE_TRIALS = 12
 /** A cause is also tried in this many other cases, to tell a real effect from luck. */
 const OTHER_CASES = 2
+/** What stops the writes explains these measures. */
+const MEASURES_OF_OUTAGE = ['outage', 'failed']
 
 /** The work for each detail of a test. It runs only once, however many callers ask for it. */
 const detailWorkOf = memoize((test: FailureTest) => ({
@@ -165,6 +167,7 @@ function* findFailureCause(test: FailureTest): Experiment<FailureCause> {
   const explanation = yield* explain(cases, mainRun, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
   const decidingInput =
     findSettingOfFailedRule(test) ??
+    findMissedRace(cases.model, mainRun, explanation)?.input ??
     findWhatClusterLacks(cases.model, mainRun, explanation) ??
     explanation.decidingInputs.at(0)
 
@@ -235,8 +238,28 @@ function findWhatClusterLacks(model: LabModel, run: CauseSubject, { cause }: Exp
   return text ? { text } : undefined
 }
 
+/**
+ * Returns the race between two timers that explains why writes stop, if the trials have missed it. A lost race repeats, so
+ * they can blame the timeout of one round, although 10 s do not explain a wait of 4 minutes.
+ */
+function findMissedRace(
+  model: LabModel,
+  run: CauseSubject,
+  { sentence }: Explanation,
+): { readonly text: string; readonly input: DecidingInput } | undefined {
+  if (!MEASURES_OF_OUTAGE.includes(run.measure)) return undefined
+  const reason = listReasons(model, { ...drawnRunOfSubject(run), measure: 'outage' }).at(0)
+  // Only a race has a value at which the other timer wins.
+  if (reason?.reversedAt === undefined || toPlainText(sentence).includes(reason.text)) return undefined
+  const [key] = reason.suspects
+  return { text: reason.text, input: { key, value: String(settingValue(run.scenario, 0, key)?.value), text: '' } }
+}
+
 /** Returns the sentence about a cause. If the trials found none, it says what the trace shows. */
-function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: Explanation): string {
+function describeCause(model: LabModel, run: CauseSubject, explanation: Explanation): string {
+  const race = findMissedRace(model, run, explanation)
+  if (race) return race.text
+  const { cause, sentence } = explanation
   if (cause.kind !== 'none') return toPlainText(sentence)
   return listReasons(model, drawnRunOfSubject(run)).at(0)?.text ?? toPlainText(sentence)
 }

@@ -18,6 +18,7 @@ import { withConfigurations } from '../../../src/tools/review/labs/failover/conf
 import { review } from '../../../src/tools/review/labs/failover/system.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { command } from '../../support/smallBudgetEntries.ts'
+import { smallSystem } from '../../support/smallSystem.ts'
 
 const SERVER_PATH = 'test/tools/review/files/single-node/server.properties'
 const server = { name: 'server.properties', text: readFileSync(SERVER_PATH, 'utf8') }
@@ -116,4 +117,14 @@ test.each([
   const accepted = withOffer(system, findOffer(system, key))
   expect(String(accepted.variants[0].config.cluster[key])).toBe(String(value))
   expect(describeUnsimulated(accepted)).toEqual([])
+})
+
+test('a producer that keeps reconnecting gets that as its cause, and no advice to add consumers', async () => {
+  const workload = { zones: 3, partitions: 1, replicas: 3, rate: '2000/s', recordSize: 1000, consumers: 2 }
+  const cluster = { combinedNodes: true, placement: 'kafka', startupTime: 30_000, catchUpTime: 10_000 }
+  const world = { nodes: 6, workload: { ...workload, ...cluster }, faults: [] }
+  const system = JSON.stringify(smallSystem(['zone-drops-packets'], { world }))
+  const text = (await command(['review', system, '--quick'])).stdout.replace(/\s+/g, ' ')
+  expect(text).toContain('So it does not ask another broker who the new leader is.')
+  expect(text).not.toMatch(/socket\.connection\.setup|consumers \d+ →/)
 })
