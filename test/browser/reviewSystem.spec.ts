@@ -94,3 +94,12 @@ test('a setting of the topic among those of a producer is offered for the topic'
   await expect.poll(() => linkedScenario(page).variants[0].config.cluster['min.insync.replicas']).toBe(2)
   await expect(page.getByRole('region', { name: 'Questions' })).toHaveCount(0)
 })
+
+test('a system from Choose a timeout says where it comes from', async ({ page }) => {
+  await openLab(page)
+  await button(page, 'Choose a timeout').click()
+  await page.getByRole('button', { name: /^Delivery timeout/ }).click()
+  await expect(page.locator('.timeout-picker')).toContainText('Delivery timeout')
+  await button(page, 'Review a system').click()
+  await expect(assumed(page)).toContainText('you had open in “Choose a timeout”')
+})
