@@ -18,7 +18,7 @@ import type { AddNote, Pair } from '../pair.ts'
 import { isVariable } from '../settings.ts'
 import { isSpringKey } from '../spring.ts'
 import { readLines } from './lines.ts'
-import { attachKafkaKey, findKafkaMaps, findTopicMaps, type KeyedLeaf } from './yamlKeys.ts'
+import { attachKafkaKey, findKafkaMaps, findTopicMaps, findTopicsWithConfig, type KeyedLeaf } from './yamlKeys.ts'
 import { type Leaf, parseLeaves } from './yamlLeaves.ts'
 import {
   type DocumentTraits,
@@ -91,7 +91,8 @@ function readDocument(
 ): Pair[] {
   const { leaves } = document
   const traits = findDocumentTraits(document, index)
-  const keyedLeaves = leaves.map((leaf) => attachKafkaKey(leaf, traits.resourceKind))
+  const topicsWithConfig = findTopicsWithConfig(leaves)
+  const keyedLeaves = leaves.map((leaf) => attachKafkaKey(leaf, traits.resourceKind, topicsWithConfig))
   const context: DocumentContext = {
     document,
     traits,

@@ -25,17 +25,24 @@ const OTHER_SPELLING = /[a-z][A-Z-]|^Acks$/
 const KAFKA_PREFIX = /^(producer|consumer|admin|kafka)\./
 /** Matches `topicConfig` or `topic_configs`. */
 const TOPIC_CONFIG = /^topic[-_]?config/i
+/** Matches `replicas` or `replicationFactor`. */
+const REPLICA_COUNT = /^(replicas|replication[-_.]?factor)$/i
 
-// These two match a path that is joined with commas.
+// These three match a path that is joined with commas.
 /** Matches `app,kafka`, or `topics,0` for the first item of a list. There, even `retries` is taken for Kafka's. */
 const KAFKA_OR_TOPIC_PATH = /(kafka|producer|consumer|topics,\d+)$/i
+/** Matches `topics,0,config` or `topics,items,orders,config`. */
+const CONFIG_OF_TOPIC_PATH = /topics(,[^,]+){1,2},config$/i
 /** Matches `app,kafka` or `app,producer,properties`. */
 const KAFKA_MAP_PATH = /(kafka|producer|consumer)(,config|,properties)?$/i
 
 /** Returns a leaf with its key. `resourceKind` is the `kind` of a Kubernetes resource, or empty. */
-export function attachKafkaKey(leaf: Leaf, resourceKind: string): KeyedLeaf {
+export function attachKafkaKey(leaf: Leaf, resourceKind: string, topicsWithConfig: ReadonlySet<string>): KeyedLeaf {
   const { path, name } = leaf
   if (resourceKind === 'KafkaTopic' && name === 'replicas') return { leaf, key: 'replication.factor', mapPath: path }
+  // A chart's topic has its size beside the map of its settings, and both belong to the same section.
+  if (REPLICA_COUNT.test(name) && topicsWithConfig.has(path.join()))
+    return { leaf, key: 'replication.factor', mapPath: [...path, 'config'] }
 
   // The longest nested key wins.
   for (let keyStart = Math.max(0, path.length - MAX_MAPS_IN_KEY); keyStart < path.length; keyStart++) {
@@ -43,6 +50,12 @@ export function attachKafkaKey(leaf: Leaf, resourceKind: string): KeyedLeaf {
     if (isChecked(key)) return { leaf, key, mapPath: path.slice(0, keyStart) }
   }
   return { leaf, key: respellAsKey(name), mapPath: path }
+}
+
+/** Returns the paths, joined with commas, of the items in a list of topics that have Kafka's keys in a map `config`. */
+export function findTopicsWithConfig(leaves: readonly Leaf[]): Set<string> {
+  const settings = leaves.filter(({ path, name }) => CONFIG_OF_TOPIC_PATH.test(path.join()) && isKafkaKey(name))
+  return new Set(settings.map(({ path }) => path.slice(0, -1).join()))
 }
 
 /** Returns `min.insync.replicas` for `minInsyncReplicas`. A name that does not have exactly the words of a key is unchanged. */
