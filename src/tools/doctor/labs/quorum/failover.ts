@@ -41,6 +41,7 @@ export const failoverCheck: Check = {
       lowers: [FETCH],
     })
     const outage = result?.before.leaderless ?? { value: numberIn(config, FETCH), atLeast: false }
+    const lowersFetchTimeout = result?.fix?.changes.some(({ key }) => key === FETCH)
     return {
       severity: severityOf(outage),
       keys: [FETCH, ELECTION],
@@ -57,7 +58,9 @@ export const failoverCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) => `The failover takes ${formatResultDuration(after.leaderless.value, true)}.`,
-        'But an election can start whenever the active controller pauses for longer than the fetch timeout.',
+        lowersFetchTimeout
+          ? 'But an election can start whenever the active controller pauses for longer than the fetch timeout.'
+          : undefined,
       ),
     }
   },
