@@ -60,7 +60,11 @@ export function detectLibrary(source: Source, allPairs: readonly Pair[], syntax:
   const mayBeCode = syntax === 'code' || !pairs.some(splitName)
   const usage = mayBeCode && !JVM_FILE.test(fileName) ? libraryUsedIn(text) : undefined
   if (usage?.family === 'other') {
-    note(usage.line, `This code uses ${usage.name}. The check has no rules for that library.`, 'unread')
+    note(
+      usage.line,
+      `This code uses ${usage.name}. The check has no rules for that library, but only for the Java client and for clients that are built on librdkafka. You can still check or review the files of your brokers and topics, and diagnose an error message of your client.`,
+      'unread',
+    )
     return undefined
   }
   if (usage) {
