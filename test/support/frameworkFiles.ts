@@ -1,5 +1,7 @@
 // A sample file for each framework and syntax that the reader knows, and how a user adds the lines of a change to it.
 
+import { deletedKeysIn } from './deletedSettings.ts'
+
 export type FrameworkFile = {
   readonly title: string
   readonly name: string
@@ -72,5 +74,12 @@ export function withLinesAt(
       .filter((line) => !(name.endsWith('.json') && line.startsWith('#')))
       .map((line) => `${blanks}${line}\n`)
       .join('')
-  return { name, text: text.replace(/^( *)<(\w+)>\n/gm, linesAt) }
+  const deletedKeys = deletedKeysIn(applied.flatMap(({ lines }) => lines))
+  // A period stands for any separator, so that `max.poll.records` also matches MAX_POLL_RECORDS.
+  const isDeleted = (line: string): boolean => deletedKeys.some((key) => new RegExp(`${key}\\s*[=:]`, 'i').test(line))
+  const keptText = text
+    .split('\n')
+    .filter((line) => !isDeleted(line))
+    .join('\n')
+  return { name, text: keptText.replace(/^( *)<(\w+)>\n/gm, linesAt) }
 }

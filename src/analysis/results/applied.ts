@@ -20,6 +20,8 @@ import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
 import { documentedKeyOf, OFFSET_STORE_KEY, settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
+import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
+import { isSettledDefault } from '../../base/kafka/settings/restoredDefaults.ts'
 import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../base/kafka/settings/types.ts'
 import type { Settings } from '../../base/kafka/verdicts/types.ts'
@@ -27,7 +29,7 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { type LineSyntax, placeInWrapper, placeOf, rackLinesOf } from './text/placedLines.ts'
+import { type LineSyntax, mayFrameworkSet, placeInWrapper, placeOf, rackLinesOf } from './text/placedLines.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
 export type Owner =
@@ -56,7 +58,7 @@ export type Applied = {
   readonly heading: string
   /** The same without the owner. */
   readonly steps: string
-  /** What to do, as clauses for a headline: `set acks=all`. Empty if the part has no lines. */
+  /** What to do, as clauses for a headline: `set acks=all` or `delete the setting retries`. Empty if the part has no lines. */
   readonly actions: readonly string[]
   /** The lines for the owner's configuration, sysctl.conf or java.security. Empty for an upgrade or a change of the design. */
   readonly lines: readonly string[]
@@ -110,7 +112,11 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
   // The place is the file that gets the lines. It decides their syntax, and can need a comment that says where they go.
   const wrapper = wrapperIn(changed, owner)
   const place = wrapper ? placeInWrapper(wrapper) : placeOf(changed, owner)
-  const settings = Object.entries(settingsOf(changed, steps))
+  const allSettings = Object.entries(settingsOf(changed, steps))
+  const deletedKeys = allSettings
+    .filter(([key, value]) => isRestoredByDeletion(changed, owner, key, value))
+    .map(([key]) => key)
+  const settings = allSettings.filter(([key]) => !deletedKeys.includes(key))
   // In nested YAML, keys that share a level must follow each other.
   if (place.isNested) settings.sort(([keyA], [keyB]) => (keyA < keyB ? -1 : 1))
   const testedSettings = testedSettingsOf(changed, steps)
@@ -135,14 +141,37 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
   if (steps.some(addsRacks)) blocks.push(rackLinesOf(changed, blocks.length === 0))
 
   const lines = blocks.flatMap((block) => [...block.comments, ...block.lines])
+  for (const key of deletedKeys) lines.push(describeDeletion(changed, owner, key))
   for (const { id, to } of steps) {
     if (realValueOf(id, to) === undefined) lines.push(`# Remove ${id}.`)
   }
   const comments = blocks.flatMap((block) => block.comments)
   const description = steps.map(describeStep).join(', ')
   const heading = `${capitalize(owner)}: ${description}`
-  const actions = settings.map(([key, value]) => `set ${key}=${value}`)
+  const actions = allSettings.map(([key, value]) =>
+    deletedKeys.includes(key) ? `delete the setting ${key}` : `set ${key}=${value}`,
+  )
   return { owner, heading, steps: description, actions, lines, comments, syntax: place.syntax }
+}
+
+/**
+ * Returns whether a client of a whole system gets a new value by deleting its setting. If a change leads to Kafka's
+ * default, then the user's file or a framework has set another value before.
+ */
+export function isRestoredByDeletion(changed: Scenario, owner: Owner, key: string, value: string): boolean {
+  if (componentOf(changed.world.workload) !== 'cluster') return false
+  if (owner !== 'producer' && owner !== 'consumers') return false
+  if (mayFrameworkSet(changed, owner, key)) return false
+  const [variant] = changed.variants
+  if (usesLibrdkafka(variant, owner)) return key === 'retries' && Number(value) === INT_MAX
+  return isSettledDefault(owner === 'producer' ? 'producer' : 'consumer', variant.kafka, key, value)
+}
+
+/** Returns the comment that takes the place of a line. Of librdkafka's settings, only `retries` is ever deleted. */
+function describeDeletion(changed: Scenario, owner: Owner, key: string): string {
+  if (librdkafkaClientOf(changed, owner))
+    return `# Delete the setting ${key}, also called message.send.max.retries, so that the default applies.`
+  return `# Delete the setting ${key}, so that Kafka's default applies.`
 }
 
 /** Returns a comment for a setting that needs more than its line. */

@@ -4,6 +4,7 @@
 // leaves time for a retry, and may run scenarios to answer it.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
+import { isSettledDefault } from '../../base/kafka/settings/restoredDefaults.ts'
 import {
   type Check,
   type CheckResult,
@@ -13,11 +14,12 @@ import {
   type FindingSeverity,
   isAtLeast,
   type LabDoctor,
+  type SettingChange,
   type Setup,
   type SmokeTest,
   severities,
 } from './check.ts'
-import { describeSources, isSetByFile } from './frameworkDefaults.ts'
+import { describeSources, frameworkDefaultOf, isSetByFile } from './frameworkDefaults.ts'
 import { withTradeOffs } from './sentences.ts'
 import { withChanges, withoutHarm } from './trial.ts'
 import { unitCheck } from './units.ts'
@@ -76,11 +78,22 @@ function toFinding(check: Check, result: CheckResult, config: Configuration): Fi
     title,
     rule,
     source,
-    ...withoutHarm(result, config),
+    ...withoutHarm(id === unitCheck.id ? result : withDeletions(result, config), config),
     problem: withBrokerCount(result.problem ?? check.problem, result.brokers),
     severity: chooseSeverity(check, result, config),
     sentence: [...result.sentence, ...aboutFramework],
   }
+}
+
+/** Returns the result with a fix that deletes a line in place of writing Kafka's default into it. */
+function withDeletions(result: CheckResult, config: Configuration): CheckResult {
+  if (!result.fix || result.fix.action || config.isGuessed || config.librdkafka) return result
+  const changes = result.fix.changes.map((change): SettingChange => {
+    const { key, value } = change
+    if (value === undefined || !isSetByFile(config, key) || frameworkDefaultOf(config, key)) return change
+    return isSettledDefault(config.component, config.kafka, key, value) ? { key } : change
+  })
+  return { ...result, fix: { ...result.fix, changes } }
 }
 
 /** Returns a title such as "With 1 broker, every write with acks=all fails", if the problem holds only for that number. */

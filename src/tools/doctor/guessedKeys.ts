@@ -21,13 +21,11 @@ export function keepNeededKeys(config: Configuration, changes: readonly SettingC
 /** Returns the change, with a removal replaced by the default value if the application may read that key. */
 function keepKey(config: Configuration, change: SettingChange): SettingChange {
   const { key } = change
-  // Spring's properties are known to reach Kafka, but the application's own code often reads them too.
-  const mayBeReadByApplication = config.isGuessed || config.framework?.startsWith('spring')
-  if (!mayBeReadByApplication || !isSetByFile(config, key)) return change
+  if (!config.isGuessed || !isSetByFile(config, key)) return change
   // Writing the default has the same effect on Kafka as removing the key. Without a default, the removal stays.
   const value = change.value ?? findDefault(config, key)
   if (!value) return change
-  return config.isGuessed ? asNumber({ key, value }, config.given[key]) : { key, value }
+  return asNumber({ key, value }, config.given[key])
 }
 
 /** Returns the value that a setting has if the file lacks it. */

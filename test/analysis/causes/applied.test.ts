@@ -61,6 +61,7 @@ const components = {
 
 /** The lines that the configuration check rejects, or does not use. */
 function unusedLinesOf({ owner, lines, kafka, library, existing }): string[] {
+  if (lines.every((line) => line.startsWith('#'))) return []
   const component = lines[0].startsWith('request.required.acks') ? 'old-producer' : components[owner]
   const role = owner === 'controllers' ? ['process.roles=controller'] : []
   const input = readInput([...role, ...existing, ...lines].join('\n'), { component, library })

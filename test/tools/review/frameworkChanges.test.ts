@@ -9,6 +9,7 @@ import { uniform } from '../../../src/base/core/random.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
+import { withDefaultsWritten } from '../../support/deletedSettings.ts'
 import { frameworkFiles, markOf, withLinesAt } from '../../support/frameworkFiles.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { modelOf } from '../../support/run.ts'
@@ -55,7 +56,10 @@ test.each(frameworkFiles)('the reader finds each change in $title', (file) => {
     const tested = applyValueChanges(system, 0, steps)
     const written = withLinesAt(file, appliedOf(tested, steps))
     const again = read(written)
-    expect([simulatedIn(again.system), again.problems], written.text).toEqual([simulatedIn(tested), []])
+    expect([simulatedIn(withDefaultsWritten(again.system, tested)), again.problems], written.text).toEqual([
+      simulatedIn(tested),
+      [],
+    ])
   }
 })
 

@@ -10,6 +10,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
 import { proposedIn } from '../../../src/tools/review/proposal.ts'
+import { deletedKeysIn, withDefaultsWritten } from '../../support/deletedSettings.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { modelOf } from '../../support/run.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
@@ -104,14 +105,19 @@ test.each(cases(8))('each version accepts each line, and the files with it give 
         file.owners.includes(owner) ? lines : [],
       )
       const added = lines.filter((line) => line[0] !== '#').map(settingOfLine)
-      return { ...file, settings: { ...file.settings, ...Object.fromEntries(added) } }
+      const kept = Object.entries(file.settings).filter(
+        ([name]) => !deletedKeysIn(lines).some((key) => name.endsWith(key)),
+      )
+      return { ...file, settings: { ...Object.fromEntries(kept), ...Object.fromEntries(added) } }
     })
     for (const [index, { settings: all }] of written.entries())
       for (const version of librdkafkaVersions) {
         const given = Object.entries(all).map(([key, value]) => [key, String(value)] as const)
         expect(verdictOf({ client: index ? 'consumer' : 'producer', version, given }).rejections).toEqual([])
       }
-    expect(read(written).system.variants).toMatchObject([{ config: { cluster: tested.variants[0].config.cluster } }])
+    expect(withDefaultsWritten(read(written).system, tested).variants).toMatchObject([
+      { config: { cluster: tested.variants[0].config.cluster } },
+    ])
   }
 })
 

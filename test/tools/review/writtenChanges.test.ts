@@ -9,6 +9,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { quickReport } from '../../../src/tools/doctor/buildReport.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
+import { deletedKeysIn, withDefaultsWritten } from '../../support/deletedSettings.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { modelOf } from '../../support/run.ts'
 import { review } from '../../support/smallBudgetEntries.ts'
@@ -44,7 +45,11 @@ const withLines = (files: readonly SettingsFile[], applied: readonly Applied[]):
   files.map((file) => {
     const lines = applied.flatMap(({ owner, lines }) => (file.owners.includes(owner) ? lines : []))
     const entries = lines.filter((line) => !line.startsWith('#')).map((line) => line.split(file.separator))
-    return { ...file, settings: { ...file.settings, ...Object.fromEntries(entries) } }
+    const kept = Object.entries(file.settings).filter(
+      ([key]) =>
+        !deletedKeysIn(lines).some((deleted) => `.${key}`.endsWith(`properties.${deleted}`) || key === deleted),
+    )
+    return { ...file, settings: { ...Object.fromEntries(kept), ...Object.fromEntries(entries) } }
   })
 
 const simulatedIn = (system: Scenario) => ({
@@ -84,11 +89,10 @@ test.each(systems)('the changes for %s can be written', (_, own) => {
     const applied = appliedOf(tested, steps)
     const written = withLines(files, applied)
     const again = read(written)
-    expect([simulatedIn(again.system), again.problems, rejectedIn(written)], JSON.stringify(applied)).toEqual([
-      simulatedIn(tested),
-      [],
-      [],
-    ])
+    expect(
+      [simulatedIn(withDefaultsWritten(again.system, tested)), again.problems, rejectedIn(written)],
+      JSON.stringify(applied),
+    ).toEqual([simulatedIn(tested), [], []])
   }
 })
 

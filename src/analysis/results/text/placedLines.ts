@@ -147,6 +147,16 @@ export function placeOf({ targets = {} }: Scenario, owner: string): Place {
   return stored ? withPrefixes(stored) : flat((key) => key)
 }
 
+/** Returns whether a framework could give a client's setting another value than Kafka's default, if the file lacks it. */
+export function mayFrameworkSet({ targets = {} }: Scenario, owner: 'producer' | 'consumers', key: string): boolean {
+  // Of the settings that a review changes, Spring Boot sets only this one.
+  const springFile = owner === 'producer' ? targets.producerFile : targets.consumerFile
+  if (springFile) return key === 'enable.auto.commit'
+  // A system does not store the name of any other framework, but each takes Kafka's keys under a prefix.
+  const place = owner === 'producer' ? targets.producerPlace : targets.consumerPlace
+  return place?.framework !== undefined || Boolean(place?.prefixes?.length)
+}
+
 const REASSIGN = '# After all brokers have restarted, reassign the partitions, also those of __consumer_offsets.'
 
 /** Returns the lines that give each broker its rack. `isFirst` is true if no earlier comment says where the lines go. */
