@@ -53,11 +53,7 @@ const CLOSING_MARKS = /^(["'”’\],;\s]{0,12})(?:\s*((?:#|\/\/) ?))?/
 export function toRedactedEntry(pair: Pair): Entry | undefined {
   const redactedValue = redactForJava(pair)
   if (!redactedValue) return undefined
-  const entry = createEntry(pair, redactedValue)
-  // The real addresses are gone after this, so the entry records what the checks need, such as that there is only one
-  // server.
-  const addresses = addressesIn(pair.key, pair.value)
-  return addresses ? { ...entry, addresses } : entry
+  return createEntry(pair, redactedValue)
 }
 
 /** Returns the entry for a setting of librdkafka. A value that is dropped or not in the file is hidden and empty. */
@@ -65,8 +61,12 @@ export function toLibrdkafkaEntry(pair: Pair): Entry {
   return createEntry(pair, redactForLibrdkafka(pair))
 }
 
-function createEntry({ key, written, line, template, isRenamed, doubt }: Pair, redactedValue: RedactedValue): Entry {
+function createEntry({ key, value, written, line, template, isRenamed, doubt }: Pair, redactedValue: RedactedValue): Entry {
   let entry: Entry = { key, written, line, ...redactedValue }
+  // The real addresses are gone after this, so the entry records what the checks need, such as that there is only one
+  // server.
+  const addresses = addressesIn(key, value)
+  if (addresses) entry = { ...entry, addresses }
   if (doubt) entry = { ...entry, doubt }
   if (template) entry = { ...entry, template }
   if (isRenamed) entry = { ...entry, isRenamed }

@@ -9,7 +9,7 @@ import { InputError, type Terminal } from './command.ts'
 import { openInput, readText } from './readText.ts'
 
 /** A pipe can be read only once. The check of a file reports why it cannot be read. */
-async function textOf(file: string, terminal: Terminal): Promise<string | undefined> {
+export async function textOf(file: string, terminal: Terminal): Promise<string | undefined> {
   const isFile = file !== '-' && (await stat(file).catch(() => undefined))?.isFile()
   if (!isFile) return undefined
   const [stream, source] = openInput(file, terminal)

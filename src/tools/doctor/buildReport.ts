@@ -18,7 +18,7 @@ import { allOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { barsOf } from './bars.ts'
 import { atMostRisky, unreadNotes, withCertainty, withCondition } from './certainty.ts'
-import { type CheckRunner, type Configuration, defaultAssumptions } from './check.ts'
+import { type CheckRunner, type Configuration, defaultAssumptions, type SectionRemark } from './check.ts'
 import { type Recheck, withCombinedFix } from './combinedFix.ts'
 import { conflictFindings } from './conflicts.ts'
 import { controllerFindings } from './controllerSettings.ts'
@@ -26,6 +26,7 @@ import { type Examined, examine, examineLibrdkafka, withDiff } from './examine.t
 import { bySeverity, rankFindings } from './findings.ts'
 import { writeSectionHeadline } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
+import { librdkafkaConfigOf } from './librdkafka/configuration.ts'
 import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
@@ -158,7 +159,7 @@ function sectionReport(
   draft: SectionDraft,
   config: Configuration,
   ofFile: Frame,
-  { ignore = [] }: Options,
+  { ignore = [], otherServers = [] }: Options,
 ): SectionReport {
   const { section } = draft
   const frame = frameOf(section, withReleaseOfSection(section, ofFile))
@@ -167,7 +168,7 @@ function sectionReport(
   const all = [
     ...streamsFindings(section, config.kafka, frame.context.kafka.basis === 'default'),
     ...dropped,
-    ...controllerFindings(section, config),
+    ...controllerFindings(section, { ...config, others: [...config.others, ...otherServers] }),
     ...unpinnedImageFindings(config, frame.context),
     ...transactionFindings(section, config, !frame.librdkafka),
     ...(frame.librdkafka ? [] : reauthenticationFindings(section, config.kafka)),
@@ -242,6 +243,14 @@ export async function fullReport(
   )
 }
 
+/** A remark rests on defaults, so there is none if the file may not show all that Kafka gets. */
+function listRemarks({ section, config }: Subject, frame: Frame): SectionRemark[] {
+  if (isGuessed(section) || unreadNotes(frame).length > 0) return []
+  const configAsRead = isForLibrdkafka(frame.context, section) ? librdkafkaConfigOf(section, config, []) : config
+  const remarks = allOf('doctor').map((doctor) => doctor.remark?.(section, configAsRead))
+  return remarks.filter((remark) => remark !== undefined)
+}
+
 async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {
   const { subjects, frame: prepared } = prepare(input, options)
   const failures = [...prepared.failures]
@@ -264,7 +273,9 @@ async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRu
       ? await examineLibrdkafka(librdkafkaReport(subject.section, options), subject.config, context)
       : draftOf(subject, await examine(subject.config, ofSection.to, context), ofSection)
     const complete = isReviewed && failures.length === failedBefore
-    sections.push(sectionReport(draft, subject.config, { ...frame, complete }, options))
+    const judged = sectionReport(draft, subject.config, { ...frame, complete }, options)
+    const remarks = listRemarks(subject, frame)
+    sections.push(remarks.length > 0 ? { ...judged, remarks } : judged)
   }
   return { ...frame, complete: true, sections, failures: [...new Set(failures)] }
 }

@@ -1,11 +1,12 @@
 // The interface of a check, and of a lab's part in the configuration check. Times are in ms.
 
 import type { Fact, FrameworkId } from '../../analysis/configFiles/context.ts'
-import type { ConfigInput, Default } from '../../analysis/configFiles/types.ts'
+import type { ConfigInput, Default, Section } from '../../analysis/configFiles/types.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import type { Reading } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
+import { ASSUMED_HANDSHAKE_MS, ASSUMED_IDLE_LIMIT_MS, SLOW_RECORD_MS } from '../../base/kafka/assumedTimes.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
@@ -26,7 +27,12 @@ export type Assumptions = {
 /** The upper limit of each assumption. */
 export const MAX_ASSUMED_MS = 86_400_000
 
-export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idleLimit: 240_000, timePerRecord: 100 }
+export const defaultAssumptions: Assumptions = {
+  latency: 5,
+  handshake: ASSUMED_HANDSHAKE_MS,
+  idleLimit: ASSUMED_IDLE_LIMIT_MS,
+  timePerRecord: SLOW_RECORD_MS,
+}
 
 /** What the checks know about one client, broker or topic of a file. */
 export type Configuration = GivenConfig & {
@@ -173,8 +179,16 @@ export type FileReview = {
   readonly says: string
 }
 
+/**
+ * A risk that comes with the defaults or with a setup for development. It is no mistake of the file, so it is not a
+ * finding, and changes no verdict or exit code. `scenario` is an example of it.
+ */
+export type SectionRemark = { readonly says: string; readonly scenario?: Scenario | undefined }
+
 export type LabDoctor = {
   readonly checks: readonly Check[]
+  /** Undefined if the lab has no remark about the section. */
+  remark?(section: Section, config: Configuration): SectionRemark | undefined
   /** Empty if the lab is not about the component. */
   smokeTests(config: Configuration): readonly SmokeTest[]
   /** The fault that hurts this component most. Undefined if the lab is not about the component. */

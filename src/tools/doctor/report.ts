@@ -2,9 +2,9 @@
 
 import type { FileContext, InputNote, Section } from '../../analysis/configFiles/types.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import type { Verdict } from '../../base/kafka/verdicts/types.ts'
+import type { GivenConfig, Verdict } from '../../base/kafka/verdicts/types.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Assumptions, FileReview, Finding, FindingSeverity } from './check.ts'
+import type { Assumptions, FileReview, Finding, FindingSeverity, SectionRemark } from './check.ts'
 
 export type Options = {
   /** The version of librdkafka. Default: the newest one with rules. */
@@ -16,6 +16,8 @@ export type Options = {
   /** The release to upgrade to. */
   readonly to?: string | undefined
   readonly assumed?: Partial<Assumptions>
+  /** The servers in the files that are checked together with this one. They can be the controllers of its brokers. */
+  readonly otherServers?: readonly GivenConfig[]
 }
 
 export type Bar = {
@@ -86,6 +88,8 @@ export type SectionReport = {
   /** The most severe first, including those that are fine. */
   readonly findings: readonly ReportedFinding[]
   readonly upgrade: readonly UpgradeChange[]
+  /** Absent before the runs, and if there are none. */
+  readonly remarks?: readonly SectionRemark[]
 }
 
 /** A section's report before its findings are weighed. */

@@ -22,6 +22,7 @@ import { choiceOf, choices, describeOptions, formatOption, type OptionValues, pa
 import { checkFile } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
+import { findServersIn } from '../otherServers.ts'
 import { withNamedFiles } from '../variableFiles.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson, sarif: toSarif }))
@@ -84,12 +85,13 @@ Exit codes: 0 nothing is broken, 1 something is or may be broken, 2 wrong usage,
     const format = choiceOf('--format', values.format ?? 'text', formats)
     const failOn = choiceOf('--fail-on', values['fail-on'] ?? 'broken', choices(severities.slice(0, -1)))
     const [readOptions, checkOptions] = [parseReadOptions(values), parseOptions(values)]
+    const otherServers = await findServersIn(positionals, terminal)
     const files: CheckedFile[] = []
     for (const { file, fileAt } of await withNamedFiles([...new Set(positionals)], terminal))
       files.push(
         await checkFile(file, {
           readOptions: { ...readOptions, fileAt },
-          checkOptions,
+          checkOptions: { ...checkOptions, otherServers },
           terminal,
           isAlone: positionals.length === 1,
         }),

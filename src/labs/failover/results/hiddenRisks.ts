@@ -223,7 +223,7 @@ function isOverloaded({ scenario, setting }: RunFacts): boolean {
 }
 
 /** The longest metadata delay and spread that the sliders offer, together. */
-const STALE_METADATA_MS = 4000
+export const STALE_METADATA_MS = 4000
 
 /** A record can use up its retries while metadata still names the old leader (Sender.canRetry). */
 function checkFewRetries(facts: RunFacts): Doubt | undefined {

@@ -23,7 +23,7 @@ export const settingKeys = {
 } as const
 
 /** The setting that does the job of `key` in a run. Apply it to a rule's setting before showing that. */
-export function keyInForce(key: string, { config, behavior }: GroupWorld): string {
+export function keyInForce(key: string, { config, behavior }: Pick<GroupWorld, 'config' | 'behavior'>): string {
   if (config.protocol !== 'consumer')
     return key === settingKeys.maxPollInterval && !behavior.heartbeatThread ? settingKeys.sessionTimeout : key
   if (key === settingKeys.sessionTimeout) return settingKeys.brokerSessionTimeout

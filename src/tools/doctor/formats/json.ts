@@ -15,7 +15,7 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     withFix: withFix && toPlainText(withFix),
     link: scenario && runLink(scenario, pageUrl),
   })
-  const plainSections = sections.map(({ section, headline, severity, findings, upgrade, ...rest }) => ({
+  const plainSections = sections.map(({ section, headline, severity, findings, upgrade, remarks, ...rest }) => ({
     title: section.title,
     component: section.component,
     format: section.format,
@@ -33,6 +33,7 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
       ...(finding.severity !== 'fine' && { problem }),
     })),
     upgrade: upgrade.map(plain),
+    remarks: remarks?.map(({ says, scenario }) => ({ says, link: scenario && runLink(scenario, pageUrl) })),
   }))
   const review = report.review && {
     link: runLink(report.review.system, pageUrl),

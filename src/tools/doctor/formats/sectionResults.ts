@@ -40,10 +40,27 @@ export function writeSectionResults(sectionReport: SectionReport, report: Report
 
   const fullFindings = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
   for (const finding of fullFindings) blocks.push(...writeFullFinding(finding, isVerbose))
+  blocks.push(...writeRemarks(sectionReport, report.sections, fullFindings.length > 0))
   if (!isVerbose) blocks.push(...writeMinorResults(sectionReport, fullFindings.length > 0))
 
   if (report.to) blocks.push(...titledList(`Upgrade to Kafka ${report.to}`, listUpgradeChanges(upgrade, isVerbose)))
   return blocks
+}
+
+/** Returns the remarks of a section, without those that an earlier section has too. */
+function writeRemarks(
+  sectionReport: SectionReport,
+  allSections: readonly SectionReport[],
+  followsFullFindings: boolean,
+): Block[] {
+  const earlierRemarks = allSections.slice(0, allSections.indexOf(sectionReport)).flatMap(({ remarks = [] }) => remarks)
+  const newRemarks = (sectionReport.remarks ?? []).filter(
+    ({ says }) => !earlierRemarks.some((earlier) => earlier.says === says),
+  )
+  const items = newRemarks.map(
+    ({ says, scenario }): ListItem => ({ text: [strong('Note:'), ` ${says}`], links: linksTo(scenario) }),
+  )
+  return followsFullFindings ? titledList('Good to know', items) : optionalList(items)
 }
 
 /** Returns the headline. If the file has several sections, it starts with a name such as "Consumer 2, line 14". */
@@ -80,10 +97,18 @@ function writeLabel(severity: FindingSeverity, line: number | undefined): string
 function writeFullFinding(finding: ReportedFinding, isVerbose: boolean): Block[] {
   const { id, severity, line, title, sentence, fix, diff, withFix, noFix } = finding
   const blocks = [heading(2, `${writeLabel(severity, line)} ${title} [${nameOf(id)}]`), paragraph(...sentence)]
-  if (fix && diff) blocks.push(paragraph(FIX_INTRODUCTIONS[fix.verifiedBy]), diffBlock(diff))
+  if (fix && diff) blocks.push(paragraph(introduceFix(fix)), diffBlock(diff))
   if (withFix) blocks.push(paragraph(...withFix))
   if (noFix) blocks.push(paragraph(noFix))
   return [...blocks, ...optionalList(listEvidence(finding, isVerbose))]
+}
+
+/** A diff with only a removed line is easy to misread, so the words say it too. */
+function introduceFix({ changes, action, verifiedBy }: Fix): string {
+  const introduction = FIX_INTRODUCTIONS[verifiedBy]
+  const onlyDeletes = !action && changes.length > 0 && changes.every(({ value }) => value === undefined)
+  if (!onlyDeletes) return introduction
+  return changes.length === 1 ? `${introduction} delete this line.` : `${introduction} delete these lines.`
 }
 
 /** Returns the link to the finding's run. A verbose report also has its rule and its source, and says why a run is missing. */

@@ -130,9 +130,18 @@ function FileActions({ report }: { readonly report: Report }) {
   )
 }
 
+function Remarks({ shown }: { readonly shown: SectionReport }) {
+  return shown.remarks?.map(({ says, scenario }) => (
+    <p key={says} className="doctor-part">
+      {says} {scenario && <RunButton scenario={scenario} className="link" label="Open the example" />}
+    </p>
+  ))
+}
+
 function SectionView({ shown, report }: { readonly shown: SectionReport; readonly report: Report }) {
   const { findings, upgrade } = shown
   const problems = findings.filter(({ severity }) => severity !== 'fine')
+  const hasRisk = problems.some(({ severity }) => severity !== 'notable')
   const fine = findings.filter(({ severity }) => severity === 'fine')
   return (
     <>
@@ -145,12 +154,14 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
           {upgrade.length === 0 && report.complete && <p>The upgrade does not change any of the checked settings.</p>}
         </section>
       )}
+      {!hasRisk && <Remarks shown={shown} />}
       {problems.length > 0 && (
         <section>
           <h2 className="unseen">Findings</h2>
           <Findings findings={problems} />
         </section>
       )}
+      {hasRisk && <Remarks shown={shown} />}
       <Notes report={report} />
       <AllTimers {...{ shown, report }} />
       <details className="doctor-fold">

@@ -10,6 +10,12 @@ import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
 import { keyInForce, settingKeys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
 
+/** The parts of a group that decide whether its batches fit. */
+export type BatchWorld = Pick<
+  GroupWorld,
+  'config' | 'behavior' | 'consumers' | 'timePerRecord' | 'latency' | 'hasListener' | 'faults' | 'until'
+>
+
 export type BatchCheck = {
   /**
    * From good to bad: `enough` fits with the margin. `tight` fits a rebalance, but without the margin. `rebalance` fits
@@ -40,7 +46,7 @@ export type BatchCheck = {
  * heartbeat that reports a rebalance, and the batches until the member has responded. One more batch is the margin,
  * which a rebalance needs if it follows another one.
  */
-export function checkBatches(world: GroupWorld): BatchCheck {
+export function checkBatches(world: BatchWorld): BatchCheck {
   const { config, behavior, timePerRecord } = world
   const fullBatch = hasRecordLimit(world) ? config.maxPollRecords * timePerRecord : 0
   const slowBatch = findLongestSlowBatchMs(world)
@@ -61,7 +67,7 @@ export function checkBatches(world: GroupWorld): BatchCheck {
 }
 
 function chooseVerdict(
-  world: GroupWorld,
+  world: BatchWorld,
   { longest, fullBatch, needed, neededSession }: Omit<BatchCheck, 'verdict'>,
   rebalanceMs: number,
 ): BatchCheck['verdict'] {
@@ -76,12 +82,12 @@ function chooseVerdict(
 }
 
 /** Returns whether a poll has a limit of records. It has none in 0.9, and the default of 0.10.0 is the largest int. */
-export function hasRecordLimit({ config }: GroupWorld): boolean {
+export function hasRecordLimit({ config }: BatchWorld): boolean {
   return config.maxPollRecords < INT_MAX
 }
 
 /** Returns whether the poll timer restarts only in every second poll of a backlog. */
-export function skipsPolls({ config, behavior }: GroupWorld): boolean {
+export function skipsPolls({ config, behavior }: BatchWorld): boolean {
   return config.protocol === 'consumer' && behavior.skipsPollEvent
 }
 
@@ -89,11 +95,11 @@ export function skipsPolls({ config, behavior }: GroupWorld): boolean {
  * Returns whether a consumer gets records while its JoinGroup is pending. It sends no heartbeats then.
  * `nonBlockingPoll` means that poll() returns records during a cooperative rebalance.
  */
-export function readsWhileJoining({ config, behavior }: GroupWorld): boolean {
+export function readsWhileJoining({ config, behavior }: BatchWorld): boolean {
   return config.protocol === 'cooperative' && behavior.nonBlockingPoll
 }
 
-function findLongestSlowBatchMs(world: GroupWorld): number {
+function findLongestSlowBatchMs(world: BatchWorld): number {
   let longestMs = 0
   for (const { kind, at, until } of world.faults) {
     const startsInRunAndEnds = at < world.until && Number.isFinite(until)
@@ -103,7 +109,7 @@ function findLongestSlowBatchMs(world: GroupWorld): number {
 }
 
 /** Returns how long a consumer can take to learn of a rebalance. */
-function findRebalanceNoticeMs({ config, behavior, latency }: GroupWorld): number {
+function findRebalanceNoticeMs({ config, behavior, latency }: BatchWorld): number {
   // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
   const hasClassicThread = config.protocol !== 'consumer' && behavior.heartbeatThread
   const heartbeatDelayMs = hasClassicThread ? config.retryBackoff : 0
@@ -111,7 +117,7 @@ function findRebalanceNoticeMs({ config, behavior, latency }: GroupWorld): numbe
 }
 
 /** Returns the most polls that a member needs for its JoinGroup, or to acknowledge a revocation. A batch precedes each. */
-function countPollsPerRebalance({ config, behavior, hasListener, consumers }: GroupWorld): number {
+function countPollsPerRebalance({ config, behavior, hasListener, consumers }: BatchWorld): number {
   const autoCommits = !consumers[0].commitsSync
   if (config.protocol !== 'consumer') {
     // With `asyncJoinCommit`, poll() does not wait for the auto-commit before a join. If it returns records meanwhile,
@@ -139,7 +145,7 @@ function countPollsPerRebalance({ config, behavior, hasListener, consumers }: Gr
 export type BatchFix = readonly { readonly key: string; readonly value: number }[]
 
 /** Returns smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */
-export function fixesFor(world: GroupWorld): readonly BatchFix[] {
+export function fixesFor(world: BatchWorld): readonly BatchFix[] {
   const { verdict, needed, neededSession, slowBatch, limitKey } = checkBatches(world)
   const { maxPollRecords, maxPollInterval, sessionTimeout } = world.config
   if (verdict === 'enough') return []
@@ -160,12 +166,12 @@ export function fixesFor(world: GroupWorld): readonly BatchFix[] {
 }
 
 /** Returns the most records of a batch that is processed in time. It is less than 1 if no batch fits. */
-export function recordsThatFit(world: GroupWorld): number {
+export function recordsThatFit(world: BatchWorld): number {
   return Math.floor(findLongestFittingBatchMs(world) / world.timePerRecord)
 }
 
 /** Returns the longest batch for which the current timeouts are enough. */
-function findLongestFittingBatchMs(world: GroupWorld): number {
+function findLongestFittingBatchMs(world: BatchWorld): number {
   const { maxPollInterval, sessionTimeout } = world.config
   const { heartbeat, batches } = checkBatches(world)
   const batchesWithMargin = batches + 1
@@ -175,7 +181,7 @@ function findLongestFittingBatchMs(world: GroupWorld): number {
 }
 
 /** Returns a sentence if `key` limits the batches or their time, and they fit only without the margin. */
-export function describeMissingMargin(world: GroupWorld, key: string): string | undefined {
+export function describeMissingMargin(world: BatchWorld, key: string): string | undefined {
   const { verdict, needed, limitKey } = checkBatches(world)
   if (key !== limitKey && key !== settingKeys.maxPollRecords) return undefined
   const lacksMargin = (verdict === 'tight' || verdict === 'rebalance') && needed > world.config.maxPollInterval
@@ -189,13 +195,13 @@ export function describeMissingMargin(world: GroupWorld, key: string): string | 
  * Returns about the longest time in which a crashed consumer's partitions are unread: its session expires, the others
  * learn of it, and they process full batches until they have taken over.
  */
-export function unreadAfterCrash(world: GroupWorld): number {
+export function unreadAfterCrash(world: BatchWorld): number {
   const { fullBatch, heartbeat } = checkBatches(world)
   return world.config.sessionTimeout + heartbeat + batchesAfterCrash(world) * fullBatch
 }
 
 /** Returns the most batches that the other consumers process until they have taken over from a crashed one. */
-export function batchesAfterCrash(world: GroupWorld): number {
+export function batchesAfterCrash(world: BatchWorld): number {
   const { config, behavior, consumers } = world
   if (config.protocol === 'consumer') {
     if (consumers[0].commitsSync) return 1
@@ -210,7 +216,7 @@ export function batchesAfterCrash(world: GroupWorld): number {
 }
 
 /** Returns the most batches that are processed twice after a crash, besides the work of an auto-commit interval. */
-export function batchesRepeated(world: GroupWorld): number {
+export function batchesRepeated(world: BatchWorld): number {
   const { config, behavior, consumers } = world
   if (consumers[0].commitsSync) return 1
   // In these releases, each consumer reads one more batch after its commit, and the next owner processes that again.

@@ -6,6 +6,7 @@ import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../../base/scenario/scenario.ts'
 import { SETUP, world } from '../../../../labs/client/presets/world.ts'
 import { analyzeRun } from '../../../../labs/client/results/analysis.ts'
+import { findShorterSetupMs } from '../../../../labs/shared/client/clientLimits.ts'
 import { hasSetting } from '../../bars/parts.ts'
 import type { Check, CheckResult, Configuration, SettingChange, Setup } from '../../check.ts'
 import { hasSecondServer, listedServers, serversInRun } from '../../cluster.ts'
@@ -46,9 +47,10 @@ export function timeToMoveOn(config: Configuration): number {
 
 /** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
 export function candidatesFor(config: Configuration, blockKey: string): readonly (readonly SettingChange[])[] {
-  const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
-  const canShorten = hasSetting(config, SETUP) && half < numberIn(config, SETUP) && half > 3 * config.assumed.handshake
-  return [...(canShorten ? [[changeTo(SETUP, half)]] : []), [changeTo(blockKey, timeToMoveOn(config))]]
+  const longerLimit = [changeTo(blockKey, timeToMoveOn(config))]
+  if (!hasSetting(config, SETUP)) return [longerLimit]
+  const shorterMs = findShorterSetupMs(numberIn(config, blockKey), numberIn(config, SETUP), config.assumed.handshake)
+  return shorterMs === undefined ? [longerLimit] : [[changeTo(SETUP, shorterMs)], longerLimit]
 }
 
 /** The run has several servers. A file with 1 name, or with a placeholder, may have no other to move on to. */

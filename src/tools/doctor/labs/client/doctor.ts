@@ -6,10 +6,12 @@ import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
 import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'
 import { handshakeCheck, shortSetupCheck } from './handshake.ts'
+import { remarkOnSingleServer } from './singleServer.ts'
 
 export const doctor: LabDoctor = {
   checks: [handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks, shortSetupCheck],
   smokeTests: () => [],
+  remark: remarkOnSingleServer,
   baseline: (config) =>
     config.component === 'producer' && !config.librdkafka && hasSecondServer(config)
       ? unreachableBootstrapServer(config)

@@ -24,6 +24,7 @@ import { withWorkload } from '../../../review/labs/failover/files/servers.ts'
 import { review } from '../../../review/labs/failover/system.ts'
 import type { Failure } from '../../../review/types.ts'
 import type { CheckRunner, LabDoctor } from '../../check.ts'
+import { DEFAULT_FACTOR } from '../../cluster.ts'
 import { worstStallAt } from './replicaLag.ts'
 
 /** The failures that are run, each with the IDs of the checks that ask the same. */
@@ -88,6 +89,12 @@ function withGuessedSize(section: Section): Section {
 const lacksFinalValues = ({ unseen, entries }: Section): boolean =>
   unseen !== undefined || entries.some(canBeOverridden)
 
+/** A system has the replicas of its topic, for which a broker's file has only the default. */
+function nameInFile(key: string, sections: readonly Section[]): string {
+  const hasOnlyBrokers = sections.every(({ component }) => component === 'broker')
+  return key === 'replication.factor' && hasOnlyBrokers ? DEFAULT_FACTOR : key
+}
+
 export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
   if (!listedRelease(clusterReleases, kafka) || input.sections.some(lacksFinalValues)) return undefined
   const file = { name: '', input: { ...input, sections: input.sections.map(withGuessedSize) } }
@@ -110,7 +117,9 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
     'or',
   )
   const marked = withOpenSettings(read, listOpenSettingsFromFacts([file], read))
-  const open = openOf(marked).flatMap(({ key, reason }) => (reason === 'ignored' ? key : []))
+  const open = openOf(marked)
+    .filter(({ reason }) => reason === 'ignored')
+    .map(({ key }) => nameInFile(key, input.sections))
   const lack =
     open.length > 0 ? ` The review does not simulate your ${formatList(open)}, which can change a result.` : ''
   return {

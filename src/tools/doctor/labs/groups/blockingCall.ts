@@ -4,11 +4,12 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
+import { roundedDown, safeCallMsFor } from '../../../../labs/shared/group/processingCondition.ts'
 import { settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { Check } from '../../check.ts'
 import { evidenceOf, settingIn } from '../../sentences.ts'
 import { changeTo, runTrial, withSecondFault } from '../../trial.ts'
-import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown } from './setup.ts'
+import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED } from './setup.ts'
 
 const API_TIMEOUT = 'default.api.timeout.ms'
 /** Keeps the run short if the timeout is practically infinite. */
@@ -40,7 +41,7 @@ export const blockingCallCheck: Check = {
 
     const isRaised = call > Number(definition.default)
     const blocked = Math.min(call, limit + LONGEST_EXCESS)
-    const shorter = roundedDown(0.8 * limit)
+    const shorter = safeCallMsFor(limit)
     const change = isRaised ? changeTo(API_TIMEOUT, shorter) : changeTo(keys.maxPollInterval, roundedDown(1.25 * call))
     const faults = [
       faultAt('slow batch', FAULT_AT, blocked),

@@ -8,6 +8,7 @@ import { heartbeatCheck } from './heartbeat.ts'
 import { processingCheck } from './processing.ts'
 import { sessionLimitsCheck } from './sessionLimits.ts'
 import { shortTimeoutChecks } from './shortTimeouts.ts'
+import { remarkOnSkippedRecord } from './skippedRecord.ts'
 import { smokeTests } from './smokeTests.ts'
 
 /** MirrorMaker assigns the partitions of its consumers itself, so they join no group (MirrorSourceTask.start). */
@@ -27,5 +28,6 @@ export const doctor: LabDoctor = {
     ...shortTimeoutChecks,
   ].map(inGroup),
   smokeTests,
+  remark: remarkOnSkippedRecord,
   baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),
 }

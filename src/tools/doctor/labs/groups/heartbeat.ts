@@ -4,6 +4,7 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
 import { formatUnread, unreadTimeOf } from '../../../../labs/groups/results/amounts.ts'
+import { roundedDown, safeHeartbeatMsFor } from '../../../../labs/shared/group/processingCondition.ts'
 import { settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { Check, CheckResult, CheckRunner, Configuration, Setup } from '../../check.ts'
 import { evidenceOf, settingIn } from '../../sentences.ts'
@@ -21,10 +22,7 @@ import {
   keepsMembers,
   membershipTrial,
   NOT_SIMULATED,
-  roundedDown,
 } from './setup.ts'
-
-const DEFAULT_INTERVAL = 3000
 
 export const heartbeatCheck: Check = {
   id: 'M15',
@@ -66,7 +64,7 @@ async function longInterval(
 ): Promise<Effect> {
   const setup = (title: string, ...faults: Fault[]): Setup =>
     groupSetup(title, 4 * interval + 2 * session, faults, idleTopic)
-  const candidates = [[changeTo(keys.heartbeatInterval, Math.min(DEFAULT_INTERVAL, roundedDown(session / 3)))]]
+  const candidates = [[changeTo(keys.heartbeatInterval, safeHeartbeatMsFor(session))]]
   const heartbeatAt = await heartbeatTime(config, run, setup('No faults'))
 
   const pause = roundedDown(0.6 * session)

@@ -4,10 +4,9 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { describePolls, SKIPPED_POLLS } from '../../../../labs/groups/advice/texts.ts'
 import { groupFields } from '../../../../labs/groups/scenario/types.ts'
-import { LEAST_POLL_INTERVAL_MS, LEAST_SESSION_MS } from '../../../../labs/shared/group/remedies.ts'
+import { describeProcessingCondition, listProcessingFixes } from '../../../../labs/shared/group/processingCondition.ts'
 import {
   checkBatches,
-  fixesFor,
   hasRecordLimit,
   readsWhileJoining,
   skipsPolls,
@@ -26,7 +25,6 @@ import {
   keepsMembers,
   membershipTrial,
   NOT_SIMULATED,
-  roundedDown,
   withSessionTimeout,
   worldFor,
 } from './setup.ts'
@@ -80,14 +78,18 @@ export const processingCheck: Check = {
       Math.ceil(((isBounded ? 10 : 2) * maxPollInterval) / Math.max(1, world.timePerRecord)),
     )
     const full = isBounded ? maxPollRecords : records
-    const batch = `If each record takes ${formatDuration(world.timePerRecord)} to process, as we assume, a batch of ${formatCount(full, 'record')} takes ${formatDuration(full * world.timePerRecord)}. `
-    const wording = (effect: string): Pick<CheckResult, 'keys' | 'sentence'> => ({
+    const batch = `If each record takes ${formatDuration(world.timePerRecord)} to process, as we assume, a batch of ${formatCount(full, 'record')} takes ${formatDuration(full * world.timePerRecord)}.`
+    const condition = describeProcessingCondition(world)
+    const allowance = [
+      settingIn(config, limitKey),
+      ` allows ${formatDuration(Math.floor(maxPollInterval / full))} per record.`,
+    ]
+    const wording = (effect: string, { isRisky = false } = {}): Pick<CheckResult, 'keys' | 'sentence'> => ({
       keys: [keys.maxPollRecords, limitKey],
       sentence: [
         isBounded ? '' : 'A poll can return any number of records. ',
-        batch,
-        settingIn(config, limitKey),
-        ` allows ${formatDuration(Math.floor(maxPollInterval / full))} per record.${effect}`,
+        ...(isRisky && condition ? [`${condition}. `, batch] : [`${batch} `, ...allowance]),
+        effect,
         ...(limit && effect
           ? [' This assumes ', settingIn(config, keys.sessionTimeout), ', which the broker accepts.']
           : []),
@@ -95,16 +97,7 @@ export const processingCheck: Check = {
     })
     if (verdict === 'enough') return { severity: 'fine', ...wording('') }
 
-    const candidates = fixesFor(world).map((fix) =>
-      fix.map(({ key, value }) =>
-        changeTo(
-          key,
-          key === keys.maxPollRecords
-            ? roundedDown(value)
-            : Math.max(value, key === keys.maxPollInterval ? LEAST_POLL_INTERVAL_MS : LEAST_SESSION_MS),
-        ),
-      ),
-    )
+    const candidates = listProcessingFixes(world).map((fix) => fix.map(({ key, value }) => changeTo(key, value)))
     const result = await runTrial(config, run, {
       ...membershipTrial(backlog(world, records), candidates),
       upgrades: ['0.10.1', '2.0'],
@@ -124,7 +117,7 @@ export const processingCheck: Check = {
       severity: 'risky',
       problem: `If each record takes ${formatDuration(world.timePerRecord)}, a consumer loses its partitions during a full batch`,
       ...(inRebalance && outlastsSession(world) && { relatedKeys: [keys.sessionTimeout] }),
-      ...wording(` ${inRebalance ? describeRebalance(world) : describeTimeout(world)}${repeats}.`),
+      ...wording(` ${inRebalance ? describeRebalance(world) : describeTimeout(world)}${repeats}.`, { isRisky: true }),
       ...evidenceOf(
         result,
         NOT_SIMULATED,

@@ -18,6 +18,7 @@ import { type VariantRun, variantRun } from '../../../../labs/groups/results/var
 import { groupWorldOf } from '../../../../labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../../labs/groups/scenario/presetParts.ts'
 import type { Group } from '../../../../labs/groups/scenario/types.ts'
+import { roundedDown } from '../../../../labs/shared/group/processingCondition.ts'
 import { settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { GroupFaultKind, GroupWorld } from '../../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, SESSION } from '../../../../simulation/group/trace/events.ts'
@@ -95,9 +96,6 @@ export const membershipTrial = (
   isGood: keepsMembers,
   candidates,
 })
-
-/** Keeps 2 significant digits. The result is at least 1. */
-export const roundedDown = (n: number): number => (n < 100 ? Math.max(1, Math.floor(n)) : 10 * roundedDown(n / 10))
 
 /** Sets the session timeout, and keeps the heartbeat interval within a third of it. */
 export const withSessionTimeout = (config: Configuration, timeout: number): SettingChange[] => [

@@ -8,6 +8,7 @@ import { clusterSizeChecks } from './clusterSize.ts'
 import { minIsrCheck } from './minIsr.ts'
 import { misplacedMinIsrCheck } from './misplacedMinIsr.ts'
 import { hasBrokersForRun, lastReplicaLosesLog, storesPartitions } from './setup.ts'
+import { remarkOnSingleReplica } from './singleReplica.ts'
 import { smokeTests } from './smokeTests.ts'
 import { uncleanElectionCheck } from './uncleanElection.ts'
 
@@ -19,5 +20,6 @@ export const doctor: LabDoctor = {
     ),
   ],
   smokeTests,
+  remark: remarkOnSingleReplica,
   baseline: (config) => (storesPartitions(config) && hasBrokersForRun(config) ? lastReplicaLosesLog() : undefined),
 }

@@ -8,6 +8,7 @@ import { releasesOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { verdictOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { compareVersions, minorOf } from '../../../../base/kafka/versions.ts'
 import { DELIVERY, LINGER, REQUEST } from '../../../../labs/client/requests/presets/parts.ts'
+import { describeRetryCondition } from '../../../../labs/shared/client/retryCondition.ts'
 import type { Check, Configuration, SettingChange, Setup } from '../../check.ts'
 import { failoverTime, hasOneBroker } from '../../cluster.ts'
 import { deliveryTimeoutTexts } from '../../rejectionTexts.ts'
@@ -28,6 +29,7 @@ import {
 import { firstCallTest } from './smokeTests.ts'
 
 const RETRIES = 'retries'
+const MAX_BACKOFF = 'retry.backoff.max.ms'
 const STREAM_INTERVAL = 1000
 
 /** The leader drops all packets, and another broker takes over `lasts` ms later. */
@@ -168,6 +170,15 @@ function faultThatUsesRetries(config: Configuration): readonly [Setup, string] {
   return [setup, `a leader change of ${formatDuration(lasts)}`]
 }
 
+function describeThreshold(config: Configuration): string {
+  const hasMaxBackoff = settingOf(config.kafka, MAX_BACKOFF) !== undefined
+  return describeRetryCondition({
+    retries: numberInForce(config, RETRIES),
+    backoffMs: numberInForce(config, 'retry.backoff.ms'),
+    maxBackoffMs: hasMaxBackoff ? numberInForce(config, MAX_BACKOFF) : undefined,
+  })
+}
+
 export const retriesCheck: Check = {
   id: 'M3',
   title: 'Number of retries',
@@ -205,6 +216,7 @@ export const retriesCheck: Check = {
       }),
       keys,
       sentence: [
+        ...(isExhausted && !retriesAfterReset(config) ? [`${describeThreshold(config)}. `] : []),
         settingIn(config, RETRIES),
         ` ${isExhausted ? 'is not enough' : 'is enough'} for ${fault}. `,
         `A record ${outcome} ${formatCount(before.attempts, 'attempt')}`,

@@ -5,6 +5,7 @@ import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { REQUEST } from '../../../../labs/client/requests/presets/parts.ts'
+import { BROKER_IDLE_MS, safeIdleMsFor } from '../../../../labs/shared/client/clientLimits.ts'
 import {
   type Check,
   type CheckResult,
@@ -27,9 +28,6 @@ import {
 
 const IDLE = 'connections.max.idle.ms'
 const keys = [IDLE]
-
-/** The broker's default of the same setting, in ms. */
-const BROKER_IDLE = 600_000
 
 /** All clients have the same selector, but only the lab's producer can be idle between two requests. */
 function asProducer(config: Configuration): Configuration {
@@ -80,7 +78,12 @@ const describeAttempts = (result: RecordResult): string =>
 async function brokerClosesFirst(config: Configuration, run: CheckRunner): Promise<CheckResult> {
   const title = 'The broker closes an idle connection just as a record is sent'
   // The first record is acknowledged up to 1 s before the idle time starts.
-  const trial = await tryIdleConnection(config, run, { title, idle: BROKER_IDLE - 1000, resets: true }, { key: IDLE })
+  const trial = await tryIdleConnection(
+    config,
+    run,
+    { title, idle: BROKER_IDLE_MS - 1000, resets: true },
+    { key: IDLE },
+  )
   return {
     severity: 'notable',
     problem: 'The broker can close an idle connection just as a request is sent',
@@ -88,7 +91,7 @@ async function brokerClosesFirst(config: Configuration, run: CheckRunner): Promi
     sentence: [
       'With ',
       settingIn(config, IDLE),
-      `, a broker with default settings closes an idle connection first, after ${formatDuration(BROKER_IDLE)}. A request that is sent at that moment is lost.`,
+      `, a broker with default settings closes an idle connection first, after ${formatDuration(BROKER_IDLE_MS)}. A request that is sent at that moment is lost.`,
       trial ? ` ${nextRecord(config)} ${describeAttempts(trial.before)}.` : '',
     ],
     ...evidenceOf(trial, NOT_SIMULATED, (after) => `The record ${describeAttempts(after)}.`),
@@ -110,17 +113,17 @@ export const idleCheck: Check = {
     if (!isOfInterest || !settingOf(config.kafka, IDLE)) return undefined
     const value = numberIn(config, IDLE)
     const idle = value < 0 ? Number.POSITIVE_INFINITY : value
-    if (Math.min(idle, idleLimit) >= BROKER_IDLE) return brokerClosesFirst(config, run)
+    if (Math.min(idle, idleLimit) >= BROKER_IDLE_MS) return brokerClosesFirst(config, run)
     const setting = settingIn(config, IDLE)
     const drops = `a load balancer drops it (we assume that this happens after ${formatDuration(idleLimit)}).`
     if (idle <= idleLimit)
       return { severity: 'fine', keys, sentence: [setting, ` closes an idle connection by the time ${drops}`] }
     const incident = { title: 'A load balancer drops an idle connection', idle: idleLimit }
-    const trial = await tryIdleConnection(config, run, incident, changeTo(IDLE, Math.floor(0.75 * idleLimit)))
+    const trial = await tryIdleConnection(config, run, incident, changeTo(IDLE, safeIdleMsFor(idleLimit)))
     const keeps = [setting, ` keeps an idle connection open until ${drops}`]
     if (!trial) return { severity: 'notable', keys, sentence: keeps, noRun: NOT_SIMULATED }
     return {
-      severity: idle >= BROKER_IDLE ? 'risky' : 'notable',
+      severity: idle >= BROKER_IDLE_MS ? 'risky' : 'notable',
       keys,
       sentence: [...keeps, ` ${nextRecord(config)} ${describeRecord(trial.before)}.`],
       ...recordEvidenceOf(trial),

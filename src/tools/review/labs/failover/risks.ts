@@ -24,6 +24,7 @@ import { isZoneFault } from '../../../../labs/failover/scenario/zones.ts'
 import { BATCHES_PER_INTERVAL } from '../../../../labs/shared/group/remedies.ts'
 import { SKIP_CURE, SKIP_RISK } from '../../../../labs/shared/group/skipRisk.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
+import { listClientConditions } from './conditions.ts'
 
 const RECOMMENDED_REPLICAS = 3
 
@@ -83,12 +84,14 @@ function recommendSmallerBatches(system: Scenario): string {
 }
 
 /**
- * Returns a warning if a crash can skip a record, and `skipped` is not among the measures that the user has a
- * requirement for.
+ * Returns the conditions under which the clients' settings are safe. It adds a warning if a crash can skip a record, and
+ * `skipped` is not among the measures that the user has a requirement for.
  */
 export function unrequiredRisksOf(system: Scenario, requiredMeasures: readonly string[]): string[] {
-  if (!commitsUnfinishedIn(system) || requiredMeasures.includes('skipped')) return []
-  return [`${SKIP_RISK} To make the review fail for that, add the requirement skipped = 0.`]
+  const conditions = listClientConditions(system)
+  if (!commitsUnfinishedIn(system) || requiredMeasures.includes('skipped')) return conditions
+  const risk = wrapperIn(system, 'consumers') ? SKIP_RISK : `${SKIP_RISK} ${SKIP_CURE}`
+  return [...conditions, `${risk} To make the review fail for that, add the requirement skipped = 0.`]
 }
 
 /** Returns the caveats about one failure. `scenario` is the system with the faults of that failure. */

@@ -1,0 +1,146 @@
+// The law that a review names each setting of a client that the configuration check calls risky, and the same fix.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { readInput } from '../../../src/analysis/configFiles/read.ts'
+import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { openOf } from '../../../src/base/scenario/edit/openSettings.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { STALE_METADATA_MS } from '../../../src/labs/failover/results/hiddenRisks.ts'
+import { retryWindowMsOf } from '../../../src/labs/shared/client/retryCondition.ts'
+import { fullReport } from '../../../src/tools/doctor/buildReport.ts'
+import { splitMergedFinding } from '../../../src/tools/doctor/findingPicture.ts'
+import type { ReportedFinding } from '../../../src/tools/doctor/report.ts'
+import { withReadFiles } from '../../../src/tools/review/labs/failover/files/apply.ts'
+import { review } from '../../../src/tools/review/labs/failover/system.ts'
+import { runDirectly } from '../../support/doctor.ts'
+import { SEED } from '../../support/propertySeed.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+type Choices = { readonly [key: string]: readonly (number | string)[] }
+
+const PRODUCER = 'bootstrap.servers=a:9092,b:9092,c:9092\nkey.serializer=org.example.Serializer'
+const CONSUMER = 'bootstrap.servers=a:9092,b:9092,c:9092\ngroup.id=orders'
+
+const connectionChoices: Choices = {
+  'connections.max.idle.ms': [-1, 180_000, 900_000],
+  'socket.connection.setup.timeout.ms': [3000, 30_000],
+  'socket.connection.setup.timeout.max.ms': [200, 60_000],
+}
+const producerChoices: Choices = {
+  ...connectionChoices,
+  retries: [0, 3, 7, 10, 11, 30],
+  'retry.backoff.ms': [50, 500, 1000],
+  'max.block.ms': [1000, 5000, 10_000, 30_000],
+  'request.timeout.ms': [5000, 60_000],
+  'linger.ms': [0, 100],
+}
+const consumerChoices: Choices = {
+  ...connectionChoices,
+  'max.poll.interval.ms': [10_000, 30_000, 52_000, 60_000, 600_000],
+  'max.poll.records': [10, 1000, 2950, 5000],
+  'session.timeout.ms': [10_000, 30_000],
+  'heartbeat.interval.ms': [1000, 5000, 9000],
+  'default.api.timeout.ms': [5000, 90_000, 400_000],
+  'enable.auto.commit': ['true', 'false'],
+  'partition.assignment.strategy': ['org.apache.kafka.clients.consumer.CooperativeStickyAssignor'],
+}
+
+function fileOf(start: string, choices: Choices): fc.Arbitrary<string> {
+  const lineOf = (key: string) => fc.constantFrom(...choices[key]).map((value) => `${key}=${value}`)
+  return fc
+    .subarray(Object.keys(choices), { minLength: 1, maxLength: 3 })
+    .chain((keys) => fc.tuple(...keys.map(lineOf)))
+    .map((lines) => [start, ...lines].join('\n'))
+}
+
+/** Returns the risky findings of a file, the system of its review, and what that review says whatever its runs show. */
+async function examineFile(text: string, name?: string) {
+  const input = readInput(text, { name })
+  const report = await fullReport(input, {}, runDirectly)
+  const findings = report.sections.flatMap((section) => section.findings).flatMap(splitMergedFinding)
+  const { system, notes } = withReadFiles(review.usualSystem, [{ name: 'file', input }])
+  const said = [...review.unrequiredRisksOf(system, ['lost', 'failed']), ...notes].join('\n')
+  return { report, risks: findings.filter(({ severity }) => severity === 'risky'), system, said }
+}
+
+/** Returns whether the settings alone keep the review from passing. */
+function cannotPass(system: Scenario, { keys }: ReportedFinding): boolean {
+  if (openOf(system).some(({ key }) => keys.includes(key))) return true
+  const numberOf = (key: string): number => Number(inputOf(system, key)?.get(system, 0))
+  const windowMs = retryWindowMsOf({
+    retries: numberOf('retries'),
+    backoffMs: numberOf('retry.backoff.ms'),
+    maxBackoffMs: numberOf('retry.backoff.max.ms'),
+  })
+  return keys.includes('retries') && windowMs < STALE_METADATA_MS
+}
+
+test('a review names each risky setting of a client, or does not pass', async () => {
+  const files = fc.oneof(fileOf(PRODUCER, producerChoices), fileOf(CONSUMER, consumerChoices))
+  const law = fc.asyncProperty(files, async (text) => {
+    const { risks, system, said } = await examineFile(text)
+    for (const risk of risks) {
+      if (cannotPass(system, risk)) continue
+      const keys = [...risk.keys, ...(risk.relatedKeys ?? [])]
+      const isNamed = keys.some((key) => said.includes(`${key}=`))
+      expect(isNamed, `${toPlainText(risk.sentence)}\nThe review says: ${said}`).toBe(true)
+    }
+  })
+  await fc.assert(law, { seed: SEED, numRuns: sampledRuns(80) })
+}, 300_000)
+
+test.each([
+  [CONSUMER, 'max.poll.interval.ms=30000', 'safe only if a record takes less than 60 ms'],
+  [CONSUMER, 'max.poll.records=5000', 'safe only if a record takes less than 60 ms'],
+  [
+    CONSUMER,
+    'max.poll.records=1000\npartition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+    'safe in a rebalance only if a record takes less than',
+  ],
+  [
+    CONSUMER,
+    'heartbeat.interval.ms=9000\nsession.timeout.ms=10000\nenable.auto.commit=false',
+    'heartbeat.interval.ms=9000',
+  ],
+  [CONSUMER, 'default.api.timeout.ms=400000', 'default.api.timeout.ms=400000'],
+  [CONSUMER, 'default.api.timeout.ms=5000', 'default.api.timeout.ms=5000'],
+  [PRODUCER, 'retries=10', 'Records fail if the brokers need more than 7.5 s to learn of a new leader'],
+  [PRODUCER, 'max.block.ms=5000', 'max.block.ms=5000'],
+  [PRODUCER, 'connections.max.idle.ms=-1', 'connections.max.idle.ms=-1'],
+])('case %#: both tools state the same condition and fix', async (start, line, condition) => {
+  const { risks, said } = await examineFile(`${start}\n${line}`)
+  expect(toPlainText(risks[0].sentence)).toContain(condition)
+  expect(said).toContain(condition)
+  expect(risks[0].fix?.changes.length).toBeGreaterThan(0)
+  for (const { key, value } of risks[0].fix?.changes ?? [])
+    expect(said).toContain(value === undefined ? `Delete the setting ${key}` : `${key}=${value}`)
+})
+
+test.each([PRODUCER, CONSUMER])('a review names no condition for the defaults (%#)', async (text) => {
+  const { system } = await examineFile(text)
+  expect(review.unrequiredRisksOf(system, [])).toEqual([])
+})
+
+function actionsFor(system: Scenario, id: string, to: string | number): readonly string[] {
+  const input = inputOf(system, id)
+  if (!input) throw new Error(`no input ${id}`)
+  const steps = [{ input, id, from: input.get(system, 0), to }]
+  return appliedOf(applyValueChanges(system, 0, steps), steps)[0].actions
+}
+
+test('both tools delete the limited retries of a Spring file', async () => {
+  const { risks, system } = await examineFile('spring.kafka.producer.retries=3', 'application.properties')
+  expect(risks[0].diff).toBe('-spring.kafka.producer.retries=3')
+  expect(actionsFor(system, 'retries', 2_147_483_647)).toEqual(['delete the setting retries'])
+})
+
+test('a review sets a default that an older client or a framework would replace', async () => {
+  const plain = await examineFile(`${PRODUCER}\nacks=1`)
+  expect(actionsFor(plain.system, 'acks', 'all')).toEqual(['set acks=all'])
+  const channel = 'mp.messaging.outgoing.orders.connector=smallrye-kafka\nmp.messaging.outgoing.orders.retries=3'
+  const quarkus = await examineFile(channel, 'application.properties')
+  expect(actionsFor(quarkus.system, 'retries', 2_147_483_647)).toEqual(['set retries=2147483647'])
+})
