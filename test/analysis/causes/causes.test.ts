@@ -32,7 +32,7 @@ const examples = [
   ['two timeouts act together', 'two-short-timeouts', 'elections', 'controller.quorum.'],
   ['a timeout expires', 'hang-blames-minimum-session', 'removals', 'max.poll.interval.ms'],
   ['the result follows the length of a fault', 'two-data-centers', 'outage', 'fault.1.length'],
-  ['the network or the workload decides', 'distant-broker', 'slowest', 'latency'],
+  ['the network or the workload decides', 'nearby-broker', 'slowest', 'latency'],
   ['a longer timer lengthens the wait', 'two-request-timeouts', 'readGap', 'request.timeout.ms'],
   ['only the fault causes it', 'hang-blames-minimum-session', 'unread', 'fault.1.length'],
 ]
@@ -44,6 +44,9 @@ test.each(examples)('%s: %s', (rule, name, measure, input) => {
   const finding = findingOf(caseRun(name), measure)
   expect([finding.rule, finding.cause.inputs[0]]).toEqual([rule, expect.stringContaining(input)])
 })
+
+test('the latency is the cause of a slow record to a distant broker', () =>
+  expect(findingOf(caseRun('distant-broker'), 'slowest').cause.inputs).toEqual(['latency']))
 
 test('a search that runs out of budget does not blame the fault', () =>
   expect(findingOf(caseRun('hang-blames-minimum-session'), 'unread', 2)).toMatchObject({

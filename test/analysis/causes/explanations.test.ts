@@ -11,7 +11,10 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 
 test.each([
-  ['majority-down', /restarts at 31 s.*needs 2 of the 3 voters \(controllers\), but only one is running/],
+  [
+    'majority-down',
+    /restarts at 31 s.*needs 2 of the 3 voters \(controllers\), and that many cannot work together again until 31 s/,
+  ],
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],
 ])('the length of a fault decides: %s', (name, facts) => {
@@ -39,7 +42,7 @@ test.each([
     'pending-record-wrong-timeout',
     0,
     'request.timeout.ms',
-    /times out after request.timeout.ms=5000.*retries=0.*This happens only in a longer run/,
+    /stops waiting for a response after request.timeout.ms.*retries=0.*This happens only in a longer run/,
   ],
   [
     'min-isr-above-replicas',
@@ -51,7 +54,7 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /waits 500 ms before it answers a Fetch.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.(?!.*freeze)/,
+    /A Fetch without new records takes 1.1 s.*controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.(?!.*freeze)/,
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
@@ -159,7 +162,7 @@ test('a setting that only moves a record into a fault is not its cause', () => {
     ),
   )
   expect(variants[0].cause.inputs).not.toContain('linger.ms')
-  expect(reason).toMatch(/Kafka 2.8: .*which responds/)
+  expect(reason).toMatch(/Kafka 2.8: .*before the fault begins/)
 })
 
 test('a fault after the end of the run is not part of the cause', () => {
