@@ -71,6 +71,7 @@ const ours = (variant, ...actions) => ({
   changes: {
     ...variant.changes,
     isOwn: false,
+    unmet: [],
     proposal: actions,
     advice: actions.map((action) => ({ applied: [{ actions: [action] }] })),
   },
@@ -91,6 +92,12 @@ test.each([
   [ours(variantWith([failing], [failing])), 'Records fail if a broker crashes. The review found no setting that fixes that'],
 ])('the headline says what can go wrong and what to do (%#)', (variant, text) => {
   expect(textOf(variant)).toBe(text)
+})
+
+test('the headline names a design if no setting helps', () => {
+  const variant = ours(variantWith([failing], [failing]))
+  variant.changes.unmet = [{ design: { applied: [{ steps: 'brokers 1 → 3' }, { steps: 'replicas 1 → 3' }] } }]
+  expect(textOf(variant)).toMatch(/No setting fixes that, so change the design: brokers 1 → 3, replicas 1 → 3$/)
 })
 
 test('the headline names each of several variants', () => {

@@ -45,10 +45,15 @@ export function describeFix(variant: VariantReview): RichText[] {
 
 function describeMissingFix({ failures, changes, isTesting }: VariantReview): RichText[] {
   const hasSearched = changes !== undefined && !changes.isOwn && !isTesting.changes
-  return hasSearched && failures.some(({ status }) => status === 'fails') ? [NO_FIX] : []
+  return hasSearched && failures.some(({ status }) => status === 'fails') ? [describeNoFix(changes)] : []
 }
 
-const NO_FIX: RichText = ['The review found no setting that fixes that']
+function describeNoFix({ unmet }: Changes): RichText {
+  const design = unmet.find((each) => each.design)?.design
+  if (!design) return ['The review found no setting that fixes that']
+  const steps = design.applied.map((part) => part.steps).join(', ')
+  return ['No setting fixes that, so ', strong('change the design'), `: ${steps}`]
+}
 
 function gainOf(toFix: readonly Pair[]): Gain {
   const results = toFix.map(({ changed }) => changed)
@@ -85,7 +90,7 @@ function describeOurChanges(changes: Changes, gain: Gain): RichText {
     case 'unknown':
       return [strong(capitalize(action)), ', which may fix that']
     case 'none':
-      return NO_FIX
+      return describeNoFix(changes)
   }
 }
 
