@@ -119,6 +119,27 @@ test.each([
     expect(said).toContain(value === undefined ? `Delete the setting ${key}` : `${key}=${value}`)
 })
 
+const python = (settings: string): string =>
+  `from confluent_kafka import Producer\np = Producer({'bootstrap.servers': 'a:9092,b:9092'${settings}})`
+const quarkus = (settings: string): string =>
+  `mp.messaging.incoming.a.connector=smallrye-kafka\nmp.messaging.incoming.a.group.id=a${settings}`
+
+test.each([
+  ['producer.py', python(", 'retries': 5"), 'set enable.idempotence=true', true],
+  ['producer.py', python(", 'enable.idempotence': True"), 'set enable.idempotence=true', false],
+  ['producer.py', python(", 'acks': 1"), 'set enable.idempotence=true', false],
+  [
+    'application.properties',
+    quarkus('\nmp.messaging.incoming.a.enable.auto.commit=true'),
+    'Set enable.auto.commit=false',
+    true,
+  ],
+  ['application.properties', quarkus(''), 'Set enable.auto.commit=false', false],
+])('case %#: both tools name the same cure for %s, or neither does', async (name, text, cure, isNamed) => {
+  const { report, said } = await examineFile(text, name)
+  expect([JSON.stringify(report).includes(cure), said.includes(cure)]).toEqual([isNamed, isNamed])
+})
+
 test.each([PRODUCER, CONSUMER])('a review names no condition for the defaults (%#)', async (text) => {
   const { system } = await examineFile(text)
   expect(review.unrequiredRisksOf(system, [])).toEqual([])

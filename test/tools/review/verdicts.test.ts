@@ -94,6 +94,7 @@ const rules = {
   ],
   'few retries': [
     ['not tested', CRASH, 'acks=all\nretries=5', 'failed = 0', {}],
+    ['holds', CRASH, 'message.timeout.ms=300000\nmessage.send.max.retries=5', 'failed = 0', {}],
     ['holds', CRASH, 'acks=all\nretries=5', 'failed = 0', { assume: ['retries'] }],
     ['holds', CRASH, 'acks=all\nretries=5\nretry.backoff.ms=1000', 'failed = 0', {}],
     ['holds', 'no-failure', 'acks=all\nretries=5', 'failed = 0', {}],

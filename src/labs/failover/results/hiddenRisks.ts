@@ -246,14 +246,22 @@ function checkFewRetries(facts: RunFacts): Doubt | undefined {
   // A partition with one replica never gets a new leader.
   if (failoverOf(scenario).replicas <= 1) return undefined
 
-  const condition = describeRetryCondition(retrySettings)
+  // librdkafka does not count a retry after NOT_LEADER_OR_FOLLOWER (rd_kafka_handle_Produce_error), but only one after a reset.
+  const isLibrdkafka = usesLibrdkafka(scenario.variants[0], 'producer')
+  if (isLibrdkafka && retrySettings.retries > 0) return undefined
+
+  const condition = isLibrdkafka
+    ? 'Records fail if their connection is reset before the response'
+    : describeRetryCondition(retrySettings)
   return {
     effect: 'no pass',
     condition,
-    text: `${condition}, because of retries=${retrySettings.retries}. Without that limit, only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies. If your brokers are always faster, add retries to your assumptions.`,
+    text: `${condition}, because of retries=${retrySettings.retries}. Without that limit, only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies. To accept the simulated result anyway, add retries to your assumptions.`,
     key: 'retries',
     asksForChange: true,
-    gainOfChange: 'records no longer depend on how fast the brokers learn of a new leader',
+    gainOfChange: isLibrdkafka
+      ? 'a record survives a connection reset'
+      : 'records no longer depend on how fast the brokers learn of a new leader',
   }
 }
 

@@ -8,6 +8,9 @@ import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts
 export const SKIP_RISK =
   'A librdkafka consumer that crashes can skip a record, because auto-commit includes the record that is still being processed.'
 
+/** The same risk in a framework such as Quarkus, whose poll loop is not simulated. */
+export const FRAMEWORK_SKIP_CURE = 'Set enable.auto.commit=false, and let the framework commit the processed records.'
+
 /** With that setting, nothing is committed unless the application stores offsets. So the sentence has both. */
 export const SKIP_CURE = `Store each offset in your code after you have processed the record, and set ${OFFSET_STORE_KEY}=false.`
 

@@ -11,6 +11,7 @@ import {
   readsWhileJoining,
   skipsPolls,
 } from '../../../../labs/shared/group/scenario/batches.ts'
+import { FRAMEWORK_SKIP_CURE } from '../../../../labs/shared/group/skipRisk.ts'
 import { settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
 import type { Check, CheckResult, Setup } from '../../check.ts'
@@ -52,10 +53,10 @@ export const processingCheck: Check = {
         sentence: [
           'The framework keeps polling while records wait. With ',
           settingIn(given, AUTO_COMMIT),
-          ', the consumer can commit the offsets of records that are not processed yet. After a crash, those records are skipped.',
+          `, the consumer can commit the offsets of records that are not processed yet. After a crash, those records are skipped. ${FRAMEWORK_SKIP_CURE}`,
         ],
         noRun: 'The poll loop of a framework is not simulated.',
-        noFix: 'Set enable.auto.commit=false, and let the framework commit the processed records.',
+        noFix: 'No run can verify that change, so it is not among the fixes.',
       }
     if (given.keepsPolling)
       return {

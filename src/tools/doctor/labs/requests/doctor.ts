@@ -4,6 +4,7 @@ import type { LabDoctor } from '../../check.ts'
 import { hasOneBroker } from '../../cluster.ts'
 import { unitCheckWith } from '../../units.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
+import { remarkOnIdempotence } from './defaultIdempotence.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'
 import { idleCheck } from './idle.ts'
@@ -25,6 +26,7 @@ export const doctor: LabDoctor = {
     adminCallCheck,
   ],
   smokeTests,
+  remark: remarkOnIdempotence,
   baseline(config) {
     if (config.component === 'producer') return hasOneBroker(config) ? connectionReset(config) : failoverSetup(config)
     return config.component === 'admin' ? adminSetup(config) : undefined

@@ -19,6 +19,7 @@ import { STALE_METADATA_MS } from '../../../../labs/failover/results/hiddenRisks
 import { trialInputOf } from '../../../../labs/failover/scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../../../../labs/failover/scenario/types.ts'
 import { BROKER_IDLE_MS, findShorterSetupMs, safeIdleMsFor } from '../../../../labs/shared/client/clientLimits.ts'
+import { DUPLICATE_RISK } from '../../../../labs/shared/client/duplicateRisk.ts'
 import { describeRetryCondition, retryWindowMsOf } from '../../../../labs/shared/client/retryCondition.ts'
 import {
   describeProcessingCondition,
@@ -27,6 +28,7 @@ import {
 } from '../../../../labs/shared/group/processingCondition.ts'
 import type { BatchWorld } from '../../../../labs/shared/group/scenario/batches.ts'
 import { compileMembers } from '../../../../labs/shared/group/scenario/compile.ts'
+import { FRAMEWORK_SKIP_CURE } from '../../../../labs/shared/group/skipRisk.ts'
 
 const SETUP = 'socket.connection.setup.timeout.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
@@ -41,8 +43,12 @@ export function listClientConditions(system: Scenario): string[] {
   const roles: ClientRole[] = hasConsumers(system) ? ['producer', 'consumers'] : ['producer']
   const javaRoles = roles.filter((role) => !usesLibrdkafka(system.variants[0], role))
   const conditions = [
-    ...(javaRoles.includes('producer') ? [describeRetries(system), describeFirstSend(system)] : []),
-    ...(hasConsumers(system) ? [describeSlowRecords(system), describeHeartbeat(system)] : []),
+    ...(javaRoles.includes('producer')
+      ? [describeRetries(system), describeFirstSend(system)]
+      : [describeDuplicates(system)]),
+    ...(hasConsumers(system)
+      ? [describeEarlyCommits(system), describeSlowRecords(system), describeHeartbeat(system)]
+      : []),
     ...javaRoles.map((role) => describeIdleConnection(system, role)),
     ...javaRoles.map((role) => describeHandshake(system, role)),
   ]
@@ -62,6 +68,22 @@ function describeRetries(system: Scenario): string | undefined {
   if (!mayRunOut || readNumber(system, 'acks') === 0 || failoverOf(system).replicas === 1) return undefined
   return `${describeRetryCondition(settings)}, because of retries=${retries}. ${describeFix(system, 'producer', 'retries', INT_MAX)}`
 }
+
+/** A system that names enable.idempotence has made its choice. */
+function describeDuplicates(system: Scenario): string | undefined {
+  const hasChosen = 'enable.idempotence' in (system.variants[0].config.cluster ?? {})
+  const canBeIdempotent = readNumber(system, 'retries') > 0 && trialInputOf(system).config.waitsForIsr
+  const isTransactional = openOf(system).some(({ key }) => key === 'transactional.id')
+  return canBeIdempotent && !hasChosen && !isTransactional ? DUPLICATE_RISK : undefined
+}
+
+function describeEarlyCommits(system: Scenario): string | undefined {
+  const commitsByTime = String(inputOf(system, 'enable.auto.commit')?.get(system, 0)) === 'true'
+  if (!commitsByTime || !keepsPolling(system)) return undefined
+  return `The framework keeps polling while records wait, so with enable.auto.commit=true, a crash can skip records that are not processed yet. ${FRAMEWORK_SKIP_CURE}`
+}
+
+const keepsPolling = (system: Scenario): boolean => openOf(system).some(({ reason }) => reason === 'keepsPolling')
 
 function describeFirstSend(system: Scenario): string | undefined {
   if (system.world.nodes.length === 1) return undefined
@@ -83,8 +105,7 @@ export function adviseOnFirstCall(limitKey: string, numberOf: (key: string) => n
 
 function describeSlowRecords(system: Scenario): string | undefined {
   // Kafka Streams and some other frameworks poll again while records wait.
-  const keepsPolling = openOf(system).some(({ reason }) => reason === 'keepsPolling')
-  if (keepsPolling || system.targets?.consumerPlace?.framework === 'streams') return undefined
+  if (keepsPolling(system) || system.targets?.consumerPlace?.framework === 'streams') return undefined
   const world = withSlowRecords(system)
   const condition = describeProcessingCondition(world)
   if (!condition) return undefined
