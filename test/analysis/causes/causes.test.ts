@@ -32,7 +32,7 @@ const examples = [
   ['two timeouts act together', 'two-short-timeouts', 'elections', 'controller.quorum.'],
   ['a timeout expires', 'hang-blames-minimum-session', 'removals', 'max.poll.interval.ms'],
   ['the result follows the length of a fault', 'two-data-centers', 'outage', 'fault.1.length'],
-  ['the network or the workload decides', 'nearby-broker', 'slowest', 'latency'],
+  ['the network or the workload decides', 'slow-coordinator-load', 'readGap', 'loadTime'],
   ['a longer timer lengthens the wait', 'two-request-timeouts', 'readGap', 'request.timeout.ms'],
   ['only the fault causes it', 'hang-blames-minimum-session', 'unread', 'fault.1.length'],
 ]
