@@ -33,7 +33,7 @@ test('a race that few runs have is named once, and the proposal reverses it', ()
     workload: { consumers: 1 },
   })
   const { failures, changes } = variant
-  const text = reasonsOf(variant)
+  const text = reasonsOf(variant, [])
     .map((reason) => reason.text)
     .join(' ')
   expect(decidersOf(variant)).toEqual(['reconnect.backoff.ms 50 ms'])

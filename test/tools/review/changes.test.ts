@@ -125,7 +125,7 @@ fullBudgetTest('a backlog that can overrun the poll interval gets smaller batche
   expect(failureIn(review, 'consumer-crashes').status).toBe('fails')
   expect(linesOf(changes).join()).toContain('max.poll.records=')
   expect(changes.advice[0].result).toMatch(/^Benefit: if .*, reads stop for at most 90\ss/)
-  expect(JSON.stringify(reasonsOf(review.variants[0]))).toContain('One poll can return a backlog')
+  expect(JSON.stringify(reasonsOf(review.variants[0], []))).toContain('One poll can return a backlog')
   expect(changes.failures.map(({ status }) => status)).toEqual(['holds', 'holds'])
 })
 
@@ -159,7 +159,7 @@ test('a lost majority on MSK is called an assumption, and a search without a res
     requirements: ['outage <= 2 s'],
   })
   expect(failureIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS decides where')
-  expect(JSON.stringify(reasonsOf(review.variants[0])).match(/found no safe settings/g)).toHaveLength(1)
+  expect(JSON.stringify(reasonsOf(review.variants[0], [])).match(/found no safe settings/g)).toHaveLength(1)
 })
 
 test('a change that only the others make necessary states the worst value of its failure', () => {
