@@ -18,6 +18,8 @@ export type Sample = Case & {
   readonly hasHostTiming?: boolean
   /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
   readonly isOfRace?: boolean
+  /** Whether its seed decides a draw whose odds we do not know (`Verification.hasAssumedOdds`). */
+  readonly hasAssumedOdds?: boolean
   /** Whether it has jitter although the scenario has none. */
   readonly addsJitter?: boolean
   arrange(scenario: Scenario): Scenario
@@ -50,6 +52,7 @@ export function* addSamples(
       ...each,
       index,
       hasHostTiming: cases.hostTimingIn(each) !== undefined,
+      hasAssumedOdds: cases.hasAssumedOdds,
       addsJitter: cases.addsJitter,
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
     }))
@@ -67,11 +70,14 @@ const HOST_EFFECT = 0.25
  * it, because the number of cases with each such timing is arbitrary. The same goes for the delays of `select()` in a race.
  */
 export function hasOdds(some: readonly Sample[], samples: readonly Sample[]): boolean {
-  if (samples.some(({ isOfRace }) => isOfRace)) return false
+  if (hasAssumedTiming(samples)) return false
   const [apart, allApart] = [some, samples].map((list) => list.filter(({ hasHostTiming }) => hasHostTiming).length)
   if (allApart === 0) return true
   return Math.abs(apart / allApart - (some.length - apart) / (samples.length - allApart)) < HOST_EFFECT
 }
+
+const hasAssumedTiming = (samples: readonly Sample[]): boolean =>
+  samples.some(({ isOfRace, hasAssumedOdds }) => isOfRace || hasAssumedOdds)
 
 /** `12 of 50 runs`, or `some runs` if the odds are not known. */
 export const describeShare = (some: readonly Sample[], samples: readonly Sample[]): string =>
@@ -147,8 +153,7 @@ export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Meas
     unequal.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
   )
   const all = pairs.map(([x]) => x)
-  const hasRace = b.some(({ isOfRace }) => isOfRace)
-  const areOddsKnown = !hasRace && won.every((some) => hasOdds(some, all))
+  const areOddsKnown = !hasAssumedTiming(b) && won.every((some) => hasOdds(some, all))
   return { runs: all.length, wins: [won[0].length, won[1].length], hasOdds: areOddsKnown }
 }
 

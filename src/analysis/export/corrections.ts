@@ -437,6 +437,11 @@ export const corrections: readonly Correction[] = [
     labs: ['client', 'requests', 'failover'],
     needs: [hasExactTimers, (_, { faults }) => faults.some(({ on }) => on)],
   },
+  {
+    id: 'quorum-network-client',
+    text: 'A controller closes the connection of an unanswered request after one or two request timeouts, and retries on a new connection. Kafka 3.7 does that too.',
+    labs: ['quorum'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -17,6 +17,7 @@ export type EvidenceKind =
   | 'real incidents'
   | 'real groups'
   | 'real failovers'
+  | 'real lost Fetches'
   | 'schedules of two models'
   | 'schedules of real brokers'
   | 'searches of two models'

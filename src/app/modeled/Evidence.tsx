@@ -11,6 +11,7 @@ import {
   groupCases,
   incidentCases,
   librdkafkaRuns,
+  lostFetches,
   measuredAttempts,
   measuredKernels,
   playedSchedules,
@@ -127,6 +128,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'real incidents') return `${incidents} incidents with a real broker`
   if (held === 'real groups') return `${groups} runs of real consumer groups`
   if (held === 'real failovers') return `${failovers} runs of real clusters in which a broker fails`
+  if (held === 'real lost Fetches') return `${lostFetches} lost Fetch responses between real controllers`
   if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
   if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
   if (held === 'searches of two models')

@@ -95,6 +95,9 @@ export const failoverRuns: { readonly [release: string]: number } = {
 /** Runs of the real librdkafka while a broker or a bootstrap server fails. */
 export const librdkafkaRuns = 68
 
+/** Fetch responses that a proxy withheld from a real controller. */
+export const lostFetches = 162
+
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334
 

@@ -30,8 +30,16 @@ export const modeledQuorum: readonly ModeledFact[] = [
     title: 'Requests between nodes',
     models:
       'A node sends one request at a time to each other node. Each request has a timeout, and a backoff follows if it fails. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset.',
-    leavesOut: 'TCP and the connections of KafkaNetworkChannel, including their setup and backoff.',
+    leavesOut: 'TCP. A lost message is not sent again, and a stopped node is silent instead of refusing connections.',
     held: 'recordings of KafkaRaftClient',
+  },
+  {
+    title: 'Connections after a request timeout',
+    models:
+      'The network client closes the connection of an unanswered request after one or two request timeouts, and a retry waits for that. Real controllers show both, and we assume that both are equally likely. The new connection takes 50 ms and two round trips.',
+    leavesOut:
+      'All other connection setup, TLS and SASL. A real request also waits while an earlier one to that node is in flight. Here it waits only if the earlier one has timed out.',
+    held: 'real lost Fetches',
   },
   {
     title: 'Random numbers',

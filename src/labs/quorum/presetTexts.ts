@@ -85,7 +85,13 @@ export const presetTexts: PresetTexts = {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
     background:
-      'A follower sends only one Fetch at a time. Since Kafka 3.8, it retries a lost Fetch after controller.quorum.request.timeout.ms. The retry helps only if its response arrives before the fetch timeout expires.',
+      'A follower sends only one Fetch at a time. It retries a lost Fetch on a new connection, after one or two times controller.quorum.request.timeout.ms. The retry helps only if its response arrives before the fetch timeout expires.',
+  },
+  'two-request-timeouts': {
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'Disconnecting from node due to request timeout'],
+    background:
+      'A controller’s network thread sleeps for one request timeout, but gives up on a request only after more than that. If it wakes up on time, it sleeps for a second request timeout. So the fetch timeout must cover two request timeouts and the retry.',
   },
   'begin-quorum-epoch': {
     problem: FOLLOWER_PROBLEM,

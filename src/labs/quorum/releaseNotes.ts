@@ -6,10 +6,14 @@ import { controllerReleases } from '../../base/kafka/releases.ts'
 const changes: ReleaseNotes = {
   '3.7': [
     {
-      text: 'A leader resigns if it does not get Fetch requests from a majority for 1.5 times the fetch timeout (KAFKA-15489). It announces itself to a voter (BeginQuorumEpoch) until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
+      text: 'A leader resigns if it does not get Fetch requests from a majority for 1.5 times the fetch timeout (KAFKA-15489). It announces itself to a voter (BeginQuorumEpoch) until that voter responds or fetches. A follower retries a lost Fetch when its network client closes the connection, after one or two request timeouts.',
     },
   ],
-  '3.8': [{ text: 'A follower wakes up when its request times out, and retries the Fetch.' }],
+  '3.8': [
+    {
+      text: 'A follower ignores a response that arrives after the request timeout, even if the connection is still open.',
+    },
+  ],
   '3.9.0': [
     {
       text: 'The leader announces itself (BeginQuorumEpoch) to every voter twice per fetch timeout (KAFKA-16536). This does not reset their fetch timers.',

@@ -106,7 +106,7 @@ function adjustElectionTimeout(currentValue: Present, isVoteSlow: boolean): Reme
   })
 }
 
-/** Returns the request timeout that outlasts an idle Fetch, also while a link is slow, or 0 if the release needs none. */
+/** Returns the request timeout that outlasts an idle Fetch, also while a link is slow, or 0 without followers. */
 function findLeastRequestTimeoutMs(scenario: Scenario): number {
   const healthyMs = leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0
   const slowLinks = scenario.world.faults.filter(({ on, kind }) => on && kind === 'slow link')

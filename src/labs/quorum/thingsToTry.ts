@@ -82,10 +82,18 @@ export const thingsToTry: ThingsToTry = {
   ],
   'one-lost-answer': [
     {
-      action: 'Raise the short request timeout to 1480 ms',
-      apply: set(REQUEST, 1480, [3]),
+      action: 'Raise the short request timeout to 1400 ms',
+      apply: set(REQUEST, 1400, [3]),
       outcome: 'The retry completes just too late, so Kafka 3.9.0 has an election again.',
       expected: ['v3.elections = 1'],
+    },
+  ],
+  'two-request-timeouts': [
+    {
+      action: 'Lower the request timeout to 650 ms',
+      apply: set(REQUEST, 650),
+      outcome: 'Two request timeouts and the retry now fit into 2 s, with a margin of only {v1.margin}.',
+      expected: ['v1.elections = 0'],
     },
   ],
   'begin-quorum-epoch': [

@@ -35,7 +35,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
       kip: 'KAFKA-15489',
       source: 'LeaderState.timeUntilCheckQuorumExpires',
     },
-    request: requestHelp(behavior),
+    request: requestHelp,
     'begin-epoch': {
       starts: 'when a voter becomes the leader, and again each time that this timer expires.',
       stops: 'when the leader loses its role.',
@@ -131,17 +131,15 @@ function electionHelp({ preVote, candidateBackoff }: QuorumBehavior): TimerHelp 
   }
 }
 
-const requestHelp = ({ requestSlots }: QuorumBehavior): TimerHelp => ({
+const requestHelp: TimerHelp = {
   starts: 'when a node sends a request, such as Fetch or Vote. It sends only one request at a time to each other node.',
   stops: 'when the response arrives, or the connection fails.',
   expiry:
-    requestSlots === 'by node'
-      ? 'The node sends a new request, and ignores a late response.'
-      : 'The node can send a new request. But its thread keeps sleeping, so the new request can come much later.',
+    'The node closes the connection, and sends a new request on a new one. It can take a second request timeout until the node closes the connection.',
   relation:
-    'By default, this timeout equals the fetch timeout, so a lost Fetch is retried too late. A shorter request timeout helps, as long as it covers the leader’s wait for new records and a round trip.',
+    'By default, this timeout equals the fetch timeout, so a lost Fetch is retried too late. The fetch timeout must cover two request timeouts and the retry. The request timeout must cover a new connection, the leader’s wait for new records and a round trip.',
   log: '[RaftManager id=2] Disconnecting from node 1 due to request timeout.',
   ...origin,
   source: 'RequestManager.hasRequestTimedOut; NetworkClient.handleTimedOutRequests',
   tooLong: example('one-lost-answer', 1, 'elections', 'One lost response causes an election'),
-})
+}

@@ -1,6 +1,6 @@
 // Models      links between nodes: latency per direction, cuts, single lost messages, connection resets.
 // Kafka       raft/KafkaNetworkChannel, as seen by the Raft thread.
-// Leaves out  connections, their setup and their backoff.
+// Leaves out  connections. node/networkClient.ts has what a request timeout does to them.
 
 import { arrayOf } from '../../base/core/arrays.ts'
 import { type Instant, NEVER } from '../../base/core/time.ts'
@@ -15,6 +15,12 @@ import type { Message, MessagePool } from './messages.ts'
 import { MISSED, SENT } from './trace/events.ts'
 import * as rule from './trace/rules.ts'
 
+/**
+ * Without latency, a node that repeats a rejected request at once would never leave its millisecond. So after this many
+ * messages on a link, the next ones take 1 ms.
+ */
+const MAX_MESSAGES_PER_INSTANT = 16
+
 class DirectedLink {
   /** The number of active cuts, and the fault of the latest one. */
   cuts = 0
@@ -22,8 +28,18 @@ class DirectedLink {
   /** The number of messages sent, by kind. */
   readonly sent = messageWords.map(() => 0)
   losses: Losses | undefined
+  private lastSentAt = UNSET
+  private sentThen = 0
 
   constructor(public latency: number) {}
+
+  /** Returns when a message that is sent now arrives. */
+  takeArrivalTime(now: number): number {
+    if (this.latency > 0) return now + this.latency
+    this.sentThen = now === this.lastSentAt ? this.sentThen + 1 : 1
+    this.lastSentAt = now
+    return this.sentThen > MAX_MESSAGES_PER_INSTANT ? now + 1 : now
+  }
 }
 
 export class Network {
@@ -110,9 +126,20 @@ export class Network {
       return this.lose(message, cause, why, loss.fault, loss.toldAfter)
     }
     if (way.cuts > 0) return this.lose(message, cause, rule.LOST_BY_CUT, way.cutBy, undefined)
-    const arrivesAt = (clock.now + way.latency) as Instant
+    const arrivesAt = way.takeArrivalTime(clock.now) as Instant
     this.traceSent(message, cause, why, arrivesAt)
     clock.scheduleArrival(arrivesAt, message)
+  }
+
+  /** Returns the sequence number of the next message of a kind on a link. Nodes are given by index. */
+  nextNth(from: number, to: number, kind: number): number {
+    return this.linkAt(from * this.ids.length + to).sent[kind] + 1
+  }
+
+  /** Returns the present round trip between two nodes, in ms. Nodes are given by index. */
+  roundTripOf(a: number, b: number): number {
+    const { length } = this.ids
+    return this.linkAt(a * length + b).latency + this.linkAt(b * length + a).latency
   }
 
   /** Counts messages that were sent before the run. */

@@ -19,8 +19,9 @@ import type { NodeEvent, QuorumFaultEvent, QuorumWorld } from './input/world.ts'
 import { type Message, MessagePool } from './messages.ts'
 import { Network } from './network.ts'
 import { expireWaitingFetch } from './node/fetches.ts'
+import { NetworkClient } from './node/networkClient.ts'
 import { RaftNode } from './node/raftNode.ts'
-import { drainInbox, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
+import { drainInbox, failAwaitedRequest, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
 import { HAPPENED } from './trace/events.ts'
 import { linkDirections } from './trace/faultTarget.ts'
@@ -94,6 +95,10 @@ class Quorum {
     }
     this.nodes = ids.map((_, index) => new RaftNode(this.context, index))
     clock.setNodes(this.nodes)
+    if (world.hasNetworkClients) {
+      for (const node of this.nodes)
+        node.networkClient = new NetworkClient(node, (to, event) => failAwaitedRequest(node, to, event))
+    }
     this.scheduleEvents()
     this.begin()
   }
@@ -143,6 +148,8 @@ class Quorum {
     const isGone = message.kind >= RESPONSE && node.incarnation !== message.incarnation
     if (node.role !== ABSENT && !isGone) return receiveMessage(node, message)
     context.network.traceLost(message, node.role === ABSENT ? LOST_NOT_RUNNING : LOST_REQUESTER_RESTARTED, UNSET)
+    // The host refuses the connection, so the request does not stay in flight.
+    if (message.kind < RESPONSE) nodes[message.from].networkClient?.complete(message.to, message.correlation)
     messages.release(message)
   }
 
@@ -241,6 +248,8 @@ class Quorum {
       case 'stop':
         if (!runs) return
         this.traceNodeEvent(node, event, 'stop')
+        // The kernel closes the connections of a process that has ended.
+        for (const other of this.nodes) other.networkClient?.complete(node.index)
         return stopProcess(node)
       case 'start':
         if (runs || node.isStarting) return

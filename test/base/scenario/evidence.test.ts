@@ -162,6 +162,9 @@ ${byRelease(failovers, releaseOf).join('\n')}
 /** Runs of the real librdkafka while a broker or a bootstrap server fails. */
 export const librdkafkaRuns = ${linesOf('librdkafka.real.jsonl').length}
 
+/** Fetch responses that a proxy withheld from a real controller. */
+export const lostFetches = ${linesOf('lost-fetch.real.jsonl').length}
+
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = ${schedules.length}
 

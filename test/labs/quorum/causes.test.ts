@@ -51,10 +51,10 @@ it('tells that a BeginQuorumEpoch came while the fetch timer ran, and that it re
 
 it('explains the origin of an epoch that makes the leader step down', () => {
   const back = variantRun(runPreset('return'), 'B')
-  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9020))[1]).toBe(
-    '9010 n3 rejects n1’s BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9020 ms). The leader of epoch 5 is unknown.',
+  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9060))[1]).toBe(
+    '9050 n3 rejects n1’s BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9060 ms). The leader of epoch 5 is unknown.',
   )
-  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9020)).join('\n')).toMatch(
+  expect(causeTexts(back, roleChangeEvent(back, 'n1', 9060)).join('\n')).toMatch(
     /7985 n3 becomes a candidate in epoch 5 after a backoff/,
   )
 })
@@ -78,7 +78,7 @@ it('says that a voter rejects a vote as a candidate or after voting', () => {
 it('names the candidate when a vote is stored in the same state', () => {
   const old = variantRun(runPreset('first'), 'B')
   const texts = sentences(old, ROLE, 2544)
-  expect(texts).toContain('n2 votes for n1 in epoch 6. Its state is Unattached.')
+  expect(texts).toContain('n3 votes for n1 in epoch 6. Its state is Unattached.')
   expect(texts.join()).not.toContain('leaves the')
 })
 

@@ -77,7 +77,7 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     'the timer of who came to an epoch, of a leader that learns of that by an answer',
     'return',
     'B',
-    role('n1', 9020),
+    role('n1', 9060),
     'setting; controller.quorum.election.backoff.max.ms = 1000; n3’s backoff expired at 7985 ms.',
   ],
   ['a fault, of a message that it loses', 'answer', 'B', first(MISSED), 'world; A fault drops the message'],

@@ -32,9 +32,11 @@ test.each([
   ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
   ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms and stays the leader'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
-  ['one-lost-answer', {}, 0, 'elections', 'does not repeat a lost Fetch'],
-  ['one-lost-answer', {}, 2, 'elections', 'a retry succeeds 480 ms before'],
-  ['one-lost-answer', { [REQUEST]: 400 }, 1, 'elections', 'ignores such a late response'],
+  ['one-lost-answer', {}, 0, 'elections', 'its retry succeeds 389 ms before'],
+  ['one-lost-answer', { [REQUEST]: 1400 }, 0, 'elections', 'expires before a retry on a new connection succeeds'],
+  ['two-request-timeouts', {}, 0, 'elections', 'can block its connection for two request timeouts'],
+  ['one-lost-answer', {}, 2, 'elections', 'its retry succeeds 389 ms before'],
+  ['one-lost-answer', { [REQUEST]: 400 }, 1, 'elections', 'can give up before such a late response'],
   ['begin-quorum-epoch', {}, 0, 'elections', 'already knows the leader'],
   ['begin-quorum-epoch-lost-first', {}, 1, 'elections', 'does not learn of a leader'],
   ['begin-quorum-epoch-lost-first', {}, 2, 'elections', 'with a Fetch of its own'],
@@ -85,7 +87,7 @@ test('any scenario has complete sentences for each measure', () => {
 
 test('a leader that is back is not said to be in time if an election follows', () => {
   const world = { latency: 1, faults: [fault('pause', 0, 5020, 8020)] }
-  const variants = [{ kafka: '4.4', config: { [FETCH]: 4500 } }]
+  const variants = [{ kafka: '3.9.1', config: { [FETCH]: 4500 } }]
   const { scenario } = fromFile(JSON.stringify({ lab: 'quorum', until: 19_000, world, variants }))
   expect(writtenExplanationOf(runOf(scenario), 0, 'elections')?.text).toContain('still expires')
 })

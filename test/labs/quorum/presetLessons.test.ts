@@ -54,7 +54,8 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
   ['kip-1236-pre-vote', 'with pre-vote the epoch is 1 in every reading', ['n1 leads epoch 1, margin 300', 'n1 leads epoch 1, margin 500', 'n1 leads epoch 1, margin 300', 'n1 leads epoch 1, margin 300']],
   // No recording has this preset. Its margin is 1000 ms less the long poll and a round trip of 200 ms.
   ['kip-1236-lost-messages', 'neither loss costs the leader', ['n1 leads epoch 1, margin 300', 'n1 leads epoch 1, margin 300']],
-  ['one-lost-answer', 'only a request timeout below F - W - 2L helps, and not in 3.7', ['n2 leads epoch 2, margin 1480', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 480', 'n1 leads epoch 1, margin 1480']],
+  ['one-lost-answer', 'a shorter request timeout can help, also in 3.7', ['n1 leads epoch 1, margin 389', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 389', 'n1 leads epoch 1, margin 1480']],
+  ['two-request-timeouts', 'the fetch timeout must cover two request timeouts', ['n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 390']],
   ['begin-quorum-epoch', 'to lose it does nothing, to get it does not help', ['n1 leads epoch 1, margin 1480', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['begin-quorum-epoch-lost-first', 'from 3.9.1 on a voter finds its leader by itself', ['n1 leads epoch 6, margin 1480', 'n1 leads epoch 6, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['return-of-a-node', 'who comes back leads, unless it has to ask first', ['n3 leads epoch 6, margin 1480', 'n3 leads epoch 6, margin 1480', 'n1 leads epoch 1, margin 1480']],
@@ -64,7 +65,7 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
   ['asymmetric-latency', 'the sum counts', ['n1 leads epoch 1, margin 150', 'n2 leads epoch 4, margin 500', 'n2 leads epoch 2, margin 500']],
   ['leader-pause', 'one millisecond of a pause', ['n1 leads epoch 1, margin 1', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 1', 'n2 leads epoch 2, margin 1480']],
   ['clean-resign', 'the first successor leads', ['n2 leads epoch 2, margin 1480', 'n2 leads epoch 2, margin 1480', 'n2 leads epoch 2, margin 1480']],
-  ['one-way-cuts', 'the leader changes in 3.9, and stays with pre-vote', ['n3 leads epoch 5, margin 1480', 'n1 leads epoch 1, margin 1480', 'n2 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480']],
+  ['one-way-cuts', 'the leader changes in 3.9, and stays with pre-vote', ['n3 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480', 'n2 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['five-voters', 'two followers of four are enough, one is not', ['nobody leads, margin 480', 'n1 leads epoch 1, margin 480', 'nobody leads, margin 480']],
   ['churn-with-pre-vote', 'pre-vote helps nobody where all time out', ['n3 leads epoch 12, margin 500', 'n2 leads epoch 8, margin 500', 'n1 leads epoch 7, margin 500']],
   ['one-slow-follower', 'with pre-vote the slow one disturbs nobody', ['n3 leads epoch 8, margin 180', 'n1 leads epoch 1, margin 180', 'n1 leads epoch 1, margin 180']],
@@ -86,7 +87,7 @@ describe('the key events of each preset', () => {
   test('G11, G12: the leader steps down when the voter returns', () => {
     const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roleChanges(trace))
     expect(old?.filter((line) => line.includes('n1'))[0]).toBe('9530 n1 Unattached 6')
-    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('9020 n1 Unattached 5')
+    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('9060 n1 Unattached 5')
     expect(preVote?.some((line) => line.includes('n1'))).toBe(false)
   })
 
@@ -136,7 +137,7 @@ describe('the key events of each preset', () => {
 
   test('G29: an unreachable bootstrap node costs the observer a request timeout', () => {
     const found = tracesOf(of('observer')).map((trace) => roleChanges(trace).findLast((line) => line.includes('n4')))
-    expect(found).toEqual(['4580 n4 Follower 3', '4580 n4 Follower 3', '4560 n4 Follower 3'])
+    expect(found).toEqual(['4580 n4 Follower 3', '4580 n4 Follower 3', '4580 n4 Follower 3'])
   })
 
   test('G02: UpdateRaftVoter stretches one gap, and a tick falls into it', () => {
@@ -175,9 +176,9 @@ describe('what the hints of the presets promise', () => {
   test('kip-1236-pre-vote: without pre-vote the fourth skips epochs', () =>
     expect(highestEpoch(traceOf(setSwitch(of('kip-1236-pre-vote'), 3, 'preVote', 'none'), 3))).toBeGreaterThan(2))
 
-  test('one-lost-answer (G17): a request timeout of 1479 is in time, 1480 is not', () => {
+  test('one-lost-answer: one request timeout of 1388 and a new connection are in time, 1389 is not', () => {
     const least = (value: number) => highestEpoch(traceOf(edit.setSetting(of('one-lost-answer'), 2, REQUEST, value), 2))
-    expect([least(1479), least(1480)]).toEqual([1, 2])
+    expect([least(1388), least(1389)]).toEqual([1, 2])
   })
 
   test('begin-quorum-epoch: without any fault every timer runs as in the first', () => {

@@ -57,12 +57,14 @@ describe('timeout advice', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, string, number, boolean, RegExp]>([
-    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /leaves 1480 ms .* 2000 ms does not expire within that time/],
-    ['G17: 1480 is, too', '3.9.0', 1480, false, /1480 ms does not expire within that time/],
-    ['G17: 1479 is not', '3.9.0', 1479, true, /n2 retries in time/],
-    ['nothing helps in 3.7', '3.7', 1000, false, /thread keeps sleeping when a request times out/],
-    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms does not expire within that time/],
-    ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms expires within that time/],
+    ['Q = F is too late in 3.9.0', '3.9.0', 2000, false, /4630 ms in all, which is too long/],
+    ['half the fetch timeout is, too', '3.9.0', 1000, false, /two request timeouts of 1000 ms .* up to 630 ms/],
+    ['685 ms is just too late', '3.9.0', 685, false, /2000 ms in all, which is too long/],
+    ['684 ms is in time', '3.9.0', 684, true, /1998 ms in all, within/],
+    ['that helps in 3.7, too', '3.7', 684, true, /1998 ms in all, within/],
+    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 675, false, /up to 650 ms/],
+    ['with the detour, 674 ms is in time', '3.9.1', 674, true, /1998 ms in all, within/],
+    ['the retry must not time out itself', '3.9.1', 610, false, /takes 610 ms with its new connection/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(scenario, 0, 'lostMessage')
@@ -81,7 +83,7 @@ describe('timeout advice', () => {
     const [found] = advice(far, 1, 'lostMessage')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.description).toBe(
-      'The request timeout of 600 ms is too short, because a Fetch without new records takes 900 ms. The follower retries every such Fetch, even if it is not lost.',
+      'The request timeout of 600 ms is too short, because a Fetch without new records takes 900 ms. The follower can give up on every such Fetch, even if it is not lost.',
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>
@@ -120,7 +122,7 @@ describe('timeout advice', () => {
   test('with 2 voters, the suggested timeouts allow for a retry that the follower sends to itself', () => {
     const scenario = edit.setWorld(setVoters(start, 2), { latency: 100 })
     const least = leastTimeoutsFor(scenario, 3) as SuggestedTimeouts
-    expect(least).toEqual({ requestTimeout: 800, fetchTimeout: 1800 })
+    expect(least).toEqual({ requestTimeout: 1200, fetchTimeout: 3800 })
     const input = runInputOf(withTimeouts(scenario, 3, least), 3)
     for (let seed = 1; seed <= 8; seed++) expect(fetchTimeouts(run({ ...input, seed }).trace)).toEqual([])
   })
@@ -151,7 +153,7 @@ describe('timeout advice', () => {
       [REQUEST, 'accepts'],
     ])
     expect(marks(shown)).toEqual([[REQUEST, 'accepts']])
-    expect(marks(edit.setSetting(shown, 1, REQUEST, 1000))).toEqual([])
+    expect(marks(edit.setSetting(shown, 1, REQUEST, 650))).toEqual([])
     expect(marks(edit.setWorld(edit.setSetting(shown, 1, FETCH, 1000), { latency: 250 }))).toEqual([
       [FETCH, 'accepts'],
       [REQUEST, 'accepts'],

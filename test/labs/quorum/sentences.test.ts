@@ -269,7 +269,7 @@ describe('a timer', () => {
       return story.writeEvent(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(text).toBe(
-      'n2’s Fetch 1 to n1 times out after 1000 ms. The next request can be sent. The limit is controller.quorum.request.timeout.ms.',
+      'n2’s Fetch 1 to n1 times out after 1000 ms. The Raft thread can try again. The limit is controller.quorum.request.timeout.ms.',
     )
   })
 

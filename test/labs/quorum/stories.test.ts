@@ -146,10 +146,10 @@ describe('why a fetch timer expired after one lost response', () => {
     expect(because(slow)[0]).toMatch(/unnecessary/)
   })
 
-  it('says of 3.7 that the slot was free in time, and that nothing woke the thread', () => {
-    const early = play('kraft-3.7', 3, { Q: 1000, losses: [lostAnswer], until: instant(2500) })
+  it('says that the request timed out in time, but that the retry needs a new connection', () => {
+    const early = play('kraft-3.7', 3, { Q: 1990, losses: [lostAnswer], until: instant(2500), hasNetworkClients: true })
     expect(because(early)).toContain(
-      '0 n2 does not wake up to retry when Fetch 1 times out. Fetch 1 times out at 1000 ms (controller.quorum.request.timeout.ms=1000). No other Fetch can be sent until then.',
+      '0 n2 cannot retry in time, because the retry of Fetch 1 needs a new connection. Fetch 1 times out at 1990 ms (controller.quorum.request.timeout.ms=1990). No other Fetch can be sent until then.',
     )
   })
 

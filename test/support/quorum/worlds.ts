@@ -135,6 +135,7 @@ export const anyQuorumWorld = fc
     losses: fc.array(losses, { maxLength: 4 }),
     events: fc.array(events, { maxLength: 6 }),
     start: fc.constantFrom('steady', 'elected'),
+    hasNetworkClients: fc.boolean(),
   })
   .map(({ era, voters, observers, letters, latency, links, start, ...wrong }) => {
     const here = present(voters, observers)
@@ -149,5 +150,6 @@ export const anyQuorumWorld = fc
       losses: wrong.losses.filter(both),
       events: wrong.events.filter(({ node }) => here(node)).sort((a, b) => a.at - b.at),
       start,
+      hasNetworkClients: wrong.hasNetworkClients,
     })
   })

@@ -54,7 +54,7 @@ test('a limit that a link has as an open setting stays open, and changes that re
     unsimulatedValues: [`${RECORDS}=120`],
   })
   const text = await reviewed(system, '--format md')
-  expect(text).toMatch(/^## .*1\sfailure can no longer be tested/)
+  expect(text).toMatch(/^## .*With the changes, the result is no longer certain if a follower stalls/)
   expect(text).toMatch(/may not be safe.*if a follower stalls/)
 })
 

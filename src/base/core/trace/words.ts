@@ -249,6 +249,7 @@ const list = [
   '_PURGE_INFLIGHT',
   '_UNKNOWN_TOPIC',
   'isolate',
+  'late wake-up',
 ] as const
 
 /** A string that a trace can contain. */

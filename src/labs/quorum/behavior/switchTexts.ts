@@ -21,7 +21,7 @@ export const switchTexts: { readonly [name in keyof QuorumBehavior]: SwitchTexts
     source: 'KafkaRaftClient.pollFollowerAsObserver; KAFKA-19354',
   },
   requestSlots: {
-    help: 'With "by id", the Raft thread keeps sleeping when a request times out, and it accepts a late response. With "by node", the thread wakes up, retries, and ignores the late response.',
+    help: 'With "by id", the Raft thread sleeps until the network client closes the connection of a request that has timed out, and accepts a response until then. With "by node", the thread wakes up at the timeout, retries, and ignores the late response.',
     source: 'RequestManager',
   },
   earlyAnswer: {

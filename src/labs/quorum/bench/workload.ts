@@ -47,6 +47,7 @@ export function worldOf(workload: BenchWorkload): QuorumWorld {
       appendLinger: ms(25),
       maxFetchWait: ms(W),
     },
+    hasNetworkClients: false,
     voters: Array.from({ length: nodes }, (_, n) => n + 1),
     observers: [],
     latency: ms(0),

@@ -92,7 +92,8 @@ function directCause(trace: Trace, event: EventIndex, world: QuorumWorld): numbe
     case FAULT:
       return -1
     case kind.REQUEST_TIMEOUT:
-      return lossBefore(trace, event) ?? armedByOf(trace, event)
+    case kind.DISCONNECTED:
+      return (armedByOf(trace, event) < 0 ? undefined : lossBefore(trace, event)) ?? causeOf(trace, event)
     default:
       return causeOf(trace, event)
   }

@@ -152,7 +152,7 @@ function busyLoopReasons(trace: Trace, event: EventIndex, { config }: QuorumWorl
 }
 
 /** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
-function slotReason(trace: Trace, event: EventIndex, { config, behavior }: QuorumWorld): CauseLink[] {
+function slotReason(trace: Trace, event: EventIndex, { config }: QuorumWorld): CauseLink[] {
   if (!isFetchTimeout(trace, event)) return []
   const held = findHeldRequestSlot(trace, config, event, findResetBlocker(trace, event))
   if (!held || held.event < 0) return []
@@ -168,9 +168,8 @@ function slotReason(trace: Trace, event: EventIndex, { config, behavior }: Quoru
     const description = [`${name} cannot retry until ${request} times out.`]
     return [linkAt(trace, held.event, { description, details, owner: 'setting', source })]
   }
-  const failure = behavior.requestSlots === 'by id' ? 'does not wake up to retry' : 'does not retry in time'
-  const description = [`${name} ${failure} when ${request} times out.`]
-  return [linkAt(trace, held.event, { description, details, owner: 'client', source })]
+  const description = [`${name} cannot retry in time, because the retry of ${request} needs a new connection.`]
+  return [linkAt(trace, held.event, { description, details, owner: 'client', source: 'NetworkClient.poll' })]
 }
 
 /** Explains whether an election was necessary. Applies to the event of its trigger and the event of its start. */

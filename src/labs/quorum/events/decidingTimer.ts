@@ -92,6 +92,7 @@ function timerDecision(trace: Trace, event: EventIndex, world: QuorumWorld): Dec
     case kind.SENT:
     case kind.TICK:
     case kind.REQUEST_TIMEOUT:
+    case kind.DISCONNECTED:
       return by.setting === undefined ? undefined : { owner: by.owner, rule: by }
     case kind.UNPARKED:
       return hasRule(trace, event, rule.FETCH_WAIT_EXPIRED) ? maximumWait(trace, event) : undefined

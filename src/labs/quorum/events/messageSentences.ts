@@ -10,6 +10,7 @@ import {
   type EventIndex,
   fieldOf,
   hasFieldNamed,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
@@ -22,7 +23,13 @@ import { type Word, words } from '../../../base/core/trace/words.ts'
 import { REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { isResponse, isVoteResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../../../simulation/quorum/trace/rules.ts'
+import {
+  CONNECTION_TIMED_OUT,
+  LOST_BY_RESET,
+  LOST_NOT_RUNNING,
+  LOST_REQUESTER_RESTARTED,
+  QUEUED_FOR_NEW_CONNECTION,
+} from '../../../simulation/quorum/trace/rules.ts'
 import { dueVotersOf, recipientsOf } from '../announcements/ticks.ts'
 import { nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/queries.ts'
 import { textOf } from '../trace/ruleTexts.ts'
@@ -155,17 +162,33 @@ export const describeIgnored = (trace: Trace, event: EventIndex): QuorumEventTex
   'It no longer expects this response.',
 ]
 
-export const describeDisconnected = (trace: Trace, event: EventIndex): QuorumEventText => [
-  `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)} fails with BROKER_NOT_AVAILABLE.`,
-  'The sender waits for controller.quorum.retry.backoff.ms before its next request to that node.',
-]
+export function describeDisconnected(trace: Trace, event: EventIndex): QuorumEventText {
+  const [name, peer, request] = [subjectAt(trace, event).name, peerName(trace, event), numberedMessage(trace, event)]
+  if (!hasRule(trace, event, CONNECTION_TIMED_OUT))
+    return [
+      `${name}’s ${request} to ${peer} fails with BROKER_NOT_AVAILABLE.`,
+      'The sender waits for controller.quorum.retry.backoff.ms before its next request to that node.',
+    ]
+  const waited = formatMillis(timeOf(trace, event) - timeOf(trace, armedByOf(trace, event)))
+  return [
+    `${name} closes its connection to ${peer}, because ${request} has had no response for ${waited}.`,
+    'The next request needs a new connection.',
+    `The limit is ${REQUEST}.`,
+  ]
+}
+
+export function describeQueued(trace: Trace, event: EventIndex): QuorumEventText {
+  const request = `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)}`
+  if (hasRule(trace, event, QUEUED_FOR_NEW_CONNECTION)) return [`${request} waits for a new connection.`]
+  return [`${request} waits, because the old request still blocks the connection.`]
+}
 
 export function describeRequestTimeout(trace: Trace, event: EventIndex): QuorumEventText {
   const armedBy = armedByOf(trace, event)
   const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOf(trace, event) - timeOf(trace, armedBy))}`
   return [
     `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)} times out${waited}.`,
-    'The next request can be sent.',
+    'The Raft thread can try again.',
     `The limit is ${REQUEST}.`,
   ]
 }

@@ -22,7 +22,13 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { AT_START, BACKOFF_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import {
+  AT_START,
+  BACKOFF_TIMED_OUT,
+  CONNECTION_TIMED_OUT,
+  FETCH_TIMED_OUT,
+  ROLE_AT_START,
+} from '../../../simulation/quorum/trace/rules.ts'
 import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, raftNodeName } from '../trace/queries.ts'
@@ -34,7 +40,7 @@ export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | und
   const kind = kindOf(trace, event)
   if (kind === MISSED) return describeLostMessage(trace, event)
   if (kind === PARKED) return describeWaitingFetch(trace, event)
-  if (kind === REQUEST_TIMEOUT) return { role: 'expiry', isMinor: true }
+  if (kind === REQUEST_TIMEOUT || hasRule(trace, event, CONNECTION_TIMED_OUT)) return { role: 'expiry', isMinor: true }
   // Under this rule, a candidate's election timer expires and its backoff starts.
   if (hasRule(trace, event, BACKOFF_TIMED_OUT)) return { role: 'expiry', effect: 'it tries again after a backoff' }
   if (kind === ROLE) return describeTransition(trace, event)

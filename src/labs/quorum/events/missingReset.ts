@@ -9,6 +9,7 @@ import {
   armedByOf,
   type EventIndex,
   fieldOf,
+  hasRule,
   kindOf,
   NO_EVENT,
   subjectAt,
@@ -18,6 +19,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
+import { CONNECTION_TIMED_OUT } from '../../../simulation/quorum/trace/rules.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, startsOutage } from '../trace/queries.ts'
 import { errorOf, sentEventOf } from './messageSentences.ts'
@@ -91,9 +93,9 @@ function isResetBlocker(trace: Trace, event: EventIndex, peers: FetchPeers, expi
     // A message is lost.
     case kind.MISSED:
       return isFetchOrResponse(trace, event, peers)
-    // A request fails because its connection does.
+    // A request fails because its connection does. If the follower closes it after a timeout, that is only an effect.
     case kind.DISCONNECTED:
-      return isFetchToLeader(trace, event, peers)
+      return !hasRule(trace, event, CONNECTION_TIMED_OUT) && isFetchToLeader(trace, event, peers)
     // A message is sent, but arrives only after the expiry.
     case kind.SENT:
       return isLate(trace, event, expiryEvent) && isFetchOrResponse(trace, event, peers)

@@ -327,6 +327,7 @@ const describers = new Map<number, EventDescriber>([
   [kind.HANDLED, message.describeArrived],
   [kind.MISSED, message.describeLost],
   [kind.IGNORED, message.describeIgnored],
+  [kind.QUEUED, message.describeQueued],
   [kind.DISCONNECTED, message.describeDisconnected],
   [kind.ROLE, describeTransition],
   [kind.LOG, log],

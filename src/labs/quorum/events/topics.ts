@@ -25,6 +25,7 @@ const byKind = new Map<number, Topic>([
   [kind.HANDLED, 'messages'],
   [kind.MISSED, 'messages'],
   [kind.IGNORED, 'messages'],
+  [kind.QUEUED, 'messages'],
   [kind.DISCONNECTED, 'messages'],
   [kind.PARKED, 'messages'],
   [kind.UNPARKED, 'messages'],

@@ -6,11 +6,12 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
-import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
+import { ELECTION, FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
 import { findHeldRequestSlot } from '../events/heldRequestSlot.ts'
 import { findResetBlocker } from '../events/missingReset.ts'
+import { measureTimedOutFetch } from '../events/timedOutFetch.ts'
 import type { StateInterval } from '../results/history.ts'
 import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
 import { isLostOnCutLink } from '../trace/queries.ts'
@@ -19,11 +20,13 @@ import {
   describeIsolatedElections,
   describeLateRetry,
   describeMissingResponse,
+  describeSecondTimeout,
+  describeSlowRetry,
   describeUnknownLeader,
   HIGHER_EPOCH,
   nameFetchTimeout,
 } from './mechanisms.ts'
-import { hasOutage } from './slowFetch.ts'
+import { hasOutage, timerStartOf } from './slowFetch.ts'
 
 /** Fits if a voter without pre-vote starts elections while it is cut off from the leader. */
 export const returningVoterHasHigherEpoch: Entry = (facts) => {
@@ -109,19 +112,21 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
     return { text, timers }
   }
 
+  const retryTimers = ['fetch', 'request']
+  const inFlightMs = measureTimedOutFetch(trace, timeout.node, timerStartOf(trace, timeout), timeout.event)
+  if (inFlightMs !== undefined) {
+    const tookTwoTimeouts = inFlightMs >= 2 * config.requestTimeout
+    const text = tookTwoTimeouts ? describeSecondTimeout(name, config) : describeSlowRetry(name, config)
+    return { text, timers: retryTimers }
+  }
+
   // A lost Fetch still counts as in flight, which keeps the follower from sending the next one. `stuckFetch` exists if
   // the follower has sent no further Fetch, and its `until` is when the request timeout expires.
   const losesOneMessage = blockingEvent !== NO_EVENT && isSingleLoss(trace, blockingEvent)
   const stuckFetch = losesOneMessage ? findHeldRequestSlot(trace, config, timeout.event, blockingEvent) : undefined
   if (!stuckFetch) return { text: describeMissingResponse(name, config), timers }
-  if (stuckFetch.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
-  // The request timeout has expired in time. But up to Kafka 3.7, which tracks requests `by id`, it does not wake the
-  // thread, so there is no retry.
-  if (world.behavior.requestSlots === 'by id') {
-    const text = `This release does not repeat a lost Fetch, so ${name}’s ${limit} expires.`
-    return { text, timers, suspects: [FETCH, REQUEST] }
-  }
-  return { text: describeMissingResponse(name, config), timers }
+  const text = stuckFetch.until >= timeout.at ? describeLateRetry(name, config) : describeSecondTimeout(name, config)
+  return { text, timers: retryTimers }
 }
 
 /** Returns the sentence on what the timeout of a follower does to the leader, or undefined if none fits. */

@@ -37,7 +37,7 @@ export const describeTooSlowForFetchTimeout = (config: QuorumConfig): string =>
   `A follower with a ${nameFetchTimeout(config)} gives up before the response arrives.`
 
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
-  `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`
+  `A follower with a request timeout of ${formatDuration(requestTimeout)} can give up before such a late response arrives.`
 
 export const describeSlowFetch = (config: QuorumConfig, roundTripMs: number): string =>
   `A Fetch without new records takes ${formatDuration(config.maxFetchWait + roundTripMs)}, but it must take less than the ${nameFetchTimeout(config)}.`
@@ -53,6 +53,12 @@ export const describeMissingResponse = (name: string, config: QuorumConfig): str
 
 export const describeLateRetry = (name: string, config: QuorumConfig): string =>
   `A message is lost. The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
+
+export const describeSlowRetry = (name: string, config: QuorumConfig): string =>
+  `The follower ${name} gives up on an unanswered Fetch after the request timeout of ${formatDuration(config.requestTimeout)}. Its ${nameFetchTimeout(config)} expires before a retry on a new connection succeeds.`
+
+export const describeSecondTimeout = (name: string, config: QuorumConfig): string =>
+  `An unanswered Fetch can block its connection for two request timeouts of ${formatDuration(config.requestTimeout)}. That happens to the follower ${name}, so its ${nameFetchTimeout(config)} expires.`
 
 export const describeIsolatedElections = (name: string): string =>
   `While ${name} is cut off, it starts elections without asking the others first (no pre-vote). Each one raises its epoch (the election number).`

@@ -14,8 +14,8 @@ const followerGivesUp: Entry = ({ timeouts, config, nameOf }) => {
   return timeout && { text: describeMissingResponse(nameOf(timeout.node), config), timers: ['fetch'] }
 }
 
-const requestTimeoutIsShortToo: Entry = ({ world, config, slowFetch }) => {
-  if (!slowFetch || world.behavior.requestSlots === 'by id') return undefined
+const requestTimeoutIsShortToo: Entry = ({ config, slowFetch }) => {
+  if (!slowFetch) return undefined
   if (config.maxFetchWait + slowFetch.roundTripMs < config.requestTimeout) return undefined
   const text = `${describeIdleFetch(config, slowFetch.roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`
   return { text, timers: ['request'] }
@@ -45,12 +45,6 @@ const voterAsksForLeader: Entry = ({ world, elections }) => {
   return { text: 'A voter that knows no leader asks a bootstrap node for it.', suspects: ['voterFetches'], gist }
 }
 
-const followerRetries: Entry = ({ world, timeouts }) => {
-  if (world.behavior.requestSlots !== 'by node' || timeouts.length > 0) return undefined
-  const gist = 'a follower retries its Fetch after the request timeout'
-  return { text: 'A follower repeats an unanswered Fetch after the request timeout.', suspects: ['requestSlots'], gist }
-}
-
 const updateDelaysFetch: Entry = ({ trace, world }) => {
   if (!world.behavior.updateVoter.startsWith('sent') || busyLoopDuration(trace) > 0) return undefined
   const { update, next } = delayedFetchOf(trace, world)
@@ -66,6 +60,5 @@ export const sideEntries: readonly Entry[] = [
   electionFails,
   preVoteComesFirst,
   voterAsksForLeader,
-  followerRetries,
   updateDelaysFetch,
 ]

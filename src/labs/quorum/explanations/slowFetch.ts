@@ -38,11 +38,10 @@ function measureFetchTrip(world: QuorumWorld, follower: number, leader: number, 
   return requestMs + latencyAt(world, leader, follower, sentAt + requestMs + world.config.maxFetchWait)
 }
 
-function findShortLimit({ config, behavior }: QuorumWorld, roundTripMs: number): SlowFetch['limit'] | undefined {
+function findShortLimit({ config }: QuorumWorld, roundTripMs: number): SlowFetch['limit'] | undefined {
   const fetchMs = config.maxFetchWait + roundTripMs
   if (fetchMs >= config.fetchTimeout) return 'fetchTimeout'
-  // Kafka 3.7 still accepts a response after the request timeout.
-  return fetchMs >= config.requestTimeout && behavior.requestSlots !== 'by id' ? 'requestTimeout' : undefined
+  return fetchMs >= config.requestTimeout ? 'requestTimeout' : undefined
 }
 
 /** Returns when the fetch timer was last reset before it expired. */

@@ -1,11 +1,12 @@
 // The entries about a run in which the leader stays and no follower times out.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { causeOf, eventsOfKind, fieldOf, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
-import { MISSED, REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
+import { causeOf, eventsOfKind, fieldOf, wordAt } from '../../../base/core/trace/trace.ts'
+import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
+import { measureTimedOutFetch } from '../events/timedOutFetch.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
-import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
+import { isReceivedMessage } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import { nameFetchTimeout } from './mechanisms.ts'
 
@@ -21,12 +22,10 @@ export const retryIsInTime: Entry = (facts) => {
   const closest = closestResponseOf(facts)
   if (!isStable(facts) || !closest || measure === 'leaderless') return undefined
   const startedAt = closest.at + closest.left - config.fetchTimeout
-  const isRetried = eventsOfKind(trace, REQUEST_TIMEOUT).some(
-    (event) => event < closest.event && timeOf(trace, event) > startedAt && nodeOf(trace, event) === closest.node,
-  )
-  if (!isRetried) return undefined
+  const inFlightMs = measureTimedOutFetch(trace, closest.node, startedAt, closest.event)
+  if (inFlightMs === undefined) return undefined
   return {
-    text: `The follower ${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the ${nameFetchTimeout(config)} would expire.`,
+    text: `A follower gives up on an unanswered Fetch after one or two request timeouts. In this run, ${nameOf(closest.node)} does so after ${formatDuration(inFlightMs)}, and its retry succeeds ${formatDuration(closest.left)} before the ${nameFetchTimeout(config)} would expire.`,
     timers: ['request', 'fetch'],
   }
 }

@@ -114,7 +114,8 @@ export class PeriodPass {
       case kind.UNPARKED:
         return this.changeWaitingFetch(node, event, why)
       case kind.SENT:
-        if (!isResponse(wordAt(trace, event, 'message'))) this.armRequest(node, event, at)
+      case kind.QUEUED:
+        if (startsRequest(trace, event)) this.armRequest(node, event, at)
         return
       case kind.ARRIVED:
       case kind.HANDLED:
@@ -124,6 +125,7 @@ export class PeriodPass {
       case kind.MISSED:
         return this.addLoss(node, event, at)
       case kind.DISCONNECTED:
+        if (why === rule.CONNECTION_TIMED_OUT) return this.closeConnection(node, event, at)
         return this.completeRequest(node, event, fieldOf(trace, event, 'to'), this.failureOf(event))
       case kind.REQUEST_TIMEOUT:
         return this.expireRequest(node, event, at)
@@ -243,6 +245,13 @@ export class PeriodPass {
     if (!isPaused && !isIgnored) this.end(requests.get(peer), event, 'stopped', by)
   }
 
+  /** The Raft thread either still awaits the request that has timed out, or a retry that is queued behind it. */
+  private closeConnection({ requests }: NodeTimers, event: EventIndex, at: number): void {
+    const period = requests.get(fieldOf(this.trace, event, 'to'))
+    if (period && period.deadline <= at) this.end(period, event, 'expired')
+    else this.end(period, event, 'stopped', 'other timeout')
+  }
+
   /** Why the channel fails a request, if a fault says so. */
   private failureOf(disconnected: number): PeriodStop | undefined {
     const cause = causeOf(this.trace, disconnected)
@@ -291,4 +300,9 @@ export class PeriodPass {
   private stop(periods: Iterable<Period | undefined>, event: EventIndex, by?: PeriodStop): void {
     for (const period of periods) this.end(period, event, 'stopped', by)
   }
+}
+
+/** Returns whether the Raft thread hands over a request at this SENT or QUEUED event. A queued one is sent later. */
+function startsRequest(trace: Trace, event: EventIndex): boolean {
+  return !isResponse(wordAt(trace, event, 'message')) && !hasKind(trace, causeOf(trace, event), kind.QUEUED)
 }

@@ -140,6 +140,22 @@ export const quorumPresets: readonly Preset[] = [
       release('4.4', undefined, 'Kafka 4.4, 2 s request timeout'),
     ],
   }),
+  quorumPreset({
+    id: 'two-request-timeouts',
+    link: 'two-timeouts',
+    title: 'A lost Fetch response blocks the connection',
+    question: 'With a request timeout of 1 s, how long must the fetch timeout be to survive one lost Fetch response?',
+    picture: { measure: 'elections', timers: ['fetch', 'request'] },
+    inputs: ['latency', FETCH, REQUEST],
+    compare: [0, 1],
+    seed: 44,
+    until: 5000,
+    world: worldWithQuorum(3, 10, { faults: [loseMessage('Fetch answer', 0, 1)] }),
+    variants: [
+      release('3.7', { [REQUEST]: 1000 }, '2 s fetch timeout'),
+      release('3.7', { [REQUEST]: 1000, [FETCH]: 3000 }, '3 s fetch timeout'),
+    ],
+  }),
   // G19, compared with a lost Fetch response.
   quorumPreset({
     id: 'begin-quorum-epoch',

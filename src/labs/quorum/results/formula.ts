@@ -2,7 +2,7 @@
 // where each Fetch waits for the maximum time. New records shorten that wait.
 
 import { FETCH, REQUEST, settingKeys } from '../../../simulation/quorum/input/settingKeys.ts'
-import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { type QuorumWorld, RECONNECT_BACKOFF_MS, SETUP_ROUND_TRIPS } from '../../../simulation/quorum/input/world.ts'
 
 /** One term of a sum: `times` * `value`, in ms. `key` is its setting, if any. */
 export type Term = {
@@ -63,6 +63,7 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   const b = setting('retry backoff', settingKeys.retryBackoff, config.retryBackoff)
   const w = (times = 1): Term => ({ label: 'long poll', value: config.maxFetchWait, times, from: 'constant' })
   const ways = (times = 1): Term[] => [link('request latency', up, times), link('response latency', down, times)]
+  const reconnect: Term = { label: 'reconnect backoff', value: RECONNECT_BACKOFF_MS, times: 1, from: 'constant' }
   const half = setting('half the fetch timeout', FETCH, Math.floor(config.fetchTimeout / 2))
   const conditions = [
     condition('idleFetch', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
@@ -84,34 +85,38 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
       '>',
       [w(2), ...ways(2), b],
     ),
-    silentLoss(world, leader, follower, [q], [f, w(-1), ...ways(-1)]),
+    silentLoss(world, leader, follower, { f, q, b }, [reconnect, ...ways(SETUP_ROUND_TRIPS + 1), w()]),
   ]
-  if (behavior.requestSlots === 'by id' || q.value > sumOf([w(), ...ways()])) return conditions
+  if (q.value > sumOf([w(), ...ways()])) return conditions
   const note =
-    'The request timeout is too short for a Fetch that waits for new records, so the follower ignores the response to each such Fetch.'
+    'The request timeout is too short for a Fetch that waits for new records, so the follower can give up on each such Fetch.'
   return conditions.map((each) => (each.id === 'beginEpoch' ? each : { ...each, holds: false, note }))
 }
 
 /**
- * The follower survives one silently lost message. The request must time out early enough for a retry. From 3.9.1,
- * the retry may first go to a node that is not the leader.
+ * The follower survives one silently lost message, even if it closes the connection only after two request timeouts.
+ * `firstFetch` is the time of a Fetch on a new connection. From 3.9.1, the retry may first go to another voter.
  */
-function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): TimerCondition {
+function silentLoss(
+  world: QuorumWorld,
+  leader: number,
+  follower: number,
+  { f, q, b }: { readonly f: Term; readonly q: Term; readonly b: Term },
+  firstFetch: readonly Term[],
+): TimerCondition {
   const property = 'A follower tolerates one message that is lost without an error'
-  const { requestSlots, voterFetches } = world.behavior
-  if (requestSlots === 'by id') {
-    const note =
-      'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'
-    return { ...condition('lostMessage', property, left, '<', right), holds: false, note }
+  if (q.value <= sumOf(firstFetch)) {
+    const note = 'The retry needs a new connection, and must not time out itself.'
+    return { ...condition('lostMessage', property, [q], '>', firstFetch), note }
   }
-  if (voterFetches === 'leader') return condition('lostMessage', property, left, '<', right)
-  const others = world.voters.filter((voter) => voter !== leader)
-  const detour = Math.max(
-    0,
-    ...others.map((other) => maxLatency(world, follower, other) + maxLatency(world, other, follower)),
-  )
-  const note = 'The retry goes to a random voter. If that voter is not the leader, the detour costs a round trip.'
-  return { ...condition('lostMessage', property, left, '<', [...right, link('detour', detour, -1)]), note }
+  const terms = [{ ...q, times: 2 }, b, ...firstFetch]
+  if (world.behavior.voterFetches === 'best node') {
+    const others = world.voters.filter((voter) => voter !== leader)
+    const tripsMs = others.map((other) => maxLatency(world, follower, other) + maxLatency(world, other, follower))
+    terms.push(link('detour to another voter', Math.max(0, ...tripsMs)))
+  }
+  const note = 'The follower closes the old connection after one or two request timeouts, and retries on a new one.'
+  return { ...condition('lostMessage', property, [f], '>', terms), note }
 }
 
 function condition(

@@ -9,7 +9,7 @@ import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
-import type { QuorumConfig } from '../../../simulation/quorum/input/world.ts'
+import { type QuorumConfig, RECONNECT_BACKOFF_MS, SETUP_ROUND_TRIPS } from '../../../simulation/quorum/input/world.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
 import { quorumOf } from './edit.ts'
 import { latencyOf } from './latencies.ts'
@@ -97,7 +97,7 @@ function withEachLeader(input: AdviceInput): AdviceInput[] {
 function checksOf(input: AdviceInput): readonly TimeoutAdvice[] {
   return [
     ...byRoundTrip(input).map((nodes) => checkIdleFetch(input, nodes)),
-    ...checkRequestTimeout(input),
+    checkRequestTimeout(input),
     checkSingleLoss(input),
     ...checkBeginEpochTicks(input),
     checkElectionTimeout(input),
@@ -124,8 +124,8 @@ function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAd
   const sum = MAX_FETCH_WAIT + up + down
   const spare = config.fetchTimeout - sum
   const holds = spare > 0
-  // A response that arrives after the request timeout is ignored.
-  const isRequestFirst = input.behavior.requestSlots !== 'by id' && config.requestTimeout < config.fetchTimeout
+  // The follower can give up on a response after the request timeout.
+  const isRequestFirst = config.requestTimeout < config.fetchTimeout
   const margin = isRequestFirst
     ? `The request timeout of ${config.requestTimeout} ms expires before the fetch timeout, and leaves a margin of ${Math.max(0, config.requestTimeout - sum)} ms`
     : `The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms`
@@ -145,58 +145,65 @@ function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAd
 const farthestFollower = (input: AdviceInput): number =>
   input.followers.reduce((a, b) => (idleMargin(input, b) < idleMargin(input, a) ? b : a), input.followers[0] ?? 0)
 
-/** From 3.8, a response that arrives after the request timeout is ignored. An idle Fetch must complete before then. */
-function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
-  if (input.behavior.requestSlots === 'by id') return []
+/** An idle Fetch completes before the request timeout. */
+function checkRequestTimeout(input: AdviceInput): TimeoutAdvice {
   const trip = roundTrip(input, farthestFollower(input), input.leader)
   const sum = MAX_FETCH_WAIT + trip
   const { requestTimeout } = input.config
   const holds = requestTimeout > sum
   const parts = `${describeIdleFetch(trip)} The request timeout of ${requestTimeout} ms`
-  return [
-    {
-      key: REQUEST,
-      rule: 'request',
-      holds,
-      about: 'A Fetch completes before the request times out',
-      description: holds
-        ? `${parts} is longer.`
-        : `${parts} expires first. The follower retries every such Fetch and ignores the late response.`,
-    },
-  ]
+  return {
+    key: REQUEST,
+    rule: 'request',
+    holds,
+    about: 'A Fetch completes before the request times out',
+    description: holds
+      ? `${parts} is longer.`
+      : `${parts} expires first, so the follower can give up on every such Fetch.`,
+  }
 }
 
-/** After a Fetch or its response is silently lost, the retry completes in time. */
+/** After a Fetch or its response is silently lost, the retry completes in time, even after two request timeouts. */
 function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
-  const { config, behavior } = input
+  const { requestTimeout, fetchTimeout } = input.config
   const node = farthestFollower(input)
   const common = {
     key: REQUEST,
     rule: 'lostMessage',
     about: 'A follower tolerates one lost Fetch or response',
   } as const
-  if (behavior.requestSlots === 'by id') {
-    const description =
-      'In this release, the follower’s thread keeps sleeping when a request times out. So it does not retry before its fetch timer expires.'
-    return { ...common, holds: false, description }
-  }
   const idle = MAX_FETCH_WAIT + roundTrip(input, node, input.leader)
-  const timeout = `The request timeout of ${config.requestTimeout} ms`
-  if (config.requestTimeout <= idle) {
-    const description = `${timeout} is too short, because a Fetch without new records takes ${idle} ms. The follower retries every such Fetch, even if it is not lost.`
+  const timeout = `The request timeout of ${requestTimeout} ms`
+  if (requestTimeout <= idle) {
+    const description = `${timeout} is too short, because a Fetch without new records takes ${idle} ms. The follower can give up on every such Fetch, even if it is not lost.`
     return { ...common, holds: false, moot: true, description }
   }
-  const detour = retryDetour(input, node)
-  const room = config.fetchTimeout - idle - detour
-  const holds = config.requestTimeout < room
-  const parts = `A retry takes ${idle + detour} ms${detour > 0 ? `, including a ${detour} ms detour to another voter` : ''}. That leaves ${Math.max(room, 0)} ms of the fetch timeout. ${timeout}`
+  const firstFetchMs = measureFirstFetch(input, node)
+  if (requestTimeout <= firstFetchMs) {
+    const description = `${timeout} is too short for the retry, which takes ${firstFetchMs} ms with its new connection.`
+    return { ...common, holds: false, description }
+  }
+  const retryMs = measureRetry(input, node)
+  const totalMs = 2 * requestTimeout + retryMs
+  const holds = totalMs < fetchTimeout
+  const parts = `The follower ${nameOf(input, node)} can wait two request timeouts of ${requestTimeout} ms before it closes the connection, and the retry then takes up to ${retryMs} ms. That is ${totalMs} ms in all`
   return {
     ...common,
     holds,
     description: holds
-      ? `${parts} expires within that time, so ${nameOf(input, node)} retries in time.`
-      : `${parts} does not expire within that time, so ${nameOf(input, node)} retries too late.`,
+      ? `${parts}, within the fetch timeout of ${fetchTimeout} ms.`
+      : `${parts}, which is too long for the fetch timeout of ${fetchTimeout} ms.`,
   }
+}
+
+/** Returns the ms of an idle Fetch that has to wait for a new connection. */
+function measureFirstFetch(input: AdviceInput, node: number): number {
+  return RECONNECT_BACKOFF_MS + (SETUP_ROUND_TRIPS + 1) * roundTrip(input, node, input.leader) + MAX_FETCH_WAIT
+}
+
+/** Returns the most ms from closing the connection to the response of the retry. */
+function measureRetry(input: AdviceInput, node: number): number {
+  return input.config.retryBackoff + retryDetour(input, node) + measureFirstFetch(input, node)
 }
 
 export type SuggestedTimeouts = { readonly fetchTimeout: number; readonly requestTimeout: number }
@@ -206,17 +213,15 @@ const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) *
 
 /**
  * The smallest timeouts, in steps of 100 ms, that survive 1 silent loss with any leader.
- * Undefined if no request timeout would help or there are no followers.
+ * Undefined if there are no followers.
  */
 export function leastTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
   const input = adviceInputOf(scenario, variant)
-  if (!input || input.followers.length === 0 || input.behavior.requestSlots === 'by id') return undefined
-  const worst = (timeOf: (each: AdviceInput, node: number) => number): number =>
-    Math.max(...withEachLeader(input).map((each) => MAX_FETCH_WAIT + timeOf(each, farthestFollower(each))))
-  const idle = worst((each, node) => roundTrip(each, node, each.leader))
-  const retry = worst((each, node) => roundTrip(each, node, each.leader) + retryDetour(each, node))
-  const requestTimeout = nextHundred(idle)
-  return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + retry) }
+  if (!input || input.followers.length === 0) return undefined
+  const worst = (measure: (each: AdviceInput, node: number) => number): number =>
+    Math.max(...withEachLeader(input).map((each) => measure(each, farthestFollower(each))))
+  const requestTimeout = nextHundred(worst(measureFirstFetch))
+  return { requestTimeout, fetchTimeout: nextHundred(2 * requestTimeout + worst(measureRetry)) }
 }
 
 /** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */

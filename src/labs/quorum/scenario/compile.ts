@@ -60,6 +60,7 @@ function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, even
     until: instant(endOf(scenario)),
     behavior: quorumBehaviorOf(spec),
     config: quorumConfigOf(spec),
+    hasNetworkClients: true,
     voters: ids.filter((id) => !isObserver(id)),
     observers: ids.filter(isObserver),
     latency: ms(world.latency),

@@ -49,6 +49,8 @@ export function verification(scenario: Scenario): Verification {
         values: FOLLOWER_OFFSETS_MS,
       },
     }),
+    // A retry after one request timeout can be in time, and we only assume how often it takes two (networkClient.ts).
+    hasAssumedOdds: quorum.config.requestTimeout < quorum.config.fetchTimeout,
     // Until then, the run is not typical of a quorum that has been up for long.
     startupEndsAt,
     // Within this time, the followers pass through all their relative positions.

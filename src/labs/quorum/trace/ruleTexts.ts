@@ -109,6 +109,20 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
     source: 'KafkaNetworkChannel.sendOnComplete',
     description: 'When a connection fails, the network channel completes the request with BROKER_NOT_AVAILABLE.',
   },
+  'quorum-connection-timed-out': {
+    source: 'NetworkClient.poll, handleTimedOutRequests; InFlightRequests.hasExpiredRequest',
+    description:
+      'The network client closes a connection whose request is older than the request timeout. It checks this only when it wakes up, which can take a second request timeout.',
+  },
+  'queued-behind-old-request': {
+    source: 'InterBrokerSendThread.sendRequests; KafkaRaftManager.buildNetworkClient',
+    description: 'A connection carries one request at a time, so a retry waits while the old request is in flight.',
+  },
+  'queued-for-new-connection': {
+    source: 'InterBrokerSendThread.sendRequests; NetworkClient.ready',
+    description:
+      'After it has closed a connection, the network client waits 50 ms. A new connection then needs two round trips, for TCP and ApiVersions.',
+  },
   'quorum-request-timed-out': {
     source: 'RequestManager.hasRequestTimedOut',
     description: 'If no response arrives within the request timeout, the node can send the next request.',

@@ -23,6 +23,11 @@ export type QuorumConfig = {
   readonly maxFetchWait: Ms
 }
 
+/** The network client waits this long before it connects again (KafkaRaftManager.buildNetworkClient). Not configurable. */
+export const RECONNECT_BACKOFF_MS = 50
+/** A new connection needs one round trip for TCP, and one for ApiVersions. TLS and SASL would add more. */
+export const SETUP_ROUND_TRIPS = 2
+
 export const messageKinds = [
   'Fetch',
   'Vote',
@@ -150,6 +155,8 @@ export type QuorumWorld = {
   readonly until: Instant
   readonly behavior: QuorumBehavior
   readonly config: QuorumConfig
+  /** False if the Raft threads use the network directly, as in the recordings of KafkaRaftClient. */
+  readonly hasNetworkClients: boolean
   readonly voters: readonly number[]
   readonly observers: readonly number[]
   /** The default one-way latency, also from a node to itself. `latencies` overrides it. */

@@ -13,6 +13,7 @@ import { ARRIVED, DISCONNECTED, HANDLED, HAPPENED, SPIN, WAIT } from '../trace/e
 import * as rule from '../trace/rules.ts'
 import { poll } from './polls.ts'
 import type { RaftNode } from './raftNode.ts'
+import { AWAITING } from './requestSlots.ts'
 import { handleRequest } from './requests.ts'
 import { handleResponse } from './responses.ts'
 
@@ -24,6 +25,7 @@ const MAX_STEPS_PER_INSTANT = 16
 /** Handles a message immediately, or queues it if the node is paused. */
 export function receiveMessage(node: RaftNode, message: Message): void {
   const sent = message.event
+  if (message.kind >= RESPONSE) node.networkClient?.complete(message.from, message.correlation)
   const event = node.messageEvent(ARRIVED, LATENCY, message, message.from, sent)
   deliver(node, message, event)
 }
@@ -44,6 +46,17 @@ function deliver(node: RaftNode, message: Message, event: EventIndex): void {
 /** The channel completes an undeliverable request with BROKER_NOT_AVAILABLE. */
 export function failRequest(node: RaftNode, message: Message): void {
   const event = node.messageEvent(DISCONNECTED, rule.FAILED_NOT_AVAILABLE, message, message.to, message.event)
+  node.networkClient?.complete(message.to, message.correlation)
+  message.becomeResponse(UNSET, NOT_AVAILABLE)
+  deliver(node, message, event)
+}
+
+/** The network client has closed the connection to a node, which fails the request that the thread awaits from it. */
+export function failAwaitedRequest(node: RaftNode, to: number, event: EventIndex): void {
+  const slot = node.slots.of(to)
+  if (slot.state !== AWAITING) return wake(node, event)
+  const message = node.context.messages.make(slot.kind, node.index, to, UNSET)
+  message.correlation = slot.correlation
   message.becomeResponse(UNSET, NOT_AVAILABLE)
   deliver(node, message, event)
 }
@@ -157,6 +170,7 @@ export function stopProcess(node: RaftNode): void {
   for (const message of inbox) context.messages.release(message)
   inbox.length = 0
   node.slots.resetAll()
+  node.networkClient?.reset()
   node.highWatermark = UNSET
   node.incarnation++
 }

@@ -1,6 +1,6 @@
 // Models      one in-flight request per destination. A slot is ready, awaiting a response, or backing off.
 // Kafka       raft/RequestManager and its ConnectionState: keyed by id up to 3.7, by node from 3.8.
-// Leaves out  the underlying connections.
+// Leaves out  the underlying connections, which are in networkClient.ts.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'

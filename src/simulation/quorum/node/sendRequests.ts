@@ -49,7 +49,8 @@ export function sendRequest(node: RaftNode, message: Message, why: number): void
   slots.sent(slot, message.correlation, node.now)
   slot.kind = message.kind
   // If the message is lost, `send` may return it to the pool.
-  context.network.send(message, node.cause, why)
+  if (node.networkClient) node.networkClient.send(message, why)
+  else context.network.send(message, node.cause, why)
   slot.event = message.event
   slot.nth = message.nth
   node.hasActed = true

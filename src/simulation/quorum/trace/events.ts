@@ -39,7 +39,7 @@ export const HANDLED = kind('HANDLED', { message: 'word', from: 'count', nth: 'c
 export const MISSED = kind('MISSED', { message: 'word', to: 'count', nth: 'count' })
 /** The node drops a response that it does not expect. */
 export const IGNORED = kind('IGNORED', { message: 'word', from: 'count', nth: 'count' })
-/** The channel fails a request with BROKER_NOT_AVAILABLE. */
+/** A request fails with BROKER_NOT_AVAILABLE, because its connection is reset, or closed after the request timeout. */
 export const DISCONNECTED = kind('DISCONNECTED', { message: 'word', to: 'count', nth: 'count' })
 
 // Roles, the log and votes.
@@ -81,5 +81,8 @@ export const SPIN = kind('SPIN', {})
  * NONE in a recording.
  */
 export const HAPPENED = kind('HAPPENED', { what: 'word', fault: 'count' })
+
+/** A request waits in the network client, and the rule says for what. `nth` is the number that it gets if it is sent. */
+export const QUEUED = kind('QUEUED', { message: 'word', to: 'count', nth: 'count' })
 
 defineRoutine(SENT, ARRIVED, HANDLED, PARKED, UNPARKED, LOG, HIGH_WATERMARK, TICK, FETCH_TIMER, QUORUM_TIMER)

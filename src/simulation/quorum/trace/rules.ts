@@ -92,3 +92,8 @@ export const BACKOFF_TIMED_OUT = rule('candidate-timed-out', 'setting', BACKOFF)
 export const CHECK_QUORUM_BEGUN = rule('check-quorum-begun', 'setting', FETCH)
 export const CHECK_QUORUM_RESTARTED = rule('check-quorum-restarted', 'setting', FETCH)
 export const SHUTDOWN_OVER = rule('shutdown-over', 'client')
+
+// The network client.
+export const CONNECTION_TIMED_OUT = rule('quorum-connection-timed-out', 'setting', REQUEST)
+export const QUEUED_BEHIND_OLD_REQUEST = rule('queued-behind-old-request', 'client')
+export const QUEUED_FOR_NEW_CONNECTION = rule('queued-for-new-connection', 'client')

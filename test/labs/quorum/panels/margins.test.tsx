@@ -78,7 +78,7 @@ test('the conditions use the values of the run and link to their settings', asyn
   // silent.
   expect(others.map(({ textContent }) => textContent?.split('.')[0])).toEqual([
     'A follower tolerates one connection reset just before a response would arrive: no (margin −820 ms)',
-    'A follower tolerates one message that is lost without an error: no (margin −2300 ms)',
+    'A follower tolerates one message that is lost without an error: no (margin −5170 ms)',
   ])
   expect(
     within(rules).getAllByRole('button', {

@@ -127,7 +127,7 @@ test('groups the timeout checks of equal variants', () => {
   const advice = screen.getByText('Timeout checks').closest('details')
   expect(advice).toHaveTextContent(/Without new records, a Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
   expect(advice).toHaveTextContent(
-    /A follower tolerates one lost Fetch or response: failed\. A retry takes 520 ms. That leaves 1480 ms.*2000 ms does not expire within that time/,
+    /A follower tolerates one lost Fetch or response: failed\. The follower n2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
   )
   expect(within(advice).getAllByRole('group')).toHaveLength(8)
 })

@@ -58,29 +58,29 @@ describe('the rules of the fetch timer', () => {
     expect(spare(world(fetchTimeout, latency), 'connectionReset')).toBe(left)
   })
 
-  it('lostMessage: the request timeout must be less than the margin', () => {
-    expect(ruleOf(world(2000, 10, {}, 1479), 'lostMessage')).toMatchObject({ spare: 1, holds: true })
-    expect(ruleOf(world(2000, 10, {}, 1480), 'lostMessage')).toMatchObject({ spare: 0, holds: false })
+  it('lostMessage: two request timeouts and the retry must fit into the fetch timeout', () => {
+    expect(ruleOf(world(2000, 10, {}, 684), 'lostMessage')).toMatchObject({ spare: 2, holds: true })
+    expect(ruleOf(world(2000, 10, {}, 685), 'lostMessage')).toMatchObject({ spare: 0, holds: false })
   })
 
   it('lostMessage: a detour over a node that does not lead costs a round trip more', () => {
-    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1459), 'lostMessage')).toMatchObject({
-      spare: 1,
+    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 674), 'lostMessage')).toMatchObject({
+      spare: 2,
       holds: true,
     })
-    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1460), 'lostMessage')?.holds).toBe(false)
+    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 675), 'lostMessage')?.holds).toBe(false)
   })
 
-  it('lostMessage: never holds in 3.7, where the request timeout does not wake the follower', () => {
-    const rule = ruleOf(world(2000, 10, { requestSlots: 'by id' }, 100), 'lostMessage')
-    expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('keeps sleeping') })
+  it('lostMessage: is the same in 3.7, where the network client wakes the follower', () => {
+    expect(ruleOf(world(2000, 10, { requestSlots: 'by id' }, 684), 'lostMessage')).toMatchObject({ spare: 2, holds: true })
   })
 
-  it('idleFetch, connectionReset and lostMessage fail if every idle Fetch reaches the request timeout, except in 3.7', () => {
+  it('idleFetch, connectionReset and lostMessage fail if every idle Fetch reaches the request timeout', () => {
     const failing = (asked: QuorumWorld) => conditionsOf(asked, 1, 2).flatMap(({ id, holds }) => (holds ? [] : id))
     expect(failing(world(2000, 10, {}, 520))).toEqual(['idleFetch', 'connectionReset', 'lostMessage'])
-    expect(failing(world(2000, 10, {}, 521))).toEqual([])
-    expect(failing(world(2000, 10, { requestSlots: 'by id' }, 520))).toEqual(['lostMessage'])
+    expect(failing(world(2000, 10, {}, 521))).toEqual(['lostMessage'])
+    expect(failing(world(2000, 10, {}, 611))).toEqual([])
+    expect(failing(world(2000, 10, { requestSlots: 'by id' }, 520))).toHaveLength(3)
   })
 
   it('take the latency of each way, at its slowest', () => {

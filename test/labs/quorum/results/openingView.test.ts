@@ -39,7 +39,7 @@ test.each([
   ['asym', 'B 0-2907: n2 has not had a successful Fetch for 1000 ms and becomes a candidate in epoch 2.'],
   ['pause', 'B 0-2370: n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['resign', 'C 67-183: n2 wins a majority of votes and becomes the leader in epoch 2.'],
-  ['oneway', 'A: n1 loses the election and backs off until 5152 ms.'],
+  ['oneway', 'A: n3 becomes a candidate in epoch 4 after an election timeout of 1512 ms.'],
   ['five', 'A: n1 resigns because it has not had Fetch requests from a majority for 1500 ms (check-quorum).'],
   ['churn', 'A 0-1428: n2 has not had a successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['slow', 'A 0-1224: n2 has not had a successful Fetch for 700 ms and becomes a candidate in epoch 2.'],

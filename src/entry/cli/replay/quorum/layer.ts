@@ -105,6 +105,7 @@ function worldOf(input: Input, behavior: QuorumBehavior): QuorumWorld {
       appendLinger: ms(config.linger),
       maxFetchWait: ms(config.W),
     },
+    hasNetworkClients: false,
     voters: input.voters,
     observers: input.observers ?? [],
     latency: ms(input.latency.default),

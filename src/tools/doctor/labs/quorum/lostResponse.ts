@@ -18,7 +18,7 @@ export const lostResponseCheck: Check = {
   id: 'M10',
   title: 'A lost Fetch response in the quorum',
   problem: 'One lost Fetch response causes an election',
-  rule: 'A follower retries a Fetch after the request timeout. If its fetch timeout expires first, it starts an election. Since Kafka 4.0, the follower first asks the others whether they would vote for it (pre-vote), and they refuse while the leader is healthy.',
+  rule: 'A follower retries a Fetch after one or two request timeouts. If its fetch timeout expires first, it starts an election. Since Kafka 4.0, the follower first asks the others whether they would vote for it (pre-vote), and they refuse while the leader is healthy.',
   source: 'KafkaRaftClient; KIP-996',
   components: ['broker'],
   async examine(config, run) {
@@ -31,7 +31,7 @@ export const lostResponseCheck: Check = {
       ...setup,
       avoids: ['elections'],
       candidates,
-      upgrades: ['3.8', '4.0'],
+      upgrades: ['4.0'],
     })
     const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', one lost Fetch response ']
     if (!result || endOf(result.scenario) < until) return undefined
@@ -45,9 +45,6 @@ export const lostResponseCheck: Check = {
         before.timeouts.value > 0 && before.elections.value === 0
           ? ' The leader stays, because the other controllers refuse to start an election (pre-vote).'
           : '',
-        candidates.length === 0
-          ? ' Before Kafka 3.8, the follower does not retry in time, whatever the request timeout is.'
-          : '',
       ],
       ...evidenceOf(
         result,
@@ -59,14 +56,14 @@ export const lostResponseCheck: Check = {
   },
 }
 
-/** A request timeout of half the fetch timeout, which is raised if it is too short for 2 attempts. */
+/** A request timeout of a third of the fetch timeout, which is raised if it is too short for two request timeouts and the retry. */
 function earlierRetries(config: Configuration, setup: Setup): SettingChange[][] {
   const scenario = scenarioOf(setup, { given: config })
   const least = scenario && leastTimeoutsFor(scenario, 0)
   if (!least) return []
   const given = numberIn(config, FETCH)
-  const needed = 2 * Math.max(least.requestTimeout, least.fetchTimeout - least.requestTimeout)
+  const needed = 3 * Math.max(least.requestTimeout, least.fetchTimeout - 2 * least.requestTimeout)
   const fetchTimeout = given >= needed ? given : ceilToSeconds(needed)
-  const changes = [changeTo(REQUEST, Math.floor(fetchTimeout / 2)), changeTo(FETCH, fetchTimeout)]
+  const changes = [changeTo(REQUEST, Math.floor(fetchTimeout / 300) * 100), changeTo(FETCH, fetchTimeout)]
   return [changes.filter(({ key, value }) => valueIn(config, key) !== value)]
 }
