@@ -53,8 +53,8 @@ describe('one lost response at the defaults of 3.9.0', () => {
   })
 
   test('shows a waiting Fetch that fails because the leader steps down', () => {
-    const lines = drawn(asked('short-fetch-timeout', '3.9.0')).holds.map(({ label }) => label)
-    expect(lines).toContain('failed')
+    const [first] = drawn(asked('clean-resign', '3.9.0')).holds
+    expect(first).toMatchObject({ from: 10, to: 100, label: 'failed' })
   })
 
   test('has one lost message', () => {

@@ -129,7 +129,7 @@ test('groups the timeout checks of equal variants', () => {
   expect(advice).toHaveTextContent(
     /A follower tolerates one lost Fetch or response: failed\. The follower n2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
   )
-  expect(within(advice).getAllByRole('group')).toHaveLength(8)
+  expect(within(advice).getAllByRole('group')).toHaveLength(6)
 })
 
 test('marks settings against the proposed minimum', () => {
