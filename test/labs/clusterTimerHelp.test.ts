@@ -35,7 +35,7 @@ test.each([
   ['quorum', 'return-of-a-node', 1, 'fetch', 'Become candidate', 'pre-vote'],
   ['quorum', 'return-of-a-node', 2, 'fetch', 'pre-vote', 'Become candidate'],
   ['quorum', 'return-of-a-node', 2, 'check-quorum', '"default":"1.5 ×', '"default":"2 s"'],
-  ['quorum', 'one-lost-answer', 0, 'request', 'keeps sleeping', 'ignores'],
+  ['quorum', 'one-lost-answer', 0, 'request', 'closes the connection', 'keeps sleeping'],
 ])('in %s, %s, variant %i, the help of %s says “%s”, and not “%s”', async (lab, preset, variant, id, right, wrong) => {
   await loadPart(lab, 'timerHelp')
   const scenario = scenarioOf(lab, preset)

@@ -51,7 +51,7 @@ export function remedies(scenario: Scenario, currentValue: Present): Remedy[] {
   const suitsPreVote = faults.some(({ kind }) => kind === 'cut link' || kind === 'pause' || kind === 'slow link')
   return [
     { options: suitsPreVote ? [{ kafka: '4.0' }] : [], avoids: ['elections'], isDesign: true },
-    { options: [{ [REQUEST]: requestTimeoutMs }], avoids: TIMEOUT_MEASURES },
+    { options: [{ [REQUEST]: requestTimeoutMs }], avoids: TIMEOUT_MEASURES, reduces: OUTAGE_MEASURES },
     longerFetchTimeout,
     { options: bothTimeoutsLonger, range: [], avoids: TIMEOUT_MEASURES, isLastResort: true },
     { options: [{ kafka: '4.0' }], avoids: ['elections'], isLastResort: true, isDesign: true },

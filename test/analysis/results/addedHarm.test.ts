@@ -52,19 +52,17 @@ test('an all-clear is followed by the harm of the edit, whose words lead to its 
 test('a new problem is added although no record is lost', () =>
   expect(
     textOf(headlineOf(runAfter('thousand-at-200', withValue('controller.quorum.request.timeout.ms', 200)), [0, 1])),
-  ).toMatch(/\. The quorum never has a leader again with Kafka 3\.9\.1$/))
+  ).toMatch(/\. In both variants, the quorum never has a leader again$/))
 
 test('a failure that the example already had is not added', () =>
   expect(headlineOf(runAfter('missing-topic', withValue('max.block.ms', 6000)), [0, 1]).linkedWords).toBeUndefined())
 
-test('if other seeds disagree, the headline loses its green, says in how many runs, and replaces the note', () => {
+test('if other seeds disagree, the headline loses its green, says so, and replaces the note', () => {
   const run = runAfter('return-of-a-node', withValue('controller.quorum.fetch.timeout.ms', 10_000))
   expect(tonesOf(headlineOf(run, [1, 2]))).toEqual(['good'])
   const tested = analyzed(run, [1, 2])
   const headline = headlineOf(tested, [1, 2])
-  expect(textOf(headline)).toMatch(
-    /the quorum holds no elections, but in \d+ of \d+ runs the quorum holds 1 unnecessary/,
-  )
+  expect(textOf(headline)).toMatch(/the quorum holds no elections, but in some runs the quorum holds 1 unnecessary/)
   expect(tonesOf(headline)).toEqual(['plain', 'bad'])
   expect(headline.linkedWords.map(({ action }) => action.kind)).toEqual(['case'])
   expect(notesOf(tested, [1, 2]).map(({ id }) => id)).not.toContain('odds')

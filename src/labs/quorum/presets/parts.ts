@@ -77,3 +77,6 @@ export const cutOneWay = (way: NonNullable<Fault['way']>): Fault => ({
   way,
   on: false,
 })
+
+/** With this seed, the first follower waits two request timeouts for a lost Fetch response, which is the worse case. */
+export const SEED_OF_TWO_TIMEOUTS = 44

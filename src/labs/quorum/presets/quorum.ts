@@ -10,6 +10,7 @@ import {
   loseMessage,
   quorumPreset,
   release,
+  SEED_OF_TWO_TIMEOUTS,
   withFaults,
   withLatency,
   worldWithQuorum,
@@ -148,7 +149,7 @@ export const quorumPresets: readonly Preset[] = [
     picture: { measure: 'elections', timers: ['fetch', 'request'] },
     inputs: ['latency', FETCH, REQUEST],
     compare: [0, 1],
-    seed: 44,
+    seed: SEED_OF_TWO_TIMEOUTS,
     until: 5000,
     world: worldWithQuorum(3, 10, { faults: [loseMessage('Fetch answer', 0, 1)] }),
     variants: [

@@ -24,7 +24,13 @@ testCheck('M8', [
   ['a margin of 500 ms', controller('4.4', { [FETCH]: 1010 }), 'fine'],
   ['a high latency', controller('4.4', { [FETCH]: 1000 }, 250), 'broken', 'latency of 250 ms', `${FETCH}=2000`],
   ['a short request timeout', controller('3.8', { [REQUEST]: 400 }), 'broken', `${REQUEST}=400`, `${REQUEST}=1000`],
-  ['3.7 accepts the late response', controller('3.7', { [REQUEST]: 400 }), 'fine'],
+  [
+    '3.7 closes the connection too',
+    controller('3.7', { [REQUEST]: 400 }),
+    'broken',
+    `${REQUEST}=400`,
+    `${REQUEST}=1000`,
+  ],
   ['3.6 runs as 3.7', controller('3.6', { [FETCH]: 300 }), 'broken', 'uses Kafka 3.7', `${FETCH}=2000`],
   ['a single voter', controller('4.4', { [FETCH]: 300, 'controller.quorum.voters': '1@host:9093' })],
 ])
@@ -52,20 +58,23 @@ testCheck('M9', [
   ['a broker does not vote', controller('4.4', { 'process.roles': 'broker' })],
 ])
 
+const ROOM_FOR_A_RETRY = `${REQUEST}=1000 ${FETCH}=3000`
+
 testCheck('M10', [
-  ['the default of 3.9 causes an election', controller('3.9', KRAFT), 'notable', '1 election', `${REQUEST}=1000`],
+  ['the default of 3.9 causes an election', controller('3.9', KRAFT), 'notable', '1 election', ROOM_FOR_A_RETRY],
   ['pre-vote prevents it', controller('4.4'), 'fine', 'refuse to start an election (pre-vote)'],
-  ['the retry is just in time', controller('3.8', { [REQUEST]: 1489 }), 'fine'],
-  ['the retry is 1 ms late', controller('3.8', { [REQUEST]: 1490 }), 'notable', '', `${REQUEST}=1000`],
-  ['2 attempts do not fit', controller('3.9', { [FETCH]: 1000 }, 100), 'notable', '', `${REQUEST}=1000 ${FETCH}=2000`],
+  ['two request timeouts and the retry fit', controller('3.8', { [REQUEST]: 700 }), 'fine'],
   [
-    '3.7 never retries in time',
-    controller('3.7', { [REQUEST]: 1000 }),
+    'two request timeouts and the retry do not fit',
+    controller('3.8', { [REQUEST]: 720 }),
     'notable',
-    'whatever the request timeout is',
-    'Upgrade to Kafka 3.8.',
+    '',
+    ROOM_FOR_A_RETRY,
   ],
-  ['the defaults of 3.7 need pre-vote', controller('3.7', KRAFT), 'notable', '1 election', 'Upgrade to Kafka 4.0.'],
+  ['a high latency', controller('3.9', { [FETCH]: 1000 }, 100), 'notable', '', `${REQUEST}=1600 ${FETCH}=5000`],
+  ['3.7 retries in time', controller('3.7', { [REQUEST]: 1000, [FETCH]: 3000 }), 'fine'],
+  ['one request timeout fits, but two do not', controller('3.7', { [REQUEST]: 1000 }), 'notable', '', `${FETCH}=3000`],
+  ['the defaults of 3.7', controller('3.7', KRAFT), 'notable', '1 election', ROOM_FOR_A_RETRY],
   ['ZooKeeper needs no quorum', controller('3.9', { 'zookeeper.connect': 'host:2181' })],
   ['a fragment for 3.2 is taken for ZooKeeper', controller('3.2')],
   ['a fragment for 3.9 may have no quorum', controller('3.9')],

@@ -65,7 +65,7 @@ async function withoutTimeout(config: Configuration, run: CheckRunner): Promise<
     : { severity: 'broken', keys: [REQUEST], sentence, noRun: NOT_SIMULATED }
 }
 
-/** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
+/** Undefined if the quorum is stable. */
 async function withoutFault(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined> {
   const key = outlastsIdleFetch(numberIn(config, FETCH), config.assumed.latency) ? REQUEST : FETCH
   const result = await runTrial(config, run, stabilityTrial(config, 'A quorum without faults'))

@@ -3,7 +3,7 @@
 import { ceilToSeconds } from '../../../../base/core/time.ts'
 import { numberIn, valueIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../../base/scenario/scenario.ts'
-import { loseMessage } from '../../../../labs/quorum/presets/parts.ts'
+import { loseMessage, SEED_OF_TWO_TIMEOUTS } from '../../../../labs/quorum/presets/parts.ts'
 import { leastTimeoutsFor } from '../../../../labs/quorum/scenario/advice.ts'
 import { FETCH, REQUEST } from '../../../../simulation/quorum/input/settingKeys.ts'
 import type { Check, Configuration, SettingChange, Setup } from '../../check.ts'
@@ -29,6 +29,7 @@ export const lostResponseCheck: Check = {
     const candidates = earlierRetries(config, setup)
     const result = await runTrial(config, run, {
       ...setup,
+      seed: SEED_OF_TWO_TIMEOUTS,
       avoids: ['elections'],
       candidates,
       upgrades: ['4.0'],
