@@ -35,6 +35,8 @@ export type SweepQuestion = {
   readonly sides?: Sides
   /** The same for a question without axes, which tests only the scenario's own value of the timeout. */
   readonly ownSides?: Sides
+  /** The index of the only variant that `ownSides` applies to, if the scenario has others. */
+  readonly sidesVariant?: number | undefined
   /** The budget of each value. By default, it is the full one. */
   readonly budget?: CaseBudget
 }
@@ -77,14 +79,25 @@ export function readSweepQuestion(model: LabModel, stored: Scenario): ReturnType
 /** Reads the question of `verify`: the scenario's requirements and both sides of its timeout, with its own values. */
 export function readVerifyQuestion(model: LabModel, { vary: _, ...stored }: Scenario): ReturnType<typeof readQuestion> {
   if (!stored.bothSides) return readQuestion(model, stored)
+  const chosen = withChosenVariant(stored)
   // The scenario's own requirements are about all its variants.
-  const scenario = stored.requirements ? stored : withChosenVariant(stored)
-  const sides = readTestableSides(scenario, stored.bothSides)
+  const scenario = stored.requirements ? stored : chosen
+  // If the chosen variant lacks the timeout, another one can still have it.
+  const system = readSides(chosen, stored.bothSides) ? chosen : scenario
+  const sides = readTestableSides(system, stored.bothSides)
   if ('problems' in sides) return sides
   const question = readQuestion(model, scenario)
   if ('problems' in question) return question
-  const ofSides = requirementsOfSides(scenario, sides).filter(({ isOnlyShown }) => !isOnlyShown)
-  return { ...question, ownSides: sides, requirements: [...ofSides, ...question.requirements] }
+  const ofSides = requirementsOfSides(system, sides).filter(({ isOnlyShown }) => !isOnlyShown)
+  const sidesVariant = system.variants.length < scenario.variants.length ? sides.variant : undefined
+  return { ...question, ownSides: sides, sidesVariant, requirements: [...ofSides, ...question.requirements] }
+}
+
+/** Returns what is asked of one variant. If both sides are about another one, that is only the user's requirements. */
+export function questionOfVariant(question: SweepQuestion, { twins }: SweptVariant): SweepQuestion {
+  const { ownSides: _, sidesVariant, ...rest } = question
+  if (sidesVariant === undefined || twins.includes(sidesVariant)) return question
+  return { ...rest, requirements: question.requirements.filter(({ situation }) => !situation) }
 }
 
 function readTestableSides(scenario: Scenario, key: SidesKey): Sides | { readonly problems: readonly Problem[] } {

@@ -11,7 +11,7 @@ import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'
 import { formatAxis, type SweepAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { pointVerdictOf, statusOfPoints } from './points.ts'
-import { describeSkippedSides, type SweepQuestion } from './question.ts'
+import { describeSkippedSides, questionOfVariant, type SweepQuestion } from './question.ts'
 import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import { stateHeadlines } from './sides/answer/answer.ts'
@@ -94,7 +94,7 @@ export function verifyReportOf(sweep: Sweep): VerifyReport {
     name: variant.name,
     status: statusOfPoints(variant.own ? [variant.own] : []),
     remarks: variant.caveats,
-    ...ownReportOf(sweep.question, variant),
+    ...ownReportOf(questionOfVariant(sweep.question, variant), variant),
   }))
   const status = statusOfPoints(sweep.variants.flatMap(({ own }) => own ?? []))
   return { version, holds: status === 'holds', status, tested: describeTests(sweep).join(' '), variants }

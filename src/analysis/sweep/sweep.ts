@@ -12,7 +12,7 @@ import { type Span, SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import { checksOf, type PointFinding, Points, pointVerdictOf } from './points.ts'
-import { type SweepQuestion, type SweptVariant, sweptVariantsOf } from './question.ts'
+import { questionOfVariant, type SweepQuestion, type SweptVariant, sweptVariantsOf } from './question.ts'
 import { findSides, type SidesFindings } from './sides/findings.ts'
 import { raiseEarlierLimit } from './sides/raiseEarlierLimit.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
@@ -66,11 +66,16 @@ export type Sweep = {
 
 /** `onProgress` gets the result so far, a few times in all. */
 export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
-  const { scenario, axes, requirements } = question
-  const points = new Points(question)
+  const { scenario, axes } = question
   const variants: SweptVariant[] = []
   for (const variant of sweptVariantsOf(scenario, axes)) variants.push(yield* raiseEarlierLimit(question, variant))
-  const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
+  // Variants with the same question share their points, and so their runs.
+  const sharedPoints = new Points(question)
+  const pointsByVariant = variants.map((variant) => {
+    const asked = questionOfVariant(question, variant)
+    return asked === question ? sharedPoints : new Points(asked)
+  })
+  const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(sharedPoints, variant.scenario)) : []
   const lines: SweepLine[] = []
   const caveats: string[][] = []
   const sidesFindings: (SidesFindings | undefined)[] = []
@@ -78,7 +83,7 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
 
   function resultOf(isComplete: boolean): Sweep {
     const swept = variants.map((variant, n): VariantSweep => {
-      const [line, grid] = [lines.at(n), grids.at(n)]
+      const [line, grid, points] = [lines.at(n), grids.at(n), pointsByVariant[n]]
       const values = (line?.entries ?? []).map(([at, point]) => ({
         ...points.findingOf(point),
         at,
@@ -91,7 +96,7 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
         ownPosition: line?.ownPosition,
         values,
         safe: line?.spansOf() ?? [],
-        spans: requirements.map((_, each) => line?.spansOf([each]) ?? []),
+        spans: points.question.requirements.map((_, each) => line?.spansOf([each]) ?? []),
         caveats: caveats[n] ?? [],
         sidesFindings: sidesFindings[n],
         isExact: line?.isExact ?? true,
@@ -102,14 +107,15 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
         },
       }
     })
-    return { question, variants: swept, suggested, checks: points.checks, isComplete }
+    const checks = [...new Set(pointsByVariant)].flatMap((points) => points.checks)
+    return { question, variants: swept, suggested, checks, isComplete }
   }
 
   const report = (): void => onProgress?.(resultOf(false))
   for (const grid of grids) yield* grid.sketch()
   if (grids.length > 0) report()
   for (const grid of grids) yield* grid.refine(report)
-  const unsketched = variants.map((variant) => new SweepLine(points, variant.scenario, axes[0]))
+  const unsketched = variants.map((variant, n) => new SweepLine(pointsByVariant[n], variant.scenario, axes[0]))
   for (const line of unsketched) yield* line.sketch()
   lines.push(...unsketched)
   report()
@@ -145,7 +151,7 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
   }
 
   yield* question.sides ? completeSides(question.sides) : confirmRoundValue()
-  for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
+  for (const [n, line] of lines.entries()) caveats.push(yield* sweepCaveatsOf(pointsByVariant[n].question, line))
   return resultOf(true)
 }
 

@@ -1,5 +1,5 @@
 import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
-import { readVerifyQuestion, type SweepQuestion } from '../../../analysis/sweep/question.ts'
+import { questionOfVariant, readVerifyQuestion, type SweepQuestion } from '../../../analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
 import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'
@@ -67,19 +67,21 @@ Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong
 function toText(sweep: Sweep, base?: string): string {
   const { question, variants } = sweep
   const { urlOf } = cardOptionsOf(base)
-  const lines = variants.flatMap(({ name, own }) => {
+  const lines = variants.flatMap((variant) => {
+    const { name, own } = variant
+    const asked = questionOfVariant(question, variant)
     if (own?.rejection !== undefined) return `FAILED  ${name}: ${own.rejection}`
     return (own?.tallies ?? []).flatMap((tally, n) => {
-      const requirement = question.requirements[n]
+      const requirement = asked.requirements[n]
       if (own && statusOfTally(tally) === 'not tested')
         return [
           `NOT TESTED  ${name}: ${formatRequirement(requirement)}`,
-          ...reasonsUntested(question, own, n).map((text) => `        ${text}`),
+          ...reasonsUntested(asked, own, n).map((text) => `        ${text}`),
         ]
       if (tally.failed === 0)
         return `passed  ${name}: ${formatRequirement(requirement)} (measured: ${formatTally(requirement, tally)})`
-      const url = urlOf(scenarioOfRun(question, n, tally.worst, [])) ?? 'The run is too long for a link.'
-      return [`FAILED  ${name}: ${describeFailure(question, n, tally)}`, `        ${url}`]
+      const url = urlOf(scenarioOfRun(asked, n, tally.worst, [])) ?? 'The run is too long for a link.'
+      return [`FAILED  ${name}: ${describeFailure(asked, n, tally)}`, `        ${url}`]
     })
   })
   const referrals = variants
