@@ -1,7 +1,7 @@
 // Collects the warnings that belong next to the result of a sweep, because a safe range alone does not show them. For
 // example, the runs can pass with a value that a broker would reject, or only because jitter is off.
 
-import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -38,6 +38,7 @@ export function* sweepCaveatsOf(question: SweepQuestion, line: SweepLine): Exper
   const nearMisses = yield* findNearMisses(verifiedChecks)
 
   const caveats = [
+    ...describeMissingNumbers(question),
     ...scenarioCaveatsOf(question.scenario),
     // These notes say if a release is simulated as another one.
     ...substitutionNotesOf(describedChecks.map((check) => check.scenario.variants[0].kafka)),
@@ -50,6 +51,23 @@ export function* sweepCaveatsOf(question: SweepQuestion, line: SweepLine): Exper
   ]
   if (describedChecks.some(lacksJitter)) caveats.push(NO_JITTER)
   return [...new Set(caveats)]
+}
+
+/** For `verify`, says what it means that `bothSides` has no limit or no delay. The answer of a sweep states both numbers. */
+function describeMissingNumbers({ ownSides }: SweepQuestion): string[] {
+  if (!ownSides) return []
+  const { limit, delay, faultsAre, tradeOff } = ownSides
+  const sentences: string[] = []
+  if (limit === undefined)
+    sentences.push(
+      'bothSides has no limit, so only one side was tested: whether the timeout is too short. To test whether it is too long, add a "limit".',
+    )
+  // If the user's faults are the delay, they have their own length.
+  if (delay === undefined && faultsAre !== 'delay')
+    sentences.push(
+      `bothSides has no delay, so the test used an example of ${formatPreciseDuration(tradeOff.delay.length)}. To test your own, add a "delay".`,
+    )
+  return sentences
 }
 
 /** Returns the points at the ends of these ranges, apart from those whose value is rejected. */
