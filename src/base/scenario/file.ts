@@ -97,10 +97,20 @@ function readWith(reader: ForgivingReader, data: object, standard: unknown): Fil
   const warnings = [
     ...reader.warnings(),
     ...ofKeep.problems,
+    ...('scenario' in parsed ? warnAboutMissingVariant(parsed.scenario) : []),
     ...('scenario' in strict ? reader.problems.map(asWarning) : []),
   ]
   const read = 'scenario' in parsed && !keepsWording ? { scenario: withCurrentWording(parsed.scenario) } : parsed
   return warnings.length > 0 ? { ...read, warnings } : read
+}
+
+/** A link counts the variants from 1 and a file from 0, so `bothSides.variant` is easily too large by one. */
+function warnAboutMissingVariant({ bothSides, variants }: Scenario): Problem[] {
+  const index = bothSides?.variant ?? 0
+  if (index < variants.length) return []
+  const what = `No variant has the index ${index}, so this field is ignored.`
+  const hint = `The scenario has ${formatCount(variants.length, 'variant')}, and the first has the index 0.`
+  return [{ path: 'bothSides.variant', what, hint }]
 }
 
 function withKeptNames(parsed: ReturnType<typeof parse>, reader: Reader): ReturnType<typeof parse> {
