@@ -15,13 +15,7 @@ export type Scenario = {
   /** What must hold, such as `elections = 0`. */
   readonly requirements?: readonly string[]
   /** A sweep tests both sides of this timeout (docs/choose.md). Times are in ms. */
-  readonly bothSides?: {
-    readonly timeout: string
-    readonly limit?: number
-    readonly delay?: number
-    readonly faultsAre?: 'failure' | 'delay' | 'unused'
-    readonly proposed?: number
-  }
+  readonly bothSides?: BothSides<number>
   readonly note?: string
   /** The settings that are not simulated, and assumed to have no effect. */
   readonly assume?: readonly string[]
@@ -122,19 +116,27 @@ type AnyObject = { readonly [field: string]: any } | object
 /** A number of ms, or a text such as `30 s`. */
 type Time = number | string
 
+type BothSides<Duration> = {
+  readonly timeout: string
+  readonly limit?: Duration
+  readonly delay?: Duration
+  readonly faultsAre?: 'failure' | 'delay' | 'unused'
+  readonly proposed?: Duration
+  /** The index of the only variant to test. The first variant is 0. */
+  readonly variant?: number
+}
+
 /** An object such as `{ name: 'a' }` or `{ observer: true }`. `parse` checks its fields. */
 // biome-ignore lint/suspicious/noExplicitAny: programs omit `name`, and others read it as a string. No other type allows both.
 type NodeOfFile = any
 
 /** A scenario as people write it. Each field has a default. docs/reference.md describes all of them. */
 export type ScenarioFile = Partial<
-  Pick<
-    Scenario,
-    'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'bothSides' | 'note' | 'assume' | 'keep' | 'targets'
-  >
+  Pick<Scenario, 'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'note' | 'assume' | 'keep' | 'targets'>
 > & {
   readonly lab?: 'client' | 'requests' | 'failover' | 'quorum' | 'replication' | 'groups'
   readonly until?: Time
+  readonly bothSides?: BothSides<Time>
   readonly $schema?: string
   readonly v?: number
   readonly preset?: string

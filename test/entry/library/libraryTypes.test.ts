@@ -13,6 +13,14 @@ test('ScenarioFile has each field of the schema, nodes without names, and only r
   expect(() => parse({ lab: 'failovr' } satisfies ScenarioFile)).toThrow('failover')
 })
 
+test('bothSides has each field of the schema, and a file can give its times with units', () => {
+  type Fields = keyof typeof schema.properties.bothSides.properties
+  expectTypeOf<keyof NonNullable<Scenario['bothSides']>>().toEqualTypeOf<Fields>()
+  const bothSides = { timeout: 'session.timeout.ms', limit: '30 s', delay: '8 s', variant: 0 }
+  const file = { lab: 'groups', bothSides } satisfies ScenarioFile
+  expect(parse(file).bothSides).toMatchObject({ limit: 30_000, delay: 8000, variant: 0 })
+})
+
 test('the nodes of a ScenarioFile can be read as those of a Scenario', () => {
   const namesOf = (file: ScenarioFile): string[] =>
     typeof file.world?.nodes === 'object' ? file.world.nodes.map((node) => node.name) : []
