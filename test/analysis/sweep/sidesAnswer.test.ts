@@ -7,7 +7,7 @@ import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { sweepToText } from '../../../src/analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../src/analysis/sweep/markdown.ts'
-import { readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
+import { readSweepQuestion, readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../src/analysis/sweep/report.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
@@ -79,6 +79,15 @@ test('the headline names the range with the user’s value, or else the widest',
   ]
   expect(mainRangeOf({ safe, ownPosition: 5500 })).toBe(safe[0])
   expect(mainRangeOf({ safe, ownPosition: 7000 })).toBe(safe[1])
+})
+
+test('the end of the search is not stated as the end of the range', () => {
+  const bothSides = { timeout: SESSION, delay: 8000, limit: 30_000 }
+  const scenario = { ...edited('my-crash.2'), bothSides, vary: [`${SESSION}=6000..20000`] }
+  const sweep = perform(sweepOf({ ...readSweepQuestion(modelOf(scenario), scenario), budget: SMALL_BUDGET }))
+  expect(normalizeSpaces(headlineText(sidesAnswersOf(sweep)[0].headline))).toBe(
+    'For these limits, set the session timeout to at least 11 s (tested up to 20 s)',
+  )
 })
 
 test('the Markdown starts with the line to paste, and goes on with the range, the reasons and the system', () => {

@@ -23,6 +23,11 @@ export function writeHeadline(context: AnswerContext): Headline {
   if (hasOnlyLowerBound(context) && range.to === context.axis.to) return writeLowerBound(context, range)
 
   const [from, to] = [formatTestedTime(range.from), formatTestedTime(range.to)]
+  // The range then ends only because the search does.
+  if (range.to === context.axis.to) {
+    const bound = { text: `at least ${from}`, tone: 'good' } as const
+    return { sentence: [`For these limits, set ${timeout} to `, bound, ` (tested up to ${to})`] }
+  }
   if (from === to) return { sentence: [`For these limits, set ${timeout} to `, { text: from, tone: 'good' }] }
   return { sentence: [`For these limits, set ${timeout} between `, { text: `${from} and ${to}`, tone: 'good' }] }
 }
