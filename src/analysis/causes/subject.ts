@@ -30,7 +30,7 @@ import { listExplainedMeasures } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
-import { holds } from '../trials/requirement.ts'
+import { holds, requirableMeasuresOf } from '../trials/requirement.ts'
 import { type Length, trialOf } from '../trials/tester.ts'
 
 /** The result whose cause is searched for: one measure of one variant, with the run that trials are compared with. */
@@ -151,7 +151,7 @@ function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: s
 }
 
 const occurs = (reading: Reading | undefined): boolean => rankSeverity(reading) > 0
-const isTimeMeasure = (scenario: Scenario, id: string): boolean => labOf(scenario).measures[id].unit === 'ms'
+const isTimeMeasure = (scenario: Scenario, id: string): boolean => requirableMeasuresOf(scenario)[id].unit === 'ms'
 
 /** Returns the subject for a measure with another seed and fault time. Undefined if that run lacks the result, or reaches a limit. */
 export function* subjectInCase(

@@ -20,6 +20,7 @@ import {
   Probes,
 } from '../../analysis/causes/probes.ts'
 import { LARGE_GAIN } from '../../analysis/causes/search.ts'
+import { traceFailureCase } from '../../analysis/causes/tracedCase.ts'
 import {
   type Candidate,
   type Chosen,
@@ -34,7 +35,7 @@ import type { CaseCheck } from '../../analysis/trials/check.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { explain, traceFailureCase } from './details.ts'
+import { explain } from './details.ts'
 import { type FailureTest, failureScenarioOf } from './failureTest.ts'
 import { withShorterOutage } from './shorterOutage.ts'
 

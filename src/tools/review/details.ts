@@ -9,7 +9,8 @@
 import { findCauseCandidates } from '../../analysis/causes/candidates.ts'
 import { findCause } from '../../analysis/causes/cause.ts'
 import { writeCauseExplanation } from '../../analysis/causes/explanation.ts'
-import { type CauseSubject, drawnRunOfSubject, subjectOfTrial } from '../../analysis/causes/subject.ts'
+import { type CauseSubject, drawnRunOfSubject } from '../../analysis/causes/subject.ts'
+import { traceFailureCase } from '../../analysis/causes/tracedCase.ts'
 import type { DecidingInput, Explanation, NearMiss } from '../../analysis/results/analysis.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import { listReasons } from '../../analysis/results/explanations/reasons.ts'
@@ -18,7 +19,7 @@ import { asNotes, type LabNote } from '../../analysis/results/notes/note.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
 import { describeDecidingInput, withKafkaKey } from '../../analysis/results/text/decidedBy.ts'
 import { describeUnrequired } from '../../analysis/sweep/runs.ts'
-import type { Case, Cases } from '../../analysis/trials/cases.ts'
+import type { Cases } from '../../analysis/trials/cases.ts'
 import { NOTICED_MS } from '../../analysis/trials/fix.ts'
 import { nearMissesOf } from '../../analysis/trials/nearMiss.ts'
 import { Tester } from '../../analysis/trials/tester.ts'
@@ -93,21 +94,6 @@ function chooseTestToExplain(test: FailureTest): FailureTest {
 /** Returns whether a reading counts failures, such as lost records. Only a count has a `noun`, such as `record`. */
 function isCountOfFailures(reading: Reading): boolean {
   return Boolean(reading.noun) && reading.severity === 'failure'
-}
-
-/** Runs one case of a failure with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
-export function* traceFailureCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
-  const trial = { ...cases.trialOf(where), withTrace: true }
-  const [{ events, measured }] = yield [trial]
-  if (!measured?.trace) return undefined
-  const { trace, isSettled } = measured
-  // The search for a cause repeats this run with other values. If it has settled, those trials may each go on until they
-  // settle too. If not, they all get its length, so that they can be compared.
-  const length = { until: isSettled ? trial.plan.until : measured.until, extend: isSettled }
-  const scenario = cases.shown(where)
-  const subject = subjectOfTrial({ index: 0, scenario, measure, base: measured, length, trace, cost: events })
-  // `repeats` says that a count would go on growing in a longer run.
-  return { ...subject, repeats: !isSettled && !subject.isTime }
 }
 
 function* traceMainRun({ cases, main, worstOfMain }: FailureTest): Experiment<CauseSubject | undefined> {

@@ -6,24 +6,19 @@
 
 import { describeTriedChange, type TriedChange } from '../../analysis/causes/change.ts'
 import type { FailureRequirement, Probed } from '../../analysis/causes/probes.ts'
-import type { CauseSubject } from '../../analysis/causes/subject.ts'
+import { describeWaitParts, traceFailureCase } from '../../analysis/causes/tracedCase.ts'
 import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { appliedOf, applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
-import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { Remedy } from '../../analysis/results/remedy.ts'
-import { waitContextOf } from '../../analysis/results/waits/waitContext.ts'
-import { summarizeWait, waitSentenceOf } from '../../analysis/results/waits/waitSummary.ts'
 import { Cases } from '../../analysis/trials/cases.ts'
 import { passes } from '../../analysis/trials/check.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { traceFailureCase } from './details.ts'
 import { type FailureTest, failureScenarioOf } from './failureTest.ts'
 import type { Failure, Unmet } from './types.ts'
 import { describeAsCondition, describeRequirement } from './words.ts'
@@ -98,14 +93,6 @@ function* describeClosest(
   const waitParts = tracedRun ? describeWaitParts(model, tracedRun, measureId) : ''
   const values = furtherChanges.length > 0 ? `, with ${describeNewValues(search.system, stepsOf(furtherChanges))}` : ''
   return `The shortest wait that the review could reach is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()
-}
-
-/** Returns a sentence such as `The wait is 30 s request timeout + 1 s retry backoff.`, or an empty string. */
-function describeWaitParts(model: LabModel, { trace, scenario }: CauseSubject, measureId: string): string {
-  const wait = model.waits?.(trace, scenario, 0).find(({ measure }) => measure === measureId)
-  if (!wait) return ''
-  const summary = summarizeWait(wait, waitContextOf({ model, scenario, traces: [trace] }, 0))
-  return toPlainText(waitSentenceOf(summary))
 }
 
 /** Returns the first change of the design that meets a need, or else the first that ends a wait without an end. */
