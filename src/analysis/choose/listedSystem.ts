@@ -13,7 +13,7 @@ import { resetSetting } from '../../base/scenario/edit/edit.ts'
 import { differsFromPreset } from '../../base/scenario/findPreset.ts'
 import { inputNamed } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { readSides, withBothSides } from '../sweep/sides/sides.ts'
 import { keyOfChoice, type TimeoutChoice } from './choices.ts'
 
@@ -60,6 +60,7 @@ export function isListedSystem(scenario: Scenario, choice: TimeoutChoice): boole
 
 function buildSystem(choice: TimeoutChoice, client: Client): Scenario {
   let system: Scenario = { ...labOf(choice).blank, until: 'auto' }
+  if (choice.workload) system = withWorld(system, { workload: choice.workload })
   for (const [id, value] of Object.entries(choice.inputs)) {
     const input = inputNamed(system, id)
     assert(input !== undefined, `The system of ${choice.key} has no input ${id}`)

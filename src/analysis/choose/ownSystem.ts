@@ -29,7 +29,7 @@ export function ownTimeoutsOf(scenario: Scenario): OwnTimeout[] {
   const inputIds = new Set(twoSidedTimersOf(scenario).map(({ timer }) => timer.input ?? ''))
   const timeouts: OwnTimeout[] = []
   for (const timeout of inputIds) {
-    const choice = choiceWithKey(timeout)
+    const choice = choiceWithKey(timeout, scenario)
     if (choice) timeouts.push({ choice, timeout, key: findSharedKey(scenario, timeout) ?? timeout })
   }
   return timeouts

@@ -33,6 +33,6 @@ export function openChoice(choice: TimeoutChoice, { client, numbers, wayBack }: 
  */
 export async function openInListedSystem(illustration: Scenario, timeout: string, wayBack?: WayBack): Promise<void> {
   const isLoaded = await loadAll('choices').catch(reportLoadError)
-  const choice = isLoaded ? choiceWithKey(timeout) : undefined
+  const choice = isLoaded ? choiceWithKey(timeout, illustration) : undefined
   if (choice) await openChoice(choice, { client: clientOfChoice(choice, illustration), wayBack })
 }

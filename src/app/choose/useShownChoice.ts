@@ -30,7 +30,7 @@ export function useShownChoice(): ShownChoice | undefined {
 }
 
 function shownChoiceOf(scenario: Scenario, sides: SidesKey): ShownChoice | undefined {
-  const choice = choiceWithKey(sides.timeout)
+  const choice = choiceWithKey(sides.timeout, scenario)
   if (!choice) return undefined
   const { variant = 0 } = sides
   const client = clientOfChoice(choice, scenario, variant)

@@ -19,23 +19,26 @@ import '../../support/labParts.ts'
 
 const SESSION = 'session.timeout.ms'
 const FETCH = 'controller.quorum.fetch.timeout.ms'
-const forms = timeoutChoices().flatMap((choice) => clientsOfChoice(choice).map((client) => [choice.key, client]))
-const opened = (key, client) => scenarioOfChoice(choiceWithKey(key), client)
-const edited = (key, ...set) => withOptions(opened(key), { set }).scenario
+const forms = timeoutChoices().flatMap((choice) =>
+  clientsOfChoice(choice).map((client) => [choice.key, client, choice]),
+)
+const edited = (key, ...set) => withOptions(scenarioOfChoice(choiceWithKey(key)), { set }).scenario
 
 test('the list has each timeout that has a safe range in any example', () => {
   const keys = allPresets().flatMap(({ scenario }) => twoSidedTimersOf(scenario).map(({ timer }) => timer.input))
   expect([...new Set(keys)].filter((key) => !choiceWithKey(key))).toEqual([])
   expect(choiceGroups().map(({ owner, choices }) => [owner, choices.length])).toEqual([
     ['Producer', 4],
-    ['Consumer', 3],
+    ['Consumer', 4],
+    ['Admin client', 1],
     ['Broker', 3],
     ['Controller', 1],
   ])
 })
 
-test.each(forms)('%s with %s opens without faults, with defaults, and has a readable link', (key, client) => {
-  const scenario = opened(key, client)
+test.each(forms)('%s with %s opens without faults, with defaults, and has a readable link', (key, client, choice) => {
+  const scenario = scenarioOfChoice(choice, client)
+  expect(choiceWithKey(key, scenario)).toBe(choice)
   const newest = labOf(scenario).releases.findLast(({ draft }) => !draft).id
   expect(scenario.variants.map(({ kafka }) => kafka)).toEqual([key.startsWith('zookeeper') ? '3.9' : newest])
   expect(scenario.world.faults).toEqual([])
@@ -44,13 +47,13 @@ test.each(forms)('%s with %s opens without faults, with defaults, and has a read
   const link = encode(scenario)
   expect(link).toMatch(/^c1\.e\..{1,295}$/)
   expect(decode(link).scenario).toEqual(scenario)
-  expect(isListedSystem(decode(link).scenario, choiceWithKey(key))).toBe(true)
+  expect(isListedSystem(decode(link).scenario, choice)).toBe(true)
 })
 
 const quickForms = forms.filter(([key]) => key === SESSION)
 
-test.each(isSampled ? quickForms : forms)('%s with %s opens with a range around its default', (key, client) => {
-  const scenario = opened(key, client)
+test.each(isSampled ? quickForms : forms)('%s with %s opens with a range around its default', (_, client, choice) => {
+  const scenario = scenarioOfChoice(choice, client)
   const [answer] = sidesAnswersOf(perform(sweepOf(readSweepQuestion(partOf(scenario.lab, 'model'), scenario))))
   const { defaultValue, variant } = answer
   expect(variant.safe.filter(({ from, to }) => from < defaultValue && defaultValue < to)).toHaveLength(1)

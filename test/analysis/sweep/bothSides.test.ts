@@ -17,6 +17,7 @@ import { scenarioOfRun } from '../../../src/analysis/sweep/runs.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { findDelayBound } from '../../../src/analysis/sweep/sides/longestDelay.ts'
 import { DELAY, FAILURE, inFailure, readSides, withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
+import { describeTestedSystem } from '../../../src/analysis/sweep/sides/system.ts'
 import { bestCompromiseOf, rangesOfRequirement, safeRangesOf, sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import { Cases } from '../../../src/analysis/trials/cases.ts'
 import { countedTallyOf, type RunLedger, withRun } from '../../../src/analysis/trials/rareRace.ts'
@@ -108,6 +109,17 @@ test('a file asks for both sides with its key, which names the timeouts that hav
   expect(() => sweepOfLibrary({ ...file, bothSides: { timeout: 'linger.ms' } })).toThrow(
     /bothSides.timeout.*Use session.timeout.ms or max/s,
   )
+})
+
+test.each([
+  [{ kind: 'admin' }, 8400, 'a Java admin client'],
+  [{ kind: 'admin', known: true }, 16_500, 'a Java admin client'],
+  [{ kind: 'consumer', calls: [{ at: 0, what: 'poll' }] }, 16_500, 'a Java consumer'],
+])('the setup timeout of %j has a range', (workload, to, client) => {
+  const key = { timeout: 'socket.connection.setup.timeout.ms', delay: 2000, limit: 20_000 }
+  const { question, variants } = sweptSides(parse({ lab: 'requests', world: { workload } }), key)
+  expect(variants[0].safe).toEqual([{ from: 2500, to }])
+  expect(describeTestedSystem(question.scenario, question.sides)).toContain(client)
 })
 
 describe('the worst moment of a stall', () => {

@@ -39,8 +39,12 @@ test.each(['choose a timeout', 'Choose', 'both sides'])('the search for "%s" sta
 test.each(timeoutChoices())('the search finds $key first by each of its keys, and by its name', (choice) => {
   for (const client of clientsOfChoice(choice)) {
     const name = nameOfChoice(choice, client)
+    const title = `${choice.owner} · ${name}`
+    expect(found(`${choice.owner} ${name}`)[0].title).toBe(title)
+    // Several clients have the same setup timeout.
+    const sameKeyCount = timeoutChoices().filter(({ key }) => key === choice.key).length
     for (const query of [keyOfChoice(choice, client), name])
-      expect(found(query)[0].title).toBe(`${choice.owner} · ${name}`)
+      expect(found(query).slice(0, sameKeyCount)).toContainEqual(expect.objectContaining({ title }))
   }
 })
 

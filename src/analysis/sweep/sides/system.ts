@@ -14,7 +14,7 @@ import type { Value } from '../../../base/kafka/settings/types.ts'
 import { resetSetting } from '../../../base/scenario/edit/edit.ts'
 import { changedInputsOf, inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
+import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { realKeyOf } from '../../results/applied.ts'
@@ -32,7 +32,7 @@ const USUAL_REPLICAS = 3
 /** Returns one sentence about the system. `sides` says which timeout was tested. */
 export function describeTestedSystem(system: Scenario, sides: Sides): string {
   const isAboutConsumers = CONSUMER_TIMERS.includes(sides.timer.id)
-  const clients = isAboutConsumers ? nameConsumerGroup(system) : nameProducer(system)
+  const clients = isAboutConsumers ? nameConsumerGroup(system) : nameClient(system)
 
   const conditions = nameUnusualConditions(system)
   const commitsManually = isAboutConsumers && readValue(system, AUTO_COMMIT_KEY) === 'false'
@@ -67,7 +67,10 @@ function nameServers(system: Scenario): string[] {
   return [brokers, `${partitions} with ${formatCount(Number(replicas), 'replica')}`]
 }
 
-function nameProducer(system: Scenario): string[] {
+function nameClient(system: Scenario): string[] {
+  const component = componentOf(system.world.workload)
+  if (component === 'admin') return ['a Java admin client']
+  if (component === 'consumer') return ['a Java consumer']
   if (!clientRolesOf(system).includes('producer')) return []
   return [`a ${nameLibrary(system, 'producer')} producer`]
 }

@@ -1,15 +1,28 @@
-// The 2 sides of the timeouts of a record (KIP-19, KIP-91).
+// The 2 sides of the timeouts of a record (KIP-19, KIP-91), and of the setup timeout of a consumer or an admin client.
 
 import type { TradeOff } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
-import { brokerPause, deadlineTradeOff, LONGEST_CLIENT_DELAY, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
-import { droppedConnectionWords } from '../../shared/client/tradeOffWords.ts'
+import {
+  brokerPause,
+  deadlineTradeOff,
+  LONGEST_CLIENT_DELAY,
+  SILENT_FAULTS,
+  setupTradeOff,
+} from '../../shared/client/tradeOffs.ts'
+import { callSetupWords, droppedConnectionWords, newAdminSetupWords } from '../../shared/client/tradeOffWords.ts'
 
 /** In ms. The first record has opened the connection by then. */
 const FAULT_AT = 5000
 
 export function tradeOffs(system: Scenario): TradeOff[] {
   const { workload } = system.world
+  if (workload.kind === 'consumer' || workload.kind === 'admin') {
+    // The user's own calls can come before or after our faults, and poll() returns without a connection.
+    const { kind, known, timeout } = workload
+    const withOneCall = timeout === undefined ? { kind, known } : { kind, known, timeout }
+    const words = workload.kind === 'admin' && !workload.known ? newAdminSetupWords : callSetupWords
+    return [setupTradeOff(system, 'blocked', words, { workload: withOneCall })]
+  }
   if (workload.kind !== 'produce') return []
   // The user's own calls are timed for the user's faults. These meet ours, also if a test starts them a second later.
   const sending = (topicKnown: boolean, ...times: number[]): Partial<World> => ({

@@ -26,6 +26,24 @@ export const setupWords: TradeOffWords = {
     `A broker that accepts the connection and then never answers keeps the client waiting for up to ${wait}. To shorten that, lower ${key}.`,
 }
 
+/** A consumer or an admin client connects when the application calls it, so the wait is that of the call. */
+export const callSetupWords: TradeOffWords = {
+  ...setupWords,
+  askLimit: (failure) => [`If ${failure}, a call must succeed within `, '.'],
+  waitTitle: 'Time that a call takes',
+  exceedsLimit: (limit) => `a call does not succeed within ${limit}`,
+  waitsUpTo: (failure, wait) => `if ${failure}, a call succeeds within ${wait}`,
+  waitChanges: (failure, now, before) => `if ${failure}, a call now takes ${now} instead of ${before}`,
+  neverRecovers: (failure) => `If ${failure}, the call does not succeed in this system, whatever the timeout is.`,
+}
+
+/** KafkaAdminClient first fetches metadata from a bootstrap server, and then chooses a broker for the call. */
+export const newAdminSetupWords: TradeOffWords = {
+  ...callSetupWords,
+  whyWaitExceedsValue:
+    'A new admin client can try an offline broker twice: first to get metadata, and then for the call itself. That is why a call can take two setup timeouts.',
+}
+
 /** The request timeout must outlast the same delay in each lab, but it detects another failure. */
 export const requestDelayWords = {
   purpose:

@@ -1,6 +1,8 @@
-// The sides of a producer's timeouts that are the same in each lab. `world` has a workload that sends during the faults.
+// The sides of a client's timeouts that are the same in each lab. `world` has a workload that sends during the faults.
 
-import { onAllNodes, type TradeOff, temporaryFaults } from '../../../analysis/sweep/sides/tradeOff.ts'
+import { onAllNodes, type TradeOff, temporaryFaults, usualFaultsOf } from '../../../analysis/sweep/sides/tradeOff.ts'
+import type { TradeOffWords } from '../../../analysis/sweep/sides/tradeOffWords.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { deliveryWords, maxBlockWords } from './tradeOffWords.ts'
 
@@ -17,6 +19,42 @@ export const brokerPause = (at: number, world: Partial<World> = {}): TradeOff['d
   worldFor: temporaryFaults([{ kind: 'pause', node: 0, at, on: true }], world),
   measure: 'requestTimeouts',
 })
+
+/** The connection setup timeout. `measure` is the id of the wait that an offline server prolongs. */
+export function setupTradeOff(
+  system: Scenario,
+  measure: string,
+  words: TradeOffWords,
+  world: Partial<World> = {},
+): TradeOff {
+  const [{ fault }] = usualFaultsOf(system)
+  const slowLinks = (roundTrip: number): World['faults'] => {
+    const slower = Math.ceil(roundTrip / 2) - system.world.latency
+    return slower > 0 ? onAllNodes(system, 'slow link', 0).map((each) => ({ ...each, slower })) : []
+  }
+  return {
+    timer: 'setup',
+    failure: {
+      measure,
+      kinds: ['black hole', 'backlog full', 'stall', 'cut link', 'wrong address'],
+      world: { ...world, inOrder: true, faults: [fault] },
+    },
+    delay: {
+      length: 2000,
+      kinds: ['slow link', 'stall', 'lose message'],
+      worldFor: (length) => ({ ...world, faults: slowLinks(length) }),
+      measure: 'setupTimeouts',
+    },
+    related: {
+      timer: usesLibrdkafka(system.variants[0], 'producer') ? 'api-versions' : 'request',
+      world: { ...world, inOrder: true, faults: [{ ...fault, kind: 'mute' }] },
+    },
+    hasChanceAtEnds: true,
+    longestDelay: LONGEST_CLIENT_DELAY,
+    exampleLimit: 30_000,
+    words,
+  }
+}
 
 const deadlines = {
   delivery: { exampleLimit: 150_000, words: deliveryWords },
