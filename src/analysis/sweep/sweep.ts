@@ -136,9 +136,11 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
     const isStillSafe = common !== undefined && commonRanges().some(({ from, to }) => from <= common && common <= to)
     suggested = isStillSafe ? common : undefined
     report()
-    yield* measureStatedWaits(having, () => resultOf(false))
-    for (const line of lines)
-      sidesFindings.push(byLine.has(line) ? yield* findSides(question, sides, line, byLine.get(line)) : undefined)
+    for (const [n, line] of lines.entries()) {
+      if (!byLine.has(line)) continue
+      const compromiseMs = yield* measureStatedWaits(line, () => resultOf(false).variants[n], question)
+      sidesFindings[n] = yield* findSides(question, sides, line, byLine.get(line), compromiseMs)
+    }
   }
 
   function* confirmRoundValue(): Experiment<void> {
@@ -155,18 +157,23 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
   return resultOf(true)
 }
 
-/** The answer about both sides states 2 longest waits, which so need the full test: with the own value, and with the best compromise. */
-function* measureStatedWaits(lines: readonly SweepLine[], resultSoFar: () => Sweep): Experiment<void> {
-  for (const line of lines) yield* line.measureFully(undefined, FAILURE)
+/**
+ * The answer about both sides states 2 longest waits, which so need the full test: with the own value, and with the best
+ * compromise. Returns that compromise in ms, if there is one.
+ */
+function* measureStatedWaits(
+  line: SweepLine,
+  resultSoFar: () => VariantSweep,
+  question: SweepQuestion,
+): Experiment<number | undefined> {
+  yield* line.measureFully(undefined, FAILURE)
   const tested = new Set<number>()
   // A full test can show that another value is better.
-  for (
-    let best = bestCompromiseOf(resultSoFar());
-    best && !tested.has(best.at);
-    best = bestCompromiseOf(resultSoFar())
-  ) {
+  for (;;) {
+    const best = bestCompromiseOf({ question, variants: [resultSoFar()] })
+    if (!best || tested.has(best.at)) return best?.at
     tested.add(best.at)
-    for (const line of lines) for (const side of [DELAY, FAILURE]) yield* line.measureFully(best.at, side)
+    for (const side of [DELAY, FAILURE]) yield* line.measureFully(best.at, side)
   }
 }
 
@@ -176,15 +183,17 @@ export function safeRangesOf({ variants }: Sweep): Span[] {
   return others.reduce<Span[]>(overlapOf, [...first])
 }
 
+type Ranges = Pick<Sweep, 'question' | 'variants'>
+
 /** The ranges in which one requirement holds in those variants. */
-export const rangesOfRequirement = ({ variants, question }: Sweep, index: number): Span[] =>
+export const rangesOfRequirement = ({ variants, question }: Ranges, index: number): Span[] =>
   variants.reduce<Span[]>(
     (all, { hasInput, spans }) => (hasInput ? overlapOf(all, spans[index]) : all),
     [question.axes[0]],
   )
 
 /** If no value meets both sides of a timeout: the one that outlasts the delay with the shortest wait in the failure, in ms. */
-export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly wait: number } | undefined {
+export function bestCompromiseOf(sweep: Ranges): { readonly at: number; readonly wait: number } | undefined {
   const outlasting = sweep.question.sides ? rangesOfRequirement(sweep, DELAY) : []
   if (outlasting.length === 0 || overlapOf(outlasting, rangesOfRequirement(sweep, FAILURE)).length > 0) return undefined
   const having = sweep.variants.filter((each) => each.hasInput)
@@ -192,8 +201,9 @@ export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly 
     .flatMap((each) => each.values)
     .filter(({ at }) => outlasting.some(({ from, to }) => from <= at && at <= to))
   const waitAt = ({ tallies }: TestedValue): number => {
-    const { value = Infinity, atLeast } = tallies[FAILURE]?.worst.reading ?? {}
-    return atLeast ? Infinity : value
+    const { value = Infinity, atLeast, fails } = tallies[FAILURE]?.worst.reading ?? {}
+    const lacksRecovery = fails && sweep.question.requirements[FAILURE].mustSucceed
+    return atLeast || lacksRecovery ? Infinity : value
   }
   return [...groupBy(values, ({ at }) => at)]
     .map(([at, same]) => ({ at, wait: Math.max(...same.map(waitAt)) }))

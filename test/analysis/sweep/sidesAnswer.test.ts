@@ -100,7 +100,7 @@ test('the Markdown starts with the line to paste, and goes on with the range, th
 test('if no value is safe, the answer names the best one', () => {
   const [{ summary }] = sidesAnswersOf(swept(edited('my-crash.2'), { timeout: SESSION, limit: 12_000 }))
   expect(normalizeSpaces(summary)).toBe(
-    'The best value that is not too short is 13 s. With it, if consumer 1 is killed, reading resumes within 16 s.',
+    'If a consumer can freeze for 10 s, the timeout must be at least 13 s. With that value, if consumer 1 is killed, reading resumes within 16 s.',
   )
 })
 

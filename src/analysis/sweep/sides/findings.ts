@@ -9,6 +9,7 @@ import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
 import type { SweepQuestion } from '../question.ts'
+import { type Conflict, findConflict } from './conflict.ts'
 import { findEarlierLimit } from './earlierLimit.ts'
 import { type DelayBound, findDelayBound } from './longestDelay.ts'
 import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
@@ -39,17 +40,20 @@ export type SidesFindings = {
   readonly relatedFailure: { readonly timer: Timer; readonly run: TestedRun } | undefined
   /** Another timeout that keeps the suggested value, or else the user's, from outlasting a longer delay. */
   readonly earlierLimit: EarlierLimit | undefined
+  /** If each value that outlasts the delay misses the limit: where the time goes, and what else helps. */
+  readonly conflict: Conflict | undefined
 }
 
 /** A related failure is run in up to this many cases, within these events. It only backs a remark. */
 const RELATED_SAMPLE = [20, 60_000] as const
 
-/** `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. */
+/** `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. `compromiseMs` is the best value if none is safe. */
 export function* findSides(
   question: SweepQuestion,
   sides: Sides,
   line: SweepLine,
   suggestedMs: number | undefined,
+  compromiseMs: number | undefined,
 ): Experiment<SidesFindings> {
   const { isFailureEndless } = line
   const suggestedPoint = line.entries.find(([at]) => at === suggestedMs)?.[1]
@@ -82,6 +86,7 @@ export function* findSides(
     rareRace: rareRaceOf(line),
     relatedFailure: meetsLimit ? yield* findRelatedFailure(question, sides, systemWith(suggested.at)) : undefined,
     earlierLimit: yield* explainHarm(suggested ?? own),
+    conflict: compromiseMs === undefined ? undefined : yield* findConflict(question, sides, line, compromiseMs),
   }
 }
 

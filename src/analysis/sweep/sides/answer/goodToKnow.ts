@@ -6,12 +6,14 @@
 // remark, or returns undefined if it does not apply. Sentences about one timeout are the lab's (`tradeOff.words`).
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
-import { formatList } from '../../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../../base/core/text/grammar.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
+import { statedCostsOf } from '../../../causes/statedCosts.ts'
+import { applyValueChanges, settingsOf } from '../../../results/applied.ts'
 import { formatTestedTime } from '../../rangeWords.ts'
 import { type Remark, scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
-import { hasUsualDelay } from '../situationWords.ts'
+import { failureClauseOf, hasUsualDelay } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
 import { type AnswerContext, formatLongestWait, formatSafeRange, hasOnlyLowerBound, keyOfInput } from './context.ts'
 import { SHOW_RUN, settingsForValue } from './values.ts'
@@ -22,7 +24,13 @@ const SURPRISING_FACTOR = 1.1
 /** Returns the remarks that apply, the most important one first. There are none until the sweep is complete. */
 export function writeGoodToKnow(context: AnswerContext): Remark[] {
   if (!context.sweep.isComplete) return []
-  const warnings = [describeEarlierLimit(context), describeRelatedFailure(context), describeRareRace(context)]
+  const warnings = [
+    describeClosestWait(context),
+    describeOtherSettings(context),
+    describeEarlierLimit(context),
+    describeRelatedFailure(context),
+    describeRareRace(context),
+  ]
   const sentences = [
     explainFurtherSettings(context),
     describeOtherRanges(context),
@@ -54,6 +62,45 @@ export function sideEffectEndOf({ sides, question, variant, axis }: AnswerContex
   // If the last range without the side effect starts with the axis, no tested value has it.
   const endMs = rangesWithoutSideEffect.at(-1)?.from
   return endMs === axis.from ? undefined : endMs
+}
+
+/** If no value is safe, says where the time goes with the one that comes closest. */
+function describeClosestWait({ question, variant }: AnswerContext): Remark | undefined {
+  const conflict = variant.sidesFindings?.conflict
+  if (!conflict?.worstWait.reading) return undefined
+  const { at, worstWait, waitParts } = conflict
+  const { value: waitMs, fails } = conflict.worstWait.reading
+  const timeout = formatTestedTime(at)
+  const links = [{ label: SHOW_RUN, scenario: scenarioOfRun(question, FAILURE, worstWait, [at]) }]
+  // If a wait fails at a limit, its parts do not decide its length. And a lab does not divide every wait into parts.
+  if (waitParts && !fails)
+    return { text: `The worst run with a timeout of ${timeout} shows where the time goes. ${waitParts}`, links }
+  if (waitMs <= SURPRISING_FACTOR * at)
+    return { text: `The timeout of ${timeout} itself takes up almost all of the wait.`, links }
+  const rest = formatResultDuration(waitMs - at)
+  return { text: `In the worst run, the wait is ${rest} longer than the timeout of ${timeout}.`, links }
+}
+
+/** If no value is safe, names the other setting that shortens the wait, or else says that none was found. */
+function describeOtherSettings({ sides, variant }: AnswerContext): Remark | undefined {
+  const conflict = variant.sidesFindings?.conflict
+  if (!conflict || conflict.triedCount === 0) return undefined
+  const { at, triedCount, help } = conflict
+  if (!help) {
+    const changes = formatCount(triedCount, 'change of another setting', 'changes of other settings')
+    return { text: `We also tested ${changes}, but did not find a clearly shorter wait.` }
+  }
+  const changed = applyValueChanges(variant.scenario, 0, help.settings)
+  const lines = Object.entries(settingsOf(changed, help.settings)).map(([key, value]) => `${key}=${value}`)
+  const recovery = sides.tradeOff.words.waitsUpTo(failureClauseOf(sides), formatLongestWait(help.wait, sides.limit))
+  const sentences = [
+    help.wait <= (sides.limit ?? Infinity)
+      ? 'You can meet your limit if you change another setting too.'
+      : 'Another setting shortens the wait, but not enough for your limit.',
+    `With a timeout of ${formatTestedTime(at)} and ${formatList(lines)}, ${recovery}.`,
+    ...statedCostsOf(changed, help.settings),
+  ]
+  return { text: sentences.join(' ') }
 }
 
 /** Warns that another timeout, such as max.block.ms, expires during a delay whatever the value of this one is. */

@@ -10,6 +10,7 @@ import { bestCompromiseOf, isNothingTested } from '../../sweep.ts'
 import { DELAY, FAILURE } from '../sides.ts'
 import { delayWordsOf, describeHarm, failureClauseOf } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
+import type { Sides } from '../tradeOff.ts'
 import { type AnswerContext, formatLongestWait, hasOnlyLowerBound, keyOfInput } from './context.ts'
 
 /** `For these limits, set the session timeout between 11 s and 27 s`. */
@@ -61,8 +62,11 @@ export function describeRaisedLimit({ sides, variant }: AnswerContext): string |
 function explainConflict({ sweep, question, sides, variant }: AnswerContext): string {
   const best = bestCompromiseOf(sweep)
   if (best) {
+    const leastMs = variant.spans[DELAY][0].from
     const recovery = sides.tradeOff.words.waitsUpTo(failureClauseOf(sides), formatLongestWait(best.wait))
-    return `The best value that is not too short is ${formatTestedTime(best.at)}. With it, ${recovery}.`
+    const bound = stateLeastValue(sides, formatTestedTime(leastMs))
+    if (best.at === leastMs) return `${bound} With that value, ${recovery}.`
+    return `${bound} The wait is shortest with ${formatTestedTime(best.at)}: ${recovery}.`
   }
 
   const longest = variant.values.findLast(({ rejection }) => rejection === undefined)
@@ -72,8 +76,17 @@ function explainConflict({ sweep, question, sides, variant }: AnswerContext): st
   if (variant.spans[DELAY].length === 0) return `Even with ${formatTestedTime(longest.at)}, ${describeHarm(sides)}.`
 
   const { reading } = longest.tallies[FAILURE].worst
-  if (!reading?.atLeast)
+  const lacksRecovery = reading?.fails && !sides.tradeOff.failure.endsInError
+  if (!reading || !(reading.atLeast || lacksRecovery))
     return 'Each value that is long enough for the delay fails your limit or one of your requirements.'
   const outcome = describeReading(question, sides.tradeOff.failure.measure, reading, formatResultDuration)
   return `If ${failureClauseOf(sides)}, ${outcome} in the worst run.`
+}
+
+/** `If the leader can freeze for 3 s, the timeout must be at least 5.2 s.` */
+function stateLeastValue(sides: Sides, least: string): string {
+  if (sides.length === undefined) return `For this scenario, the timeout must be at least ${least}.`
+  if (sides.length === 0) return `Even if nothing fails, the timeout must be at least ${least}.`
+  const condition = delayWordsOf(sides).condition(formatPreciseDuration(sides.length))
+  return `If ${condition}, the timeout must be at least ${least}.`
 }

@@ -1,0 +1,57 @@
+// The answer about both sides of a timeout if no value meets both.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { clientsOfChoice, timeoutChoices } from '../../../src/analysis/choose/choices.ts'
+import { scenarioOfChoice } from '../../../src/analysis/choose/listedSystem.ts'
+import { applyValueChanges } from '../../../src/analysis/results/applied.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { parse } from '../../../src/entry/library/index.ts'
+import { sampledSlowInputs } from '../../support/sample.ts'
+import { SMALL_BUDGET } from '../../support/smallBudget.ts'
+import { verify } from '../../support/smallBudgetEntries.ts'
+import '../../support/labParts.ts'
+import { FETCH, sweptSides } from './scenarios.ts'
+
+const answerOf = (scenario, key, budget?) => sidesAnswersOf(sweptSides(scenario, key, budget))[0]
+const textsOf = ({ goodToKnow }) => goodToKnow.map(({ text }) => normalizeSpaces(text))
+
+const forms = timeoutChoices().flatMap((choice) => clientsOfChoice(choice).map((client) => ({ choice, client })))
+const percents = fc.sample(fc.noBias(fc.integer({ min: 60, max: 120 })), forms.length)
+const questions = forms.map(({ choice, client }, index) => [choice.owner, choice.key, client, percents[index], choice])
+
+test.each(sampledSlowInputs(questions))(
+  '%s, %s with %s, %i percent: the answer says where the time goes, and a setting that it names does what it says',
+  (_, timeout, client, percent, choice) => {
+    const system = scenarioOfChoice(choice, client)
+    const delay = (system.bothSides.delay * percent) / 100
+    const answer = answerOf(system, { timeout, delay, limit: delay / 2 }, SMALL_BUDGET)
+    const { safe, sidesFindings } = answer.variant
+    // Something else can end the failure in time, as when librdkafka tries other brokers.
+    if (safe.length > 0) return
+    expect(textsOf(answer)[0]).toMatch(/The wait consists of \d|itself takes up almost all|longer than the timeout of/)
+    const { at, help } = sidesFindings.conflict
+    if (!help) return
+    const input = inputOf(system, timeout)
+    const changed = applyValueChanges(input.set(answer.variant.scenario, [0], at), 0, help.settings)
+    expect(verify({ ...changed, bothSides: { timeout, delay, limit: Math.ceil(help.wait) } }).status).toBe('holds')
+  },
+)
+
+test('a shorter heartbeat interval meets a limit that no session timeout meets alone', () => {
+  const key = { timeout: 'session.timeout.ms', delay: 10_000, limit: 15_000 }
+  const [parts, help] = textsOf(answerOf(parse({ lab: 'groups' }), key, SMALL_BUDGET))
+  expect(parts).toMatch(/The wait consists of 13 s session timeout \+ .* until the next heartbeat\.$/)
+  expect(help).toMatch(/^You can meet your limit .* heartbeat\.interval\.ms=1000, .* within 14 s\./)
+})
+
+test('in a slow quorum, the time goes into elections, and a shorter election timeout is not enough', () => {
+  const slow = parse({ lab: 'quorum', world: { latency: 150 } })
+  const answer = answerOf(slow, { timeout: FETCH, delay: 3000, limit: 10_000 })
+  expect(normalizeSpaces(answer.summary)).toMatch(/^If the leader can freeze for 3 s, the timeout must be at least 5/)
+  const [parts, help] = textsOf(answer)
+  expect(parts).toMatch(/fetch timeout \+ .* in \d election timeouts/)
+  expect(help).toMatch(/not enough for your limit.*controller\.quorum\.election\.timeout\.ms=500/)
+})
