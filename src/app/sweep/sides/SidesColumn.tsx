@@ -114,7 +114,7 @@ function Suggested({ suggestion: { at, applied, remarks }, isUsed, onUse }: Sugg
 const Remarks = ({ remarks }: { readonly remarks: readonly Remark[] }) =>
   remarks.map(({ text, links = [] }) => (
     <p key={text}>
-      {withNonBreakingSpaces(text)}{' '}
+      <DottedName text={withNonBreakingSpaces(text)} />{' '}
       {links.map(({ label, scenario }) => (
         <button key={label} type="button" className="link" onClick={() => openFromSides(scenario)}>
           {label}
