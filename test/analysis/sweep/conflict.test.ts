@@ -7,6 +7,7 @@ import { scenarioOfChoice } from '../../../src/analysis/choose/listedSystem.ts'
 import { applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
+import { describeZone } from '../../../src/analysis/sweep/sides/answer/zones.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { sampledSlowInputs } from '../../support/sample.ts'
@@ -51,7 +52,14 @@ test('in a slow quorum, the time goes into elections, and a shorter election tim
   const slow = parse({ lab: 'quorum', world: { latency: 150 } })
   const answer = answerOf(slow, { timeout: FETCH, delay: 3000, limit: 10_000 })
   expect(normalizeSpaces(answer.summary)).toMatch(/^If the leader can freeze for 3 s, the timeout must be at least 5/)
+  expect(normalizeSpaces(describeZone(answer.zones.at(-1), answer.zones))).toMatch(/^Too long \(5[.\d]* s or more\)/)
   const [parts, help] = textsOf(answer)
   expect(parts).toMatch(/fetch timeout \+ .* in \d election timeouts/)
   expect(help).toMatch(/not enough for your limit.*controller\.quorum\.election\.timeout\.ms=500/)
+})
+
+test('if the only broker is offline, the answer does not blame the long wait on a second attempt', () => {
+  const system = parse({ lab: 'requests', world: { nodes: 1, workload: { kind: 'admin' } } })
+  const key = { timeout: 'socket.connection.setup.timeout.ms', delay: 2000, limit: 20_000 }
+  expect(textsOf(answerOf(system, key, SMALL_BUDGET)).join(' ')).not.toMatch(/twice/)
 })

@@ -47,7 +47,10 @@ export type SidesFindings = {
 /** A related failure is run in up to this many cases, within these events. It only backs a remark. */
 const RELATED_SAMPLE = [20, 60_000] as const
 
-/** `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. `compromiseMs` is the best value if none is safe. */
+/**
+ * `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. `compromiseMs` is
+ * the best value if none is safe.
+ */
 export function* findSides(
   question: SweepQuestion,
   sides: Sides,

@@ -186,7 +186,7 @@ function explainStartOfRange({ sides, variant }: AnswerContext): string | undefi
 /** Explains why the wait after the failure is much longer than the suggested timeout, or else than the user's. */
 function explainLongWait({ sides, variant }: AnswerContext): string | undefined {
   const findings = variant.sidesFindings?.suggested ?? variant.sidesFindings?.own
-  if (!findings) return undefined
+  if (!findings || variant.sidesFindings?.isFailureEndless) return undefined
   const timeoutMs = findings.at
   const wait = findings.worstWait.reading
   if (!wait || wait.atLeast) return undefined

@@ -118,8 +118,10 @@ function formatZone(zone: Zone, zones: readonly Zone[]): string {
   const [from, to] = [formatTestedTime(zone.from), formatTestedTime(zone.to)]
   if (zones.length === 1) return `from ${from} to ${to}`
   if (zone === zones[0]) return `below ${to}`
-  if (zone === zones.at(-1)) return `above ${from}`
-  return `between ${from} and ${to}`
+  if (zone !== zones.at(-1)) return `between ${from} and ${to}`
+  // The value at the border belongs to this zone if it is the first that outlasts the delay, but is not safe.
+  const includesBorder = zone.kind === 'unsafe' && zones.at(-2)?.kind === 'unsafe'
+  return includesBorder ? `${from} or more` : `above ${from}`
 }
 
 const asSentence = (clause: string): string => `${capitalize(clause)}.`
