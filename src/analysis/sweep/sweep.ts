@@ -12,7 +12,7 @@ import { type Span, SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import { checksOf, type PointFinding, Points, pointVerdictOf } from './points.ts'
-import { type SweepQuestion, type SweptVariant, sweptVariantsOf } from './question.ts'
+import { questionOfVariant, type SweepQuestion, type SweptVariant, sweptVariantsOf } from './question.ts'
 import { findSides, type SidesFindings } from './sides/findings.ts'
 import { raiseEarlierLimit } from './sides/raiseEarlierLimit.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
@@ -66,11 +66,16 @@ export type Sweep = {
 
 /** `onProgress` gets the result so far, a few times in all. */
 export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
-  const { scenario, axes, requirements } = question
-  const points = new Points(question)
+  const { scenario, axes } = question
   const variants: SweptVariant[] = []
   for (const variant of sweptVariantsOf(scenario, axes)) variants.push(yield* raiseEarlierLimit(question, variant))
-  const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
+  // Variants with the same question share their points, and so their runs.
+  const sharedPoints = new Points(question)
+  const pointsByVariant = variants.map((variant) => {
+    const asked = questionOfVariant(question, variant)
+    return asked === question ? sharedPoints : new Points(asked)
+  })
+  const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(sharedPoints, variant.scenario)) : []
   const lines: SweepLine[] = []
   const caveats: string[][] = []
   const sidesFindings: (SidesFindings | undefined)[] = []
@@ -78,7 +83,7 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
 
   function resultOf(isComplete: boolean): Sweep {
     const swept = variants.map((variant, n): VariantSweep => {
-      const [line, grid] = [lines.at(n), grids.at(n)]
+      const [line, grid, points] = [lines.at(n), grids.at(n), pointsByVariant[n]]
       const values = (line?.entries ?? []).map(([at, point]) => ({
         ...points.findingOf(point),
         at,
@@ -91,7 +96,7 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
         ownPosition: line?.ownPosition,
         values,
         safe: line?.spansOf() ?? [],
-        spans: requirements.map((_, each) => line?.spansOf([each]) ?? []),
+        spans: points.question.requirements.map((_, each) => line?.spansOf([each]) ?? []),
         caveats: caveats[n] ?? [],
         sidesFindings: sidesFindings[n],
         isExact: line?.isExact ?? true,
@@ -102,14 +107,15 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
         },
       }
     })
-    return { question, variants: swept, suggested, checks: points.checks, isComplete }
+    const checks = [...new Set(pointsByVariant)].flatMap((points) => points.checks)
+    return { question, variants: swept, suggested, checks, isComplete }
   }
 
   const report = (): void => onProgress?.(resultOf(false))
   for (const grid of grids) yield* grid.sketch()
   if (grids.length > 0) report()
   for (const grid of grids) yield* grid.refine(report)
-  const unsketched = variants.map((variant) => new SweepLine(points, variant.scenario, axes[0]))
+  const unsketched = variants.map((variant, n) => new SweepLine(pointsByVariant[n], variant.scenario, axes[0]))
   for (const line of unsketched) yield* line.sketch()
   lines.push(...unsketched)
   report()
@@ -130,9 +136,11 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
     const isStillSafe = common !== undefined && commonRanges().some(({ from, to }) => from <= common && common <= to)
     suggested = isStillSafe ? common : undefined
     report()
-    yield* measureStatedWaits(having, () => resultOf(false))
-    for (const line of lines)
-      sidesFindings.push(byLine.has(line) ? yield* findSides(question, sides, line, byLine.get(line)) : undefined)
+    for (const [n, line] of lines.entries()) {
+      if (!byLine.has(line)) continue
+      const compromiseMs = yield* measureStatedWaits(line, () => resultOf(false).variants[n], question)
+      sidesFindings[n] = yield* findSides(question, sides, line, byLine.get(line), compromiseMs)
+    }
   }
 
   function* confirmRoundValue(): Experiment<void> {
@@ -145,22 +153,27 @@ export function* sweepOf(question: SweepQuestion, onProgress?: (sweep: Sweep) =>
   }
 
   yield* question.sides ? completeSides(question.sides) : confirmRoundValue()
-  for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
+  for (const [n, line] of lines.entries()) caveats.push(yield* sweepCaveatsOf(pointsByVariant[n].question, line))
   return resultOf(true)
 }
 
-/** The answer about both sides states 2 longest waits, which so need the full test: with the own value, and with the best compromise. */
-function* measureStatedWaits(lines: readonly SweepLine[], resultSoFar: () => Sweep): Experiment<void> {
-  for (const line of lines) yield* line.measureFully(undefined, FAILURE)
+/**
+ * The answer about both sides states 2 longest waits, which so need the full test: with the own value, and with the best
+ * compromise. Returns that compromise in ms, if there is one.
+ */
+function* measureStatedWaits(
+  line: SweepLine,
+  resultSoFar: () => VariantSweep,
+  question: SweepQuestion,
+): Experiment<number | undefined> {
+  yield* line.measureFully(undefined, FAILURE)
   const tested = new Set<number>()
   // A full test can show that another value is better.
-  for (
-    let best = bestCompromiseOf(resultSoFar());
-    best && !tested.has(best.at);
-    best = bestCompromiseOf(resultSoFar())
-  ) {
+  for (;;) {
+    const best = bestCompromiseOf({ question, variants: [resultSoFar()] })
+    if (!best || tested.has(best.at)) return best?.at
     tested.add(best.at)
-    for (const line of lines) for (const side of [DELAY, FAILURE]) yield* line.measureFully(best.at, side)
+    for (const side of [DELAY, FAILURE]) yield* line.measureFully(best.at, side)
   }
 }
 
@@ -170,15 +183,17 @@ export function safeRangesOf({ variants }: Sweep): Span[] {
   return others.reduce<Span[]>(overlapOf, [...first])
 }
 
+type Ranges = Pick<Sweep, 'question' | 'variants'>
+
 /** The ranges in which one requirement holds in those variants. */
-export const rangesOfRequirement = ({ variants, question }: Sweep, index: number): Span[] =>
+export const rangesOfRequirement = ({ variants, question }: Ranges, index: number): Span[] =>
   variants.reduce<Span[]>(
     (all, { hasInput, spans }) => (hasInput ? overlapOf(all, spans[index]) : all),
     [question.axes[0]],
   )
 
 /** If no value meets both sides of a timeout: the one that outlasts the delay with the shortest wait in the failure, in ms. */
-export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly wait: number } | undefined {
+export function bestCompromiseOf(sweep: Ranges): { readonly at: number; readonly wait: number } | undefined {
   const outlasting = sweep.question.sides ? rangesOfRequirement(sweep, DELAY) : []
   if (outlasting.length === 0 || overlapOf(outlasting, rangesOfRequirement(sweep, FAILURE)).length > 0) return undefined
   const having = sweep.variants.filter((each) => each.hasInput)
@@ -186,8 +201,9 @@ export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly 
     .flatMap((each) => each.values)
     .filter(({ at }) => outlasting.some(({ from, to }) => from <= at && at <= to))
   const waitAt = ({ tallies }: TestedValue): number => {
-    const { value = Infinity, atLeast } = tallies[FAILURE]?.worst.reading ?? {}
-    return atLeast ? Infinity : value
+    const { value = Infinity, atLeast, fails } = tallies[FAILURE]?.worst.reading ?? {}
+    const lacksRecovery = fails && sweep.question.requirements[FAILURE].mustSucceed
+    return atLeast || lacksRecovery ? Infinity : value
   }
   return [...groupBy(values, ({ at }) => at)]
     .map(([at, same]) => ({ at, wait: Math.max(...same.map(waitAt)) }))

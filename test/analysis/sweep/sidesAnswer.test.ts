@@ -7,7 +7,7 @@ import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { sweepToText } from '../../../src/analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../src/analysis/sweep/markdown.ts'
-import { readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
+import { readSweepQuestion, readVerifyQuestion } from '../../../src/analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../src/analysis/sweep/report.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
@@ -81,6 +81,15 @@ test('the headline names the range with the user’s value, or else the widest',
   expect(mainRangeOf({ safe, ownPosition: 7000 })).toBe(safe[1])
 })
 
+test('the end of the search is not stated as the end of the range', () => {
+  const bothSides = { timeout: SESSION, delay: 8000, limit: 30_000 }
+  const scenario = { ...edited('my-crash.2'), bothSides, vary: [`${SESSION}=6000..20000`] }
+  const sweep = perform(sweepOf({ ...readSweepQuestion(modelOf(scenario), scenario), budget: SMALL_BUDGET }))
+  expect(normalizeSpaces(headlineText(sidesAnswersOf(sweep)[0].headline))).toBe(
+    'For these limits, set the session timeout to at least 11 s (tested up to 20 s)',
+  )
+})
+
 test('the Markdown starts with the line to paste, and goes on with the range, the reasons and the system', () => {
   const sweep = swept(edited('my-crash.2'), { timeout: SESSION, delay: 8000, limit: 30_000 })
   const markdown = normalizeSpaces(sweepToMarkdown(sweep, OPTIONS))
@@ -91,7 +100,7 @@ test('the Markdown starts with the line to paste, and goes on with the range, th
 test('if no value is safe, the answer names the best one', () => {
   const [{ summary }] = sidesAnswersOf(swept(edited('my-crash.2'), { timeout: SESSION, limit: 12_000 }))
   expect(normalizeSpaces(summary)).toBe(
-    'The best value that is not too short is 13 s. With it, if consumer 1 is killed, reading resumes within 16 s.',
+    'If a consumer can freeze for 10 s, the timeout must be at least 13 s. With that value, if consumer 1 is killed, reading resumes within 16 s.',
   )
 })
 
