@@ -437,6 +437,12 @@ export const corrections: readonly Correction[] = [
     labs: ['client', 'requests', 'failover'],
     needs: [hasExactTimers, (_, { faults }) => faults.some(({ on }) => on)],
   },
+  {
+    id: 'forced-order-with-fixed-offset',
+    text: 'A client of Kafka 0.8.2 always starts its search at the same broker. So it stays with a silent broker even if the scenario forces the order of the brokers.',
+    labs: ['client', 'requests'],
+    needs: [before('0.9'), (_, { inOrder, firstBroker }) => Boolean(inOrder) || firstBroker !== undefined],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

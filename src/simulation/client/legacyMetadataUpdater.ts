@@ -49,8 +49,19 @@ export class LegacyMetadataUpdater {
       this.lastRefreshAt = Number.NEGATIVE_INFINITY as Instant
       this.lastSuccessAt = this.lastRefreshAt
     }
-    this.order = this.client.world.metadata.order ?? this.client.shuffled(this.client.knownNodes())
-    if (this.client.behavior.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
+    this.order = metadata.order ?? this.client.shuffled(this.client.knownNodes())
+    if (this.client.behavior.scanOffset === 'once') this.fixOffset(metadata.firstNodes ?? [])
+  }
+
+  /**
+   * Draws the offset of all scans, as the constructor of NetworkClient does up to 0.9.0.0. So a scenario can prescribe
+   * only where the scans start and the order of the list, and not the node of each attempt.
+   */
+  private fixOffset(firstNodes: readonly number[]): void {
+    this.offset = this.drawOffset(INT_MAX)
+    if (firstNodes.length === this.order.length) this.order = firstNodes
+    const start = this.order.indexOf(firstNodes[0])
+    if (start >= 0) this.offset += start - (this.offset % this.order.length)
   }
 
   handleMetadata(answer: BrokerResponse): void {
@@ -128,10 +139,9 @@ export class LegacyMetadataUpdater {
 
   leastLoadedNode(): number | undefined {
     const { client, order } = this
-    const drawn = client.behavior.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
-    this.scanOffset = client.scanOffset(drawn, order.length, this) % Math.max(order.length, 1)
-    // 0.8 keeps the offset of its first scan.
-    this.offset = drawn - (drawn % Math.max(order.length, 1)) + this.scanOffset
+    if (client.behavior.scanOffset === 'each scan')
+      this.offset = client.scanOffset(this.drawOffset(order.length), order.length, this)
+    this.scanOffset = this.offset % Math.max(order.length, 1)
     return this.nodeFrom(this.scanOffset)
   }
 

@@ -74,7 +74,7 @@ export const firstBrokerField = {
 
 export const inOrderField = flag({
   label: 'Order of brokers',
-  help: 'A real client chooses brokers at random. With this option (“as listed”), the client first goes through the brokers once in the order of the list, in all variants.',
+  help: 'A real client chooses brokers at random. With this option (“as listed”), the client first goes through the brokers once in the order of the list, in all variants. Kafka 0.8.2 always starts with the same broker, so it can stay with one that has failed.',
   omit: false,
 })
 
