@@ -443,6 +443,15 @@ export const corrections: readonly Correction[] = [
     labs: ['client', 'requests'],
     needs: [before('0.9'), (_, { inOrder, firstBroker }) => Boolean(inOrder) || firstBroker !== undefined],
   },
+  {
+    id: 'librdkafka-keepalive',
+    text: 'librdkafka uses TCP keepalive only with socket.keepalive.enable=true.',
+    labs: ['client', 'requests', 'failover'],
+    needs: [
+      (variant) => usesLibrdkafka(variant, 'producer') || usesLibrdkafka(variant, 'consumers'),
+      anyOf((_, { kernel }) => 'keepalive' in kernel, maySkipTime),
+    ],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

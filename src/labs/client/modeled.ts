@@ -56,7 +56,7 @@ export const modeledTcp: readonly ModeledFact[] = [
   {
     title: 'Idle connections',
     models:
-      'Kafka sets SO_KEEPALIVE, so the kernel probes a connection that has received nothing for tcp_keepalive_time. It closes the connection if the last probe gets no response. Since 0.9, each poll closes at most one connection that has been idle for longer than connections.max.idle.ms.',
+      'The Java client sets SO_KEEPALIVE, and so does librdkafka with socket.keepalive.enable=true. The kernel then probes a connection that has received nothing for tcp_keepalive_time. It closes the connection if the last probe gets no response. Since 0.9, each poll closes at most one connection that has been idle for longer than connections.max.idle.ms.',
     leavesOut: 'The broker’s own connections.max.idle.ms, unless a fault adds it.',
     held: 'tables',
   },

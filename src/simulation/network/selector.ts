@@ -11,7 +11,7 @@ import { attemptSchedule } from '../../base/kafka/kernel/synSchedule.ts'
 import { timersOf } from '../../base/kafka/kernel/timerWheel.ts'
 import type { SynSchedule } from '../../base/kafka/kernel/types.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
-import type { ClientWorld, HostCondition, Reset } from '../client/input/world.ts'
+import { type ClientWorld, type HostCondition, type Reset, socketTimersOf } from '../client/input/world.ts'
 import * as event from '../client/trace/events.ts'
 import * as rule from '../client/trace/rules.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
@@ -89,7 +89,8 @@ export class Selector {
     }
     this.unreachables = new Reachability(timersOf(world.kernel.wheel))
     const { channels, hosts, unreachables } = this
-    this.exchange = new Exchange(world.scripted, hosts, engine, tracing, selector, world.kernel, channels, unreachables)
+    const timers = socketTimersOf(world)
+    this.exchange = new Exchange(world.scripted, hosts, engine, tracing, selector, timers, channels, unreachables)
     this.onSyn = this.registerChannelHandler((channel, nth) => this.sendSyn(channel, nth))
     this.onTcpUp = this.registerChannelHandler((channel, sentAt, cause) =>
       this.tcpUp(channel, sentAt as Instant, cause),
@@ -117,10 +118,11 @@ export class Selector {
   /** The earliest idle or keepalive deadline. It is now while a connection is set up, or a broker has yet to read a request. */
   quietUntil(): number {
     const { now } = this.engine
-    const { config, kernel } = this.world
+    const { config } = this.world
+    const { keepalive } = socketTimersOf(this.world)
     return this.channels.reduce((until, { open, ready, unread, busyUntil, activeAt, heardAt }) => {
       if ((unread.length > 0 && busyUntil < NEVER) || (open && !ready)) return now
-      return open ? Math.min(until, activeAt + (config.maxIdle ?? Infinity), heardAt + kernel.keepalive.idle) : until
+      return open ? Math.min(until, activeAt + (config.maxIdle ?? Infinity), heardAt + keepalive.idle) : until
     }, Infinity)
   }
 

@@ -1,5 +1,5 @@
 // Models      data on established connections. Lost data is retransmitted until it arrives or a kernel times out.
-//             Idle connections get keepalive probes.
+//             Idle connections get keepalive probes, if the client asks for them.
 // Kafka       only SO_KEEPALIVE, which the selector sets. Linux: tcp_retransmit_timer, tcp_write_timeout,
 //             tcp_keepalive_timer, tcp_v4_send_reset; RFC 9293 3.8, RFC 6298.
 // Leaves out  the loss of a single ACK; selective ACKs, which recover a loss before the timer fires; retransmission
@@ -82,7 +82,8 @@ export class Transport {
   /** Starts the idle timers of a newly established connection. */
   startIdleTimers(channel: Channel): void {
     markReceived(channel, this.engine.now)
-    this.armKeepalive(channel, this.engine.now, this.kernel.keepalive.idle)
+    const { idle } = this.kernel.keepalive
+    if (idle < Infinity) this.armKeepalive(channel, this.engine.now, idle)
     channel.brokerActiveAt = channel.establishedAt
     this.checkBrokerIdle(channel)
   }

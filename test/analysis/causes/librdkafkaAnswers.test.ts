@@ -11,7 +11,7 @@ const client = 'librdkafka'
 const answerTo = async (file: object): Promise<string> => (await command('run -', JSON.stringify(file))).stdout
 
 test.each([
-  [{ client, config: { 'socket.keepalive.enable': true } }, 'not simulated'],
+  [{ client, config: { 'socket.nagle.disable': true } }, 'not simulated'],
   [{ client, config: { consumer: { 'queued.min.messages': 10 } } }, 'not simulated'],
   [{ client, config: { 'socket.keepalive.enabel': true } }, 'not known'],
   [{ config: { 'socket.keepalive.enable': true } }, 'not known'],

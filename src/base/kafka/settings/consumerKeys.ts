@@ -23,6 +23,7 @@ export const prefixedKeys: readonly string[] = [
   'socket.timeout.ms',
   'topic.metadata.refresh.interval.ms',
   'api.version.request.timeout.ms',
+  'socket.keepalive.enable',
 ]
 
 /** The key of a consumer's setting among those of a cluster. */

@@ -14,6 +14,7 @@ import type { Value } from './types.ts'
  */
 export const ACK_TIMEOUT_KEY = 'topic.request.timeout.ms'
 export const API_VERSION_TIMEOUT_KEY = 'api.version.request.timeout.ms'
+export const KEEPALIVE_KEY = 'socket.keepalive.enable'
 export const QUEUE_RECORDS_KEY = 'queue.buffering.max.messages'
 export const QUEUE_KBYTES_KEY = 'queue.buffering.max.kbytes'
 export const OFFSET_STORE_KEY = 'enable.auto.offset.store'

@@ -5,6 +5,7 @@ import type { ClientRole } from '../clients.ts'
 import {
   ACK_TIMEOUT_KEY,
   API_VERSION_TIMEOUT_KEY,
+  KEEPALIVE_KEY,
   OFFSET_STORE_KEY,
   QUEUE_KBYTES_KEY,
   QUEUE_RECORDS_KEY,
@@ -34,6 +35,7 @@ const ofConnections: Definitions = {
   'socket.timeout.ms': number(60_000, 10, 300_000),
   'socket.connection.setup.timeout.ms': number(30_000, 1000),
   [API_VERSION_TIMEOUT_KEY]: number(10_000, 1, 300_000),
+  [KEEPALIVE_KEY]: flag(false),
   'reconnect.backoff.ms': number(100, 0, HOUR),
   'reconnect.backoff.max.ms': number(10_000, 0, HOUR),
   'retry.backoff.ms': number(100, 1, 300_000),

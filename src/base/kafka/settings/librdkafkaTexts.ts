@@ -4,6 +4,7 @@ import type { SettingText, Texts } from './declared/text.ts'
 import {
   ACK_TIMEOUT_KEY,
   API_VERSION_TIMEOUT_KEY,
+  KEEPALIVE_KEY,
   OFFSET_STORE_KEY,
   QUEUE_KBYTES_KEY,
   QUEUE_RECORDS_KEY,
@@ -26,6 +27,11 @@ export const textsOnlyOfLibrdkafka: { readonly [key: string]: Texts } = {
     source: 'rd_kafka_update_app_pos',
     modeled: 'With false, the application stores each offset when it has processed the record.',
     leavesOut: 'An application that stores no offsets, or that hands records to other threads.',
+  },
+  [KEEPALIVE_KEY]: {
+    help: 'Whether the kernel sends TCP keepalive probes on the idle connections of librdkafka. The kernel’s own settings decide when, by default after 2 h.',
+    source: 'rd_kafka_transport_new',
+    modeled: 'With false, the kernel does not send any probes, whatever its own settings are.',
   },
   [QUEUE_RECORDS_KEY]: {
     help: 'The maximum number of records that can wait in a librdkafka producer. 0 means no limit.',

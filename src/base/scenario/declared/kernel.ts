@@ -65,7 +65,7 @@ export const sysctlFields = {
     name: sysctlNames.keepaliveIdle,
     isInSeconds: true,
     label: 'Keepalive time',
-    help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. In Linux itself, you set this value in seconds.',
+    help: 'How long a connection is idle before the kernel probes it. The Java client always enables keepalive, and librdkafka does so only with socket.keepalive.enable=true. In Linux itself, you set this value in seconds.',
     range: [1000, 7_200_000],
     min: 1000,
   }),

@@ -81,7 +81,8 @@ function isOptional(
   // It is a setting of librdkafka that is marked as optional, or it was translated from the name that another client has.
   if (account.isOptional || account.fate === 'equivalent') return true
   // The table of settings says that an earlier version ignored it for this component.
-  if (declaredSetting(account.key).optionalIn === target.component) return true
+  const { optionalIn } = declaredSetting(account.key)
+  if (optionalIn === 'any' || optionalIn === target.component) return true
   // It is from a configuration that serves several roles, such as that of a combined broker and controller.
   if (account.given.roles.length > 1) return true
   // A server and another section both have the setting, as with min.insync.replicas of a broker and of the topic.

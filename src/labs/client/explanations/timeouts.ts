@@ -8,6 +8,7 @@ import { timerOfRule } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { KEEPALIVE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
 import {
@@ -201,11 +202,15 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
   return { ...about, text: `${problem} The client closes the connection after ${limit}.` }
 }
 
-export function keepaliveFindsDeadConnection({ trace, analysis, attempts }: ConnectionFacts): Explanation {
+export function keepaliveFindsDeadConnection(facts: ConnectionFacts): Explanation {
+  const { trace, analysis, attempts } = facts
   const isFound = attempts.some(({ endEvent }) => endEvent >= 0 && ruleOf(trace, endEvent) === rules[KEEPALIVE_GAVE_UP])
   if (analysis.goal !== 'reconnect' || !isFound) return undefined
+  const keepalive = usesLibrdkafka(trace, 'producer')
+    ? `TCP keepalive (${nameSetting(facts, KEEPALIVE_KEY)})`
+    : 'TCP keepalive'
   return {
-    text: 'An idle client sends nothing, so it does not notice that packets are lost. Only TCP keepalive finds out that the connection is dead.',
+    text: `An idle client sends nothing, so it does not notice that packets are lost. Only ${keepalive} finds out that the connection is dead.`,
     timers: ['keepalive'],
   }
 }

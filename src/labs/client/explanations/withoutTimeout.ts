@@ -5,6 +5,7 @@ import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { LATENCY, rules } from '../../../base/core/trace/rules.ts'
+import { KEEPALIVE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { settingInForce, withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
@@ -119,7 +120,15 @@ export function nothingGoesWrong({
   const isSilenced = faults.some(
     ({ kind, host }) => host === first.host && ['black hole', 'cut link', 'pause', 'mute'].includes(kind),
   )
-  if (analysis.goal === 'connect' && earlyFaults.length === 0 && isSilenced && first.end === 'open')
+  const missesFault = analysis.goal === 'connect' && earlyFaults.length === 0 && isSilenced && first.end === 'open'
+  const ignoresKeepalive =
+    'keepalive' in scenario.world.kernel && settingInForce(scenario, 0, KEEPALIVE_KEY)?.value === 'false'
+  if (missesFault && ignoresKeepalive)
+    return {
+      text: `The connection opens before the fault begins, and the client does not notice the fault. The kernel’s keepalive settings do not apply to librdkafka with ${KEEPALIVE_KEY}=false.`,
+      suspects: [KEEPALIVE_KEY],
+    }
+  if (missesFault)
     return {
       text: 'The connection opens before the fault begins. The client does not get an error on that connection afterward, so it does not notice the fault.',
     }

@@ -19,6 +19,8 @@ export type ClientConfig = {
   readonly requestTimeout: Ms
   /** api.version.request.timeout.ms. If absent, ApiVersions has only the request timeout. */
   readonly apiVersionsTimeout?: Ms
+  /** socket.keepalive.enable. If absent, the client always sets SO_KEEPALIVE (Selector.configureSocketChannel). */
+  readonly keepalive?: boolean
   readonly retryBackoff: Ms
   readonly retryBackoffMax: Ms
   readonly metadataMaxAge: Ms
@@ -29,6 +31,11 @@ export type ClientConfig = {
   readonly maxInFlight: number
   /** client.dns.lookup = default: only the first address of a name is ever used. */
   readonly firstAddressOnly: boolean
+}
+
+/** Returns the kernel's timers for the sockets of a client. Without SO_KEEPALIVE, the first probe is never due. */
+export function socketTimersOf({ config, kernel }: Pick<ClientWorld, 'config' | 'kernel'>): KernelTimers {
+  return config.keepalive === false ? { ...kernel, keepalive: { ...kernel.keepalive, idle: Infinity } } : kernel
 }
 
 /** The state of a host from `at` until its next condition. */

@@ -4,6 +4,7 @@ import { consumerKey } from '../consumerKeys.ts'
 import {
   ACK_TIMEOUT_KEY,
   API_VERSION_TIMEOUT_KEY,
+  KEEPALIVE_KEY,
   OFFSET_STORE_KEY,
   QUEUE_KBYTES_KEY,
   QUEUE_RECORDS_KEY,
@@ -42,6 +43,19 @@ export const librdkafkaSettings: DeclaredSettings = {
     labs: { groups: 'main', failover: 'main' },
     isOfGroup: true,
     optionalIn: 'cluster',
+    unit: 'word',
+  },
+  [KEEPALIVE_KEY]: {
+    label: 'TCP keepalive',
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
+    optionalIn: 'any',
+    unit: 'word',
+  },
+  [consumerKey(KEEPALIVE_KEY)]: {
+    label: 'Consumer TCP keepalive',
+    labs: { failover: 'advanced' },
+    isOfGroup: true,
+    optionalIn: 'any',
     unit: 'word',
   },
 }

@@ -15,7 +15,7 @@ export type Setting = {
   /** The configurations in which it has an effect, the usual one first. Absent for a setting of a client. */
   readonly owners?: readonly ('topic' | 'broker' | 'controller')[]
   /** A released version ignored it for this component. A value there that a run cannot take is open, and refuses no file. */
-  readonly optionalIn?: Component
+  readonly optionalIn?: Component | 'any'
   readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
   /** The range of its slider. The text field also accepts values outside it. */
   readonly slider?: readonly [from: number, to: number]

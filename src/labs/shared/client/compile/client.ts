@@ -186,6 +186,7 @@ export function clientConfig(readSetting: EffectiveSettings, component: Componen
   return {
     ...config,
     apiVersionsTimeout: settingDuration(apiVersionsTimeout),
+    keepalive: String(readSetting('socket.keepalive.enable')).trim().toLowerCase() === 'true',
     setupTimeoutMax: config.setupTimeout,
     firstAddressOnly: false,
   }

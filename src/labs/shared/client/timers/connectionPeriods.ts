@@ -1,7 +1,12 @@
 // The periods of the timers of one connection: its attempts, its requests, its idle time and its backoffs.
 
 import { armedByOf, type EventIndex, fieldOf, kindOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
-import type { ClientWorld, Host, IdleLimit } from '../../../../simulation/client/input/world.ts'
+import {
+  type ClientWorld,
+  type Host,
+  type IdleLimit,
+  socketTimersOf,
+} from '../../../../simulation/client/input/world.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { PRODUCE_SENT } from '../../../../simulation/client/trace/producerRules.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
@@ -136,7 +141,7 @@ export class ConnectionPeriods {
     list.end(this.idle, event, 'reset')
     this.idle = list.arm('idle', event, at + (world.config.maxIdle ?? Infinity), 'traffic')
     // Keepalive probes are traffic for a load balancer, but not for a broker.
-    const limits = host.idleLimits?.filter(({ idleFor }) => idleFor <= world.kernel.keepalive.idle)
+    const limits = host.idleLimits?.filter(({ idleFor }) => idleFor <= socketTimersOf(world).keepalive.idle)
     if (limits) this.idleLimit = this.resetLimit('idle-limit', this.idleLimit, limits, event)
     if (host.ownIdleLimits) this.brokerIdle = this.resetLimit('broker-idle', this.brokerIdle, host.ownIdleLimits, event)
   }

@@ -9,7 +9,7 @@ import type { DeclaredTimer } from '../../../../base/core/timerOutline.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { sysctlNames } from '../../../../base/kafka/kernel/sysctls.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
-import { API_VERSION_TIMEOUT_KEY } from '../../../../base/kafka/settings/librdkafkaKeys.ts'
+import { API_VERSION_TIMEOUT_KEY, KEEPALIVE_KEY } from '../../../../base/kafka/settings/librdkafkaKeys.ts'
 import { DRAFT_KEY } from '../../../../base/kafka/settings/settings.ts'
 import type { Component } from '../../../../base/kafka/settings/types.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
@@ -127,7 +127,7 @@ export function declareClientTimers(
       ...declareBySetting(client, 'Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'),
       term: 'rebootstrap timeout',
     },
-    ...declareKernelTimers(world),
+    ...declareKernelTimers(client, world),
     'broker-idle': { ...declareByFault(world, 'Idle timeout', 'broker', 'close idle'), isPerNode: true },
     'idle-limit': declareByFault(world, 'Idle limit', 'load balancer', 'drop idle'),
   }
@@ -228,7 +228,7 @@ function declareIdleTimeout(client: Client): TimerDraft {
 
 type KernelTimerId = 'syn-retries' | 'tcp-retries' | 'retransmission' | 'keepalive' | 'arp'
 
-function declareKernelTimers({ kernel, faults }: World): Record<KernelTimerId, TimerDraft> {
+function declareKernelTimers(client: Client, { kernel, faults }: World): Record<KernelTimerId, TimerDraft> {
   const declare = (name: string): TimerDraft => ({
     name,
     term: 'kernel timeout',
@@ -238,6 +238,8 @@ function declareKernelTimers({ kernel, faults }: World): Record<KernelTimerId, T
   // The sysctls for retries are inputs only if the scenario names a release of Linux.
   const bySysctl = (key: string): Partial<TimerDraft> => ('release' in kernel ? { input: key } : { otherKeys: [key] })
   const canLosePackets = faults.some(({ on, kind }) => on && !LOSSLESS_FAULTS.has(kind))
+  const keepalive: TimerDraft = { ...declare('TCP keepalive'), otherKeys: [sysctlNames.keepaliveIdle] }
+  if (String(client.setting(KEEPALIVE_KEY)) === 'false') keepalive.absence = 'turned off'
   return {
     'syn-retries': {
       ...declare('SYN retries'),
@@ -257,7 +259,7 @@ function declareKernelTimers({ kernel, faults }: World): Record<KernelTimerId, T
       rules: ['syn', 'syn-doubled', 'data-retransmitted'],
       isInterval: true,
     },
-    keepalive: { ...declare('TCP keepalive'), otherKeys: [sysctlNames.keepaliveIdle] },
+    keepalive,
     arp: { ...declare('ARP timeout'), otherKeys: ['mcast_solicit'] },
   }
 }
