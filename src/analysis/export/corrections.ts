@@ -452,6 +452,12 @@ export const corrections: readonly Correction[] = [
       anyOf((_, { kernel }) => 'keepalive' in kernel, maySkipTime),
     ],
   },
+  {
+    id: 'single-controller-keeps-sessions',
+    text: 'If the only controller is frozen or offline for longer than a session, it fences the brokers whose heartbeats it has missed. After a freeze, that includes its own broker.',
+    labs: ['failover'],
+    needs: [mayLoseController, hasFault('pause', 'black hole', 'isolate', 'cut controller', 'cut zone')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

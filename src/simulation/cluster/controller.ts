@@ -164,6 +164,12 @@ export class Controller {
     this.awaitsFirstContact = false
   }
 
+  /** Fences a broker now, ahead of its next heartbeat, if its session has ended. */
+  expireIfOverdue(broker: number, cause: EventIndex): void {
+    const isOverdue = this.silenceOf(broker) > this.context.input.config.sessionTimeout
+    if (isOverdue && !this.awaitsFirstContact && !this.isFenced(broker)) this.expire(broker, cause)
+  }
+
   /** Registers a new process. Returns false if the session of its predecessor is in the way. */
   register(broker: number, wasClean: boolean, cause: EventIndex): boolean {
     const { behavior, config } = this.context.input
@@ -260,9 +266,9 @@ export class Controller {
     })
   }
 
-  private expire(broker: number): void {
+  private expire(broker: number, cause = this.brokers.faultEventOf(broker)): void {
     const why = this.isKRaft ? rule.SESSION_EXPIRED : rule.ZOOKEEPER_SESSION_EXPIRED
-    this.enter(broker, 'fenced', why, this.brokers.faultEventOf(broker))
+    this.enter(broker, 'fenced', why, cause)
   }
 
   private enter(broker: number, state: Session['state'], why: number, cause: EventIndex, unclean?: number): void {

@@ -87,6 +87,7 @@ export class ControllerQuorum {
     const stateEvent = this.enter(newState, QUORUM_STATE, cause)
     if (newState === 'active') {
       this.controller.activate()
+      if (this.setup.count === 1) this.expireOverdueSessions()
       return
     }
 
@@ -96,6 +97,31 @@ export class ControllerQuorum {
       // Another change of state in the meantime cancels this election.
       if (stateEvent === this.stateEvent) this.endElection()
     })
+  }
+
+  /**
+   * The only voter stays the leader while it is silent, so no election restarts the sessions. If it was frozen, its overdue
+   * check runs before the heartbeats that have waited (ReplicationControlManager.maybeFenceOneStaleBroker). If it was
+   * offline, it has fenced the brokers in the meantime, which they learn only now.
+   */
+  private expireOverdueSessions(): void {
+    for (const { id, silenceEvent } of this.brokers) {
+      const isOwnBroker = id < this.setup.combined
+      // The heartbeats of its own broker do not need the network, so only a freeze stops them.
+      const cause = isOwnBroker ? this.findLongFreeze(id) : silenceEvent
+      if (cause !== undefined) this.controller.expireIfOverdue(id, cause)
+    }
+  }
+
+  /** Returns the event of a freeze that has kept a broker from sending heartbeats for a session, since its last one. */
+  private findLongFreeze(broker: number): EventIndex | undefined {
+    const { now, input } = this.context
+    const { heartbeatInterval, sessionTimeout } = input.config
+    const contactAt = now - this.controller.silenceOf(broker)
+    const freeze = input.faults
+      .filter((fault) => fault.kind === 'pause' && fault.broker === broker && fault.until <= now)
+      .find(({ at, until }) => until - Math.max(contactAt, at - heartbeatInterval) > sessionTimeout)
+    return freeze && this.eventOfFault(freeze.index)
   }
 
   /** Notes when the followers will miss their leader. If it has resigned, they know at once. */

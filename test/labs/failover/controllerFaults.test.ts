@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
@@ -11,6 +12,8 @@ import { controllerStatesOf } from '../../../src/labs/failover/results/controlle
 import { failoverInputs } from '../../../src/labs/failover/scenario/inputs.ts'
 import { simulateFailover } from '../../../src/simulation/cluster/simulation.ts'
 import { QUORUM } from '../../../src/simulation/cluster/trace/events.ts'
+import '../../support/propertySeed.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { fault, read, run } from './run.ts'
 
 const ELECTION = { electionTime: 2000, electionSpread: 0 }
@@ -108,4 +111,31 @@ test('a run ends early only after the fault of a controller', () => {
 test('a link keeps the controller', () => {
   const scenario = scenarioOf({ faults: [kill(), cut({ controller: 3, until: 9000 })] })
   expect(fromLink(toLink(scenario)).world.faults).toEqual(scenario.world.faults)
+})
+
+const onlyNode = (fields) => ({ nodes: 1, workload: { replicas: 1, combinedNodes: true }, until: 90_000, ...fields })
+
+// Real nodes of 3.7.2 did so after 11 of 11 freezes of 12 s or 40 s, and those of 4.4.0 after 8 of 11.
+test.each(['pause', 'black hole', 'isolate'])('the only node fences itself only after a long freeze: %s', (kind) => {
+  const lengths = fc.oneof(fc.integer({ min: 100, max: 6900 }), fc.integer({ min: 9100, max: 60_000 }))
+  const releases = fc.constantFrom('3.7', '4.1', '4.4')
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 1000 }), releases, lengths, (seed, kafka, length) => {
+      const until = 6000 + length
+      const { sessions } = run(onlyNode({ seed, kafka, faults: [fault(kind, 0, 6000, until)] }))
+      // A node that only loses its network still reaches its own controller.
+      const expected = kind === 'pause' && length > 9000 ? [until] : []
+      expect([sessions('fenced'), sessions('unfenced')]).toEqual([expected, expected])
+    }),
+    { numRuns: sampledRuns(60), endOnFailure: true },
+  )
+})
+
+test.each([
+  ['is offline for 12 s', 3, cut({ until: 17_000 })],
+  ['is offline for 5 s', 0, cut({ until: 10_000 })],
+  ['restarts', 0, kill({ until: 25_000 })],
+])('if the only controller %s, %i sessions expire', (_, expired, ofController) => {
+  for (const kafka of ['3.7', '4.4'])
+    expect(run({ kafka, workload: { controllers: 1 }, faults: [ofController] }).values.expired).toBe(expired)
 })

@@ -58,6 +58,13 @@ export function heartbeatWaitsForController(facts: Facts, { from, to }: Range): 
   if (fenced === undefined) return undefined
   const { length, decidedBy } = input.heartbeatTimeout
   const broker = capitalize(brokerName(trace, fieldOf(trace, fenced, 'broker')))
+  if (input.controllers?.count === 1)
+    return {
+      text: `${broker} is healthy, but the only controller does not get its heartbeats for ${setting(keys.session)}. So the controller treats it as failed.`,
+      timers: ['broker-session'],
+      suspects: [keys.session],
+      about: ['faults'],
+    }
   const waits = decidedBy
     ? `${broker} is healthy, but its heartbeat waits ${formatResultDuration(length)} for a failed controller (${setting(decidedBy)} on the broker).`
     : `${broker} is healthy, but its heartbeat waits ${formatResultDuration(length)} for a failed controller.`
