@@ -6,7 +6,7 @@ import { machineStepOf } from '../../../src/analysis/present/machineStep.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { contrastMomentOf } from '../../../src/analysis/results/story/contrastMoment.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
-import { eventsOfKind, subjectAt, subjectOf, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { eventsOfKind, subjectAt, subjectOf, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { stateNameFor } from '../../../src/base/kafka/vocabulary.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { allPresets, isLive } from '../../../src/base/scenario/findPreset.ts'
@@ -17,6 +17,7 @@ import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor
 import { longest } from '../../../src/drawing/cluster/words.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { brokerFaults } from '../../../src/labs/shared/client/faults.ts'
+import { stateSince } from '../../../src/labs/shared/client/results/tlsHandshake.ts'
 import { STATE } from '../../../src/simulation/client/trace/events.ts'
 import { CLOSED } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { caseOf, clusterIn } from '../../support/cardLaws.ts'
@@ -45,7 +46,7 @@ function statesInTrace(trace, broker, at) {
   const events = eventsOfKind(trace, STATE).filter(
     (event) => timeOf(trace, event) <= at && subjectAt(trace, event).name === broker,
   )
-  const latest = new Map(events.map((event) => [subjectOf(trace, event), wordAt(trace, event, 'to')]))
+  const latest = new Map(events.map((event) => [subjectOf(trace, event), stateSince(trace, event, at)]))
   const states = latest.size > 0 ? [...latest.values()] : ['ABSENT']
   return states.map((state) => stateNameFor(trace, state.replace(/ABSENT|AUTHENTICATION_FAILED/, 'DISCONNECTED')))
 }
@@ -64,9 +65,11 @@ function expectStateOfTrace(trace, state) {
 }
 
 const withLibrdkafka = (id, lab, workload) => ({ id, scenario: scenarioWith(lab, 1, 60_000, { workload }) })
+const stalledWorld = { faults: [{ kind: 'stall', node: 0 }], workload: { kind: 'leader', node: 0 } }
 const ofLibrdkafka = [
   withLibrdkafka('librdkafka connects', 'client', { kind: 'send' }),
   withLibrdkafka('librdkafka sends', 'requests', latestScenario('break-producer').world.workload),
+  { id: 'librdkafka stalls', scenario: scenarioWith('client', 1, 60_000, stalledWorld) },
 ]
 
 test('librdkafka has its own states', () =>

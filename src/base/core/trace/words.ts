@@ -266,4 +266,4 @@ export const word = (text: Word): number => numbers.get(text) as number
  * Whether a connection in this state can carry requests: READY, or CONNECTED before 0.10.2 added the API versions
  * exchange.
  */
-export const isReadyState = (state: Word): boolean => state === 'READY' || state === 'CONNECTED'
+export const isReadyState = (state: string): boolean => state === 'READY' || state === 'CONNECTED'

@@ -24,6 +24,8 @@ const RAIL = { narrow: 18, wide: 34, wideFrom: 250 }
 const BOX_SHARE = 0.42
 /** The distances of the arrows between the boxes, and of their labels, from the left. */
 const SPINE = { arrow: 16, label: 26 }
+/** The least gap between two boxes that has room for a label. */
+const LABEL_ROOM = 11
 const HEAD = 4
 /** A long name stays on one line if the timers keep this width. */
 const NOTES_WIDTH = 136
@@ -119,7 +121,8 @@ function drawSpine(
   return states.slice(1).flatMap((to, n) => {
     const from = states[n]
     const [top, bottom] = [bottomOf(from.box) + 1, to.box.y - 2]
-    const label = diagram[from.name][to.name]
+    // A small card with five states has no room for a label.
+    const label = to.box.y - bottomOf(from.box) < LABEL_ROOM ? '' : diagram[from.name][to.name]
     const isMarked = marked?.from === n && marked.to === n + 1
     const style = { ...FONT, isBold: isMarked, color: isMarked ? palette.ink : palette.ink3 }
     const start = { x: box.x + SPINE.label, y: (top + bottom + 1) / 2 }

@@ -19,15 +19,16 @@ import { CLOSED } from '../../../simulation/client/trace/producerEvents.ts'
 import { isOpenState } from '../../shared/client/events/machines.ts'
 import { endOf } from '../../shared/client/results/connectionAttempts.ts'
 import { type ConnectionStep, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
+import { entersHandshake, SSL_HANDSHAKE } from '../../shared/client/results/tlsHandshake.ts'
 
 export type Connection = {
   readonly host: number
   readonly broker: string
-  readonly state: Word
+  readonly state: string
   /** The event of its latest change of state, or -1. */
   readonly event: EventIndex
   /** The state in which it was last closed, and when. */
-  readonly lastClose?: { readonly from: Word; readonly at: number } | undefined
+  readonly lastClose?: { readonly from: string; readonly at: number } | undefined
   /** Coarser than `state`, which is Kafka's own. It is `syn` until TCP is connected. */
   readonly phase: 'closed' | 'syn' | 'handshake' | 'open'
   /** The start of its attempt, or the time of its oldest request in flight. Infinity if it waits for nothing. */
@@ -86,7 +87,8 @@ function changeBy(trace: Trace, step: ConnectionStep, before: Connection): Parti
   if (what === kind.STATE) return changeOfState(trace, step, before)
   if (what === kind.CONNECT) return { ...unused, phase: 'syn', since: at, unusableSince: before.unusableSince ?? at }
   if (what === kind.CONNECTED) return { phase: 'handshake', retransmissions: 0, lostBy: undefined }
-  if (what === kind.STALLED) return { lostBy: 'stall' }
+  if (what === kind.STALLED)
+    return { lostBy: 'stall', state: entersHandshake(trace, event) ? SSL_HANDSHAKE : before.state }
   if (what === kind.EXPIRED || step.inFlight.at(-1) === event) return requestsAt(trace, step)
   if (what === kind.RECEIVE) return { ...requestsAt(trace, step), heardAt: at, retransmissions: 0, error: undefined }
   if (what === kind.LOST) return lossBy(trace, event)

@@ -11,6 +11,7 @@ import type { Card, RunningTimer, Words } from '../../../drawing/cluster/card.ts
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../../drawing/cluster/faults.ts'
 import { type ConnectionSnapshot, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
+import { stateSince } from '../../shared/client/results/tlsHandshake.ts'
 import { roundedCount } from '../trace/queries.ts'
 import { because, clientCause, clusterCause, clusterTimers } from './causes.ts'
 import { type Contact, contactReader, NO_RESPONSE, sectionOf, timerRowOf, troubleOf } from './clients.ts'
@@ -94,7 +95,7 @@ export class ProducerView {
           const open = brokers.filter((broker) => this.stateAt(broker, at).name !== 'DISCONNECTED')
           if (open.length === 0) return undefined
           if (!open.some((broker) => servers.serves(broker, at))) return NO_RESPONSE
-          const states = open.map((broker) => this.stateAt(broker, at).name)
+          const states = open.map((broker) => stateSince(servers.run.trace, this.stateAt(broker, at).event, at))
           return states.includes('READY')
             ? { state: stateNameFor(servers.run.trace, 'READY'), tone: 'healthy' }
             : { state: stateNameFor(servers.run.trace, states[0]), tone: 'plain', isDashed: true }
@@ -121,9 +122,9 @@ export class ProducerView {
     return because(`The producer ${verb} to ${servers.names[belief.broker]}.`)
   }
 
-  private stateAt(broker: number, at: number): Pick<ConnectionSnapshot, 'name' | 'hasFailed'> {
+  private stateAt(broker: number, at: number): Pick<ConnectionSnapshot, 'name' | 'event' | 'hasFailed'> {
     const states = this.connections[broker]
-    return states[countUpTo(states, at, (each) => each.at) - 1] ?? { name: 'DISCONNECTED', hasFailed: false }
+    return states[countUpTo(states, at, (each) => each.at) - 1] ?? { name: 'DISCONNECTED', event: -1, hasFailed: false }
   }
 
   private lateAt(at: number): RunningTimer[] {

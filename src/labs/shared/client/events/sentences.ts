@@ -27,6 +27,7 @@ import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { CHOSEN_AT_RANDOM, CHOSEN_UNTRIED, RECORD_TIMED_OUT } from '../../../../simulation/client/trace/sparseRules.ts'
 import { waiterOf } from '../results/blockedCall.ts'
 import { requestsProducerId } from '../results/producerId.ts'
+import { entersHandshake, SSL_HANDSHAKE, stateBefore } from '../results/tlsHandshake.ts'
 import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
@@ -209,7 +210,7 @@ function describeStateChange(trace: Trace, event: EventIndex): string {
   const to = wordAt(trace, event, 'to')
   const until = fieldOf(trace, event, 'until')
   const failures = fieldOf(trace, event, 'count')
-  const change = `The connection to ${peerOf(trace, event)} changes from ${stateNameFor(trace, wordAt(trace, event, 'from'))} to ${stateNameFor(trace, to)}`
+  const change = `The connection to ${peerOf(trace, event)} changes from ${stateNameFor(trace, stateBefore(trace, event))} to ${stateNameFor(trace, to)}`
   if (to === 'DISCONNECTED' || to === 'AUTHENTICATION_FAILED') {
     return `${change}. ${reconnectText(trace, event, until)}.`
   }
@@ -256,7 +257,9 @@ function describeSyn(trace: Trace, event: EventIndex): string {
 const describeConnected: ClientEventDescriber = (trace, event) =>
   `The TCP connection to ${peerOf(trace, event)} is established.`
 const describeStall: ClientEventDescriber = (trace, event) =>
-  `The TLS or SASL handshake with ${peerOf(trace, event)} stalls. This connection never becomes ready.`
+  entersHandshake(trace, event)
+    ? `The TLS handshake with ${peerOf(trace, event)} stalls. The connection stays in ${SSL_HANDSHAKE}.`
+    : `The TLS or SASL handshake with ${peerOf(trace, event)} stalls. This connection never becomes ready.`
 const describeChannelReady: ClientEventDescriber = (trace, event) =>
   `The handshake with ${peerOf(trace, event)} completes.`
 const describeKernelTimeout: ClientEventDescriber = (trace, event) =>

@@ -28,6 +28,7 @@ import { SEND_TIMED_OUT_TOPIC } from '../../../../../simulation/client/trace/rul
 import { errorOf, sendEventOf } from '../../results/batchError.ts'
 import { findProducerIdEvents, isExpiryPostponed } from '../../results/producerId.ts'
 import { closingEventOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
+import { stateSince } from '../../results/tlsHandshake.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
 import type { ClientEventDescriber } from '../sentences.ts'
 
@@ -225,7 +226,7 @@ function describeBatchWait(trace: Trace, event: EventIndex): string {
   if (hasRule(trace, event, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
   const state = hasKind(trace, cause, kind.STATE)
-    ? `. The connection is ${stateNameFor(trace, wordAt(trace, cause, 'to'))}`
+    ? `. The connection is ${stateNameFor(trace, stateSince(trace, cause, timeOf(trace, event)))}`
     : ''
   return `${what} for the connection to ${peer}${state}.`
 }
