@@ -25,7 +25,7 @@ const BOX_SHARE = 0.42
 /** The distances of the arrows between the boxes, and of their labels, from the left. */
 const SPINE = { arrow: 16, label: 26 }
 /** The least gap between two boxes that has room for a label. */
-const LABEL_ROOM = 11
+const LABEL_ROOM = 13
 const HEAD = 4
 /** A long name stays on one line if the timers keep this width. */
 const NOTES_WIDTH = 136
