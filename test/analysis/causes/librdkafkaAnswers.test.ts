@@ -14,8 +14,8 @@ test.each([
   [{ client, config: { 'socket.nagle.disable': true } }, 'not simulated'],
   [{ client, config: { consumer: { 'queued.min.messages': 10 } } }, 'not simulated'],
   [{ client, config: { 'socket.keepalive.enabel': true } }, 'not known'],
-  [{ config: { 'socket.keepalive.enable': true } }, 'not known'],
-  [{ clients: { producer: client }, config: { consumer: { 'socket.keepalive.enable': true } } }, 'not known'],
+  [{ config: { 'socket.nagle.disable': true } }, 'not known'],
+  [{ clients: { producer: client }, config: { consumer: { 'socket.nagle.disable': true } } }, 'not known'],
 ])('the setting of %j is %s', (variant, words) => {
   const warnings = []
   const file = { lab: 'failover', world: { workload: { consumers: 1 } }, variants: [variant] }
