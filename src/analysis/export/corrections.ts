@@ -442,6 +442,27 @@ export const corrections: readonly Correction[] = [
     text: 'A controller closes the connection of an unanswered request after one or two request timeouts, and retries on a new connection. Kafka 3.7 does that too.',
     labs: ['quorum'],
   },
+  {
+    id: 'forced-order-with-fixed-offset',
+    text: 'A client of Kafka 0.8.2 always starts its search at the same broker. So it stays with a silent broker even if the scenario forces the order of the brokers.',
+    labs: ['client', 'requests'],
+    needs: [before('0.9'), (_, { inOrder, firstBroker }) => Boolean(inOrder) || firstBroker !== undefined],
+  },
+  {
+    id: 'librdkafka-keepalive',
+    text: 'librdkafka uses TCP keepalive only with socket.keepalive.enable=true.',
+    labs: ['client', 'requests', 'failover'],
+    needs: [
+      (variant) => usesLibrdkafka(variant, 'producer') || usesLibrdkafka(variant, 'consumers'),
+      anyOf((_, { kernel }) => 'keepalive' in kernel, maySkipTime),
+    ],
+  },
+  {
+    id: 'single-controller-keeps-sessions',
+    text: 'If the only controller is frozen or offline for longer than a session, it fences the brokers whose heartbeats it has missed. After a freeze, that includes its own broker.',
+    labs: ['failover'],
+    needs: [mayLoseController, hasFault('pause', 'black hole', 'isolate', 'cut controller', 'cut zone')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
