@@ -16,7 +16,6 @@ import { definitionOf } from '../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../base/kafka/verdicts/types.ts'
 import { assumed, type ConventionId, chosen, type Fact, type FrameworkId, guessed, shown } from './context.ts'
 import { isAnySetting, isJavaClientKey, SERVER_VARIABLE } from './keys.ts'
-import { usesPromiseApi } from './librdkafka/promiseApi.ts'
 import type { Pair, Source } from './pair.ts'
 import { isCommonName } from './settings.ts'
 import { isGuess } from './types.ts'
@@ -193,13 +192,12 @@ function isInTerraformResource({ within = [], component }: Pair): boolean {
 function isGivenToClient(pair: Pair, candidate: SectionCandidate, { text, options }: Source): boolean {
   // The maps of Terraform have the format `code` too, but only they have enclosing blocks.
   if (pair.format !== 'code' || pair.within) return false
-  if (KAFKA_CONSTANT.test(pair.written)) return true
+  if (pair.promiseClient || KAFKA_CONSTANT.test(pair.written)) return true
   // The classes of the .NET client have a property for each setting, such as `LingerMs`.
   const isDotnetProperty = /^[A-Z][a-z]\w+$/.test(pair.written)
   if (!isDotnetProperty && !hasKafkaSpelling(pair, candidate)) return false
-  // A pasted snippet is meant as a configuration. A whole file must also use a class that takes such a map, or the
-  // promise API of Confluent's JavaScript client.
-  return isPasted(options.name) || TAKES_MAP.test(text) || usesPromiseApi(text)
+  // A pasted snippet is meant as a configuration. A whole file must also use a class that takes such a map.
+  return isPasted(options.name) || TAKES_MAP.test(text)
 }
 
 /** Returns whether the pair is in a file that Kafka can load as it is, or in a block named after one, as in a ConfigMap. */

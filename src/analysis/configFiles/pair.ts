@@ -46,6 +46,14 @@ export type Pair = {
   readonly template?: string
   /** See `Entry`. */
   readonly isRenamed?: boolean
+  readonly isDerived?: boolean
+  /** What holds for its client, if that is one of the promise API of Confluent's JavaScript client. See `Section`. */
+  readonly promiseClient?: {
+    readonly defaults: readonly Pick<Pair, 'key' | 'value'>[]
+    readonly neighbor: Pair | undefined
+    /** The lines of all its settings and options, also of those that are overridden or only a part of a value. */
+    readonly readLines: readonly number[]
+  }
   /** The names of the enclosing maps or blocks, the outermost first. Absent in a syntax without them. */
   readonly within?: readonly string[]
   /** The same for pairs that belong together, such as those of one map. */

@@ -61,7 +61,8 @@ export function toLibrdkafkaEntry(pair: Pair): Entry {
   return createEntry(pair, redactForLibrdkafka(pair))
 }
 
-function createEntry({ key, value, written, line, template, isRenamed, doubt }: Pair, redactedValue: RedactedValue): Entry {
+function createEntry(pair: Pair, redactedValue: RedactedValue): Entry {
+  const { key, value, written, line, template, isRenamed, isDerived, doubt } = pair
   let entry: Entry = { key, written, line, ...redactedValue }
   // The real addresses are gone after this, so the entry records what the checks need, such as that there is only one
   // server.
@@ -70,6 +71,7 @@ function createEntry({ key, value, written, line, template, isRenamed, doubt }: 
   if (doubt) entry = { ...entry, doubt }
   if (template) entry = { ...entry, template }
   if (isRenamed) entry = { ...entry, isRenamed }
+  if (isDerived) entry = { ...entry, isDerived }
   return entry
 }
 

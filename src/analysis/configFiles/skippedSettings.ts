@@ -76,6 +76,7 @@ function findSkippedMentions({ options }: Source, read: Read, explained: readonl
     ({ key, value, format }) => format === 'log' || (!value && unresolvedKeys.has(key)),
   )
   const coveredLines = new Set([...entries, ...pairsReadWithoutEntry, ...explained].map(({ line }) => line))
+  for (const line of pairs.flatMap(({ promiseClient }) => promiseClient?.readLines ?? [])) coveredLines.add(line)
 
   // A value can stand in the line below its name, as with `- name: KAFKA_ACKS` and `value: all`. The mention and the
   // entry can then be one line apart. An entry's line that mentions the key itself is no such line.

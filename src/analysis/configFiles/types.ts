@@ -40,6 +40,8 @@ export type Entry = {
   readonly template?: string
   /** The name is one of an application or a chart, such as `minInsyncReplicas`. */
   readonly isRenamed?: true
+  /** A wrapper computes the value from this line, so a fix overrides it with a new line. */
+  readonly isDerived?: true
 }
 
 /** A value that a framework or an image gives Kafka, unless the file sets the key. */
@@ -109,8 +111,10 @@ export type Section = {
   readonly msk?: 'standard' | 'express'
   /** Absent if the file has Kafka's own keys, or those of plain Spring Boot. */
   readonly place?: KeyPlace
-  /** The wrapper that changes a consumer's settings. `entries` have the values that librdkafka gets. */
+  /** The wrapper that changes a client's settings. `entries` have the values that librdkafka gets. */
   readonly wrapper?: WrapperId
+  /** With a wrapper, new keys go next to this line, where they override the others. Absent if there is no such line. */
+  readonly neighbor?: Entry
   /** The settings that Kafka Streams validates itself. */
   readonly ofStreams?: StreamsSettings
   /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */

@@ -111,7 +111,7 @@ export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): App
 function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueChange[]): Applied {
   // The place is the file that gets the lines. It decides their syntax, and can need a comment that says where they go.
   const wrapper = wrapperIn(changed, owner)
-  const place = wrapper ? placeInWrapper(wrapper) : placeOf(changed, owner)
+  const place = wrapper ? placeInWrapper(owner) : placeOf(changed, owner)
   const allSettings = Object.entries(settingsOf(changed, steps))
   const deletedKeys = allSettings
     .filter(([key, value]) => isRestoredByDeletion(changed, owner, key, value))
@@ -129,7 +129,10 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
     const comments: string[] = []
     if (blocks.length === 0 && place.comment) comments.push(place.comment)
     if (wrapper && value !== testedSettings[key]) {
-      comments.push(`# ${wrappers[wrapper].name} doubles this value, so librdkafka gets ${testedSettings[key]}.`)
+      comments.push(
+        `# ${wrappers[wrapper].name} doubles this value, so librdkafka gets ${testedSettings[key]}.`,
+        '# One record must still take less than the written value.',
+      )
     }
     const hint = findHint(key, value)
     if (hint) comments.push(hint)
@@ -161,7 +164,7 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
 export function isRestoredByDeletion(changed: Scenario, owner: Owner, key: string, value: string): boolean {
   if (componentOf(changed.world.workload) !== 'cluster') return false
   if (owner !== 'producer' && owner !== 'consumers') return false
-  if (mayFrameworkSet(changed, owner, key)) return false
+  if (wrapperIn(changed, owner) || mayFrameworkSet(changed, owner, key)) return false
   const [variant] = changed.variants
   if (usesLibrdkafka(variant, owner)) return key === 'retries' && Number(value) === INT_MAX
   return isSettledDefault(owner === 'producer' ? 'producer' : 'consumer', variant.kafka, key, value)
@@ -306,8 +309,8 @@ export function librdkafkaClientOf({ variants }: Scenario, owner: Owner): Librdk
 
 /** Returns the wrapper through which an owner's settings reach librdkafka in the first variant. */
 export function wrapperIn(scenario: Scenario, owner: Owner): WrapperId | undefined {
-  if (librdkafkaClientOf(scenario, owner) !== 'consumer') return undefined
-  return wrapperIds.find((id) => id === scenario.targets?.consumerPlace?.framework)
+  const client = librdkafkaClientOf(scenario, owner)
+  return client && wrapperIds.find((id) => id === scenario.targets?.[`${client}Place`]?.framework)
 }
 
 /** Returns whether the user has ruled out a change of this input. `scenario.keep` names settings and owners: `acks`, `brokers`. */

@@ -1,5 +1,6 @@
 // The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
 
+import { wrapperIn } from '../../analysis/results/applied.ts'
 import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
@@ -73,7 +74,24 @@ export function tradeOffs(system: Scenario): TradeOff[] {
     cut: 'cut consumer',
     removals: 'rebalances',
   })
-  return [...all, ...ofConsumers.map((each) => ({ ...each, longestDelay: LONGEST_DELAY }))]
+  const withReserves = wrapperIn(system, 'consumers') ? ofConsumers.map(withCachedRecords) : ofConsumers
+  return [...all, ...withReserves.map((each) => ({ ...each, longestDelay: LONGEST_DELAY }))]
+}
+
+/**
+ * Gives a slow record only half of the poll interval, as the JavaScript client does (librdkafka/wrappers.ts). Its cache
+ * is not simulated, so one batch of twice the length stands for the record and those before it.
+ */
+function withCachedRecords(tradeOff: TradeOff): TradeOff {
+  const { timer, delay, words } = tradeOff
+  if (timer !== 'poll') return tradeOff
+  const condition = (length: string): string =>
+    `a record can take ${length} after the earlier records in the client’s cache have taken as long`
+  return {
+    ...tradeOff,
+    delay: { ...delay, worldFor: (length) => delay.worldFor(2 * length) },
+    words: { ...words, delay: { ...words.delay, condition } },
+  }
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Reading } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { ASSUMED_HANDSHAKE_MS, ASSUMED_IDLE_LIMIT_MS, SLOW_RECORD_MS } from '../../base/kafka/assumedTimes.ts'
+import type { WrapperId } from '../../base/kafka/librdkafka/wrappers.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
@@ -39,6 +40,8 @@ export type Configuration = GivenConfig & {
   readonly assumed: Assumptions
   /** Present if the client is librdkafka: the file's name for each id in `given` (librdkafka/configuration.ts). */
   readonly librdkafka?: { readonly [id: string]: string } | undefined
+  /** The library around librdkafka. `given` has the values that it passes on. */
+  readonly wrapper?: WrapperId | undefined
   /** The keys whose value is not in the file, such as a placeholder. */
   readonly unresolved?: readonly string[] | undefined
   /** The other components in the same file. */

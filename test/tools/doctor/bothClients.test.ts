@@ -69,11 +69,37 @@ test('the promise API of the JavaScript client doubles the poll interval, and a 
   expect(stdout).toMatch(/accepts[\s\S]*max.poll.interval.ms=60000[\s\S]*\+.*: 72000/)
 })
 
+test.each([
+  ['50s', /That allows 60 s per record/],
+  ['70s', /safe only if a record takes less than 60 s[\s\S]*\+.*rebalanceTimeout: 72000/],
+])('a record of %s in the JavaScript client gets only the written poll interval', async (time, expected) => {
+  const text = `${IMPORT}new Kafka({ kafkaJS: { brokers } }).consumer({\n  kafkaJS: {\n    groupId,\n    rebalanceTimeout: 60000,\n  },\n})`
+  const { stdout } = await checkFiles({ 'a.js': text }, '--time-per-record', time, '--verbose')
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(expected)
+})
+
 test('a kafkaJS block has its own defaults, unless an option replaces them', () => {
   const text = `${IMPORT}const producer = new Kafka({ kafkaJS: { brokers, requestTimeout } }).producer({ 'linger.ms': 5, 'acks': -1 })`
   const [{ defaults, unresolved }] = readInput(text, { name: 'a.js' }).sections
   expect(defaults).toContainEqual(expect.objectContaining({ key: 'retries', value: '5' }))
   expect(unresolved).toEqual(['socket.timeout.ms'])
+})
+
+test.each([
+  ['const c = { kafkaJS: { acks: 1 }, "linger.ms": 5 }\nc["message.timeout.ms"] = 9000\nkafka.producer(c)', 'override'],
+  ['kafka.producer({ kafkaJS: { acks: 1, ...more }, "linger.ms": 5, "message.timeout.ms": 9000 })', 'override'],
+  [
+    'const make = () => ({ kafkaJS: { acks: 1 }, "linger.ms": 5, "message.timeout.ms": 9000 })\nkafka.producer(make())',
+    'part',
+  ],
+])('a JavaScript client keeps its settings if its object cannot be followed to the end: %s', (code, doubt) => {
+  const { sections } = readInput(`${IMPORT}const kafka = new Kafka({ kafkaJS: { brokers } })\n${code}`, {
+    name: 'a.js',
+  })
+  expect(sections).toHaveLength(1)
+  const values = Object.fromEntries(sections[0].entries.map(({ key, value }) => [key, value]))
+  expect(values).toMatchObject({ acks: '1', 'linger.ms': '5', 'message.timeout.ms': '9000' })
+  expect(sections[0].entries.find(({ key }) => key === 'acks').doubt).toBe(doubt)
 })
 
 test.for(['delivery.timeout.ms', 'message.timeout.ms'])('a finding states no value for an unknown %s', async (key) => {

@@ -8,9 +8,10 @@ import { appliedOf, applyValueChanges } from '../../../src/analysis/results/appl
 import { uniform } from '../../../src/base/core/random.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
+import { tradeOffs } from '../../../src/labs/failover/tradeOffs.ts'
 import { diffOf } from '../../../src/tools/doctor/rewrite/diff.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
-import { recommendedFor } from '../../../src/tools/review/labs/failover/risks.ts'
+import { recommendedFor, unrequiredRisksOf } from '../../../src/tools/review/labs/failover/risks.ts'
 import { command } from '../../support/command.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { modelOf } from '../../support/run.ts'
@@ -86,6 +87,7 @@ test('a review says nothing of skipped records or of halving, and a line explain
   expect(appliedOf(applyValueChanges(system, 0, steps), steps)[0].lines).toEqual([
     '# In the options of consumer(), outside any kafkaJS block. Remove any earlier value.',
     '# The JavaScript client doubles this value, so librdkafka gets 45000.',
+    '# One record must still take less than the written value.',
     `${POLL}=22500`,
   ])
 })
@@ -124,4 +126,28 @@ test('a fix that adds the poll interval has the number to write', () => {
   const { name, text } = javascript({})
   const [section] = readInput(text, { name }).sections
   expect(diffOf(section, [{ key: POLL, value: '900000' }])).toBe(`+  '${POLL}': 450000,`)
+})
+
+test('a slow record gets only the written poll interval, in a condition and in the choice of a timeout', () => {
+  const slowWorld = { workload: { ...world.workload, rate: 1, timePerRecord: 70_000 } }
+  const system = read(javascript({ [POLL]: 60_000 }), parse(smallSystem([], { world: slowWorld })))
+  expect(unrequiredRisksOf(system, []).join()).toMatch(/less than 60 s\. .* set max\.poll\.interval\.ms=72000\./)
+  const [{ at, until }] = tradeOffs(system)
+    .find(({ timer }) => timer === 'poll')
+    .delay.worldFor(60_000).faults
+  expect(until - at).toBe(120_000)
+})
+
+test('a producer has the options of its block, and a change overrides them and the block’s defaults', () => {
+  const text = `${IMPORTS[0]}\nnew Kafka({ kafkaJS: { brokers } }).producer({ kafkaJS: { idempotent: true, timeout: 5000 } })`
+  const system = read({ name: 'producer.js', text })
+  const expected = { 'enable.idempotence': 'true', 'request.timeout.ms': 5000, retries: 5 }
+  expect(system.variants[0].config.cluster).toMatchObject(expected)
+  const steps = [stepTo(system, 'retries', 2_147_483_647)]
+  const linesOf = (scenario) => appliedOf(applyValueChanges(scenario, 0, steps), steps)[0].lines
+  expect(linesOf(system)).toEqual([
+    expect.stringContaining('producer(), outside any kafkaJS block'),
+    'retries=2147483647',
+  ])
+  expect(linesOf(read(textOf(python('Producer', { acks: 'all' })), system)).join()).not.toContain('kafkaJS')
 })

@@ -60,7 +60,7 @@ function readClient(client: ClientPairs, allPairs: readonly Pair[], source: Sour
 
   const writtenSection = createSection({ ...client, pairs }, applyUserChoice(convention, source), source.note)
   // The promise API of Confluent's JavaScript client changes some settings before it passes them on.
-  const section = throughPromiseApi(writtenSection, source)
+  const section = throughPromiseApi(writtenSection, pairs, source)
   // A container can take more variables from a file that was not read. That file may set any of the `unseen` keys.
   const unseen = noteUnseenKeys({ component: section.component, origin: pairs[0], pairs }, source)
   return unseen.length > 0 ? { ...section, unseen } : section
@@ -122,7 +122,8 @@ function mergeEqualSections(sections: readonly Section[]): Section[] {
 }
 
 /** Returns a text that is the same for sections that get the same findings. */
-function describeSettings({ component, entries, context }: Section): string {
+function describeSettings({ component, entries, context, neighbor }: Section): string {
   const settings = entries.map(({ key, value, hidden }) => `${key}=${value} ${hidden}`).sort()
-  return [component, context.convention.value, entries.some(canBeOverridden), ...settings].join()
+  // A copy has no neighbor of its own, so a fix could not add a key to it.
+  return [component, neighbor?.line, context.convention.value, entries.some(canBeOverridden), ...settings].join()
 }

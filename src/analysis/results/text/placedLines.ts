@@ -2,7 +2,7 @@
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { dotnetMemberOf, dotnetPropertyOf } from '../../../base/kafka/librdkafka/dotnet.ts'
-import { type WrapperId, wrappers } from '../../../base/kafka/librdkafka/wrappers.ts'
+import { describePlaceInWrapper } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { INSTANCE_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { PlaceSyntax } from '../../../base/scenario/declared/places.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -129,9 +129,9 @@ const inSpringBoot = (file: string, client: string): StoredPlace => ({
   prefixes: [`spring.kafka.${client}.properties.`],
 })
 
-export const placeInWrapper = (wrapper: WrapperId): Place => ({
+export const placeInWrapper = (owner: string): Place => ({
   ...forms.properties,
-  comment: `# ${wrappers[wrapper].place} ${REPLACE}`,
+  comment: `# ${describePlaceInWrapper(owner === 'producer' ? 'producer' : 'consumer')} ${REPLACE}`,
 })
 
 /** `owner` sets the values. */

@@ -18,9 +18,9 @@ const JAVA_ONLY = new Map([
 
 function rejectionOf(
   [name, text]: Given,
-  { version, actual = version, wrapper }: LibrdkafkaConfig,
+  { client, version, actual = version, wrapper }: LibrdkafkaConfig,
 ): LibrdkafkaRejection | undefined {
-  if (wrapper && isRefusedByWrapper(wrapper, name)) {
+  if (wrapper && isRefusedByWrapper(wrapper, client, name)) {
     const says = `${wrappers[wrapper].name} sets ${name} itself, and does not allow it in the configuration.`
     return { reason: 'wrapper', keys: [name], says }
   }

@@ -1,10 +1,14 @@
-// What a wrapper of librdkafka does with a consumer's settings before the library gets them.
+// What a wrapper of librdkafka does with a client's settings before the library gets them.
 //
 // For example, the promise API of Confluent's JavaScript client (`.KafkaJS`) doubles the poll interval. A file with
 // max.poll.interval.ms=60000 thus runs with 120000, and a tested value of 45000 must be written as 22500. Scenarios and
 // findings have the values that librdkafka gets. Whatever reads a file or writes a line translates them here.
+//
+// A hang is noticed after the doubled interval. But the timer runs from the last fetch, and a record from the client's
+// cache can start as late as the written interval after that (`#cacheExpirationLoop`). So a record has only 60 s.
 
 import { OFFSET_STORE_KEY } from '../settings/librdkafkaKeys.ts'
+import type { LibrdkafkaVersion } from './versions.ts'
 
 /** Links store these names. */
 export const wrapperIds = ['promise-api'] as const
@@ -18,8 +22,8 @@ type Wrapper = {
   readonly doubledKeys: readonly string[]
   /** The wrapper sets these itself. The consumer does not start if its configuration has such a key, whatever the value is. */
   readonly fixedSettings: { readonly [key: string]: string }
-  /** The sentence that says where a further setting goes. */
-  readonly place: string
+  /** The wrapper brings its own librdkafka. This is the oldest recorded version that is like one of those. */
+  readonly oldestLibrdkafka: LibrdkafkaVersion
 }
 
 export const wrappers: { readonly [id in WrapperId]: Wrapper } = {
@@ -28,7 +32,8 @@ export const wrappers: { readonly [id in WrapperId]: Wrapper } = {
     name: 'The JavaScript client',
     doubledKeys: ['max.poll.interval.ms'],
     fixedSettings: { [OFFSET_STORE_KEY]: 'false' },
-    place: 'In the options of consumer(), outside any kafkaJS block.',
+    // Version 0.2.0 has librdkafka 2.5.3.
+    oldestLibrdkafka: '2.6.1',
   },
 }
 
@@ -43,8 +48,12 @@ export const toPassedValue = (wrapper: WrapperId | undefined, key: string, writt
 export const toWrittenValue = (wrapper: WrapperId | undefined, key: string, passed: string): string =>
   isDoubled(wrapper, key, passed) ? String(Number(passed) / 2) : passed
 
-export const fixedSettingsOf = (wrapper: WrapperId | undefined): Wrapper['fixedSettings'] =>
-  wrapper ? wrappers[wrapper].fixedSettings : {}
+export const fixedSettingsOf = (wrapper: WrapperId | undefined, component: string): Wrapper['fixedSettings'] =>
+  wrapper && component === 'consumer' ? wrappers[wrapper].fixedSettings : {}
 
-export const isRefusedByWrapper = (wrapper: WrapperId | undefined, key: string): boolean =>
-  Object.hasOwn(fixedSettingsOf(wrapper), key)
+export const isRefusedByWrapper = (wrapper: WrapperId | undefined, component: string, key: string): boolean =>
+  Object.hasOwn(fixedSettingsOf(wrapper, component), key)
+
+/** Returns the sentence that says where a further setting goes. There it overrides the options of a kafkaJS block. */
+export const describePlaceInWrapper = (component: string): string =>
+  `In the options of ${component}(), outside any kafkaJS block.`

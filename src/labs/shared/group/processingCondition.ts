@@ -4,6 +4,7 @@
 // With max.poll.interval.ms=30000 and max.poll.records=500, a full batch fits only if a record takes less than 60 ms.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { type WrapperId, wrappers } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { LEAST_POLL_INTERVAL_MS, LEAST_SESSION_MS } from './remedies.ts'
 import {
@@ -14,6 +15,7 @@ import {
   hasRecordLimit,
   readsWhileJoining,
   skipsPolls,
+  usablePollIntervalOf,
 } from './scenario/batches.ts'
 
 /** Returns the condition as a sentence without its period, or undefined if the world's time per record meets it. */
@@ -23,6 +25,8 @@ export function describeProcessingCondition(world: BatchWorld): string | undefin
   const { maxPollRecords, maxPollInterval, sessionTimeout } = world.config
   const formatPerRecord = (batchMs: number): string => formatDuration(Math.max(0, Math.floor(batchMs / maxPollRecords)))
 
+  if (verdict === 'too long' && world.wrapper)
+    return `${describeReserve(world, world.wrapper)} So the consumers are safe only if a record takes less than ${formatPerRecord(usablePollIntervalOf(world))}`
   if (verdict === 'too long') {
     const batchMs = skipsPolls(world) ? maxPollInterval / 2 : maxPollInterval
     return `With ${limitKey}=${maxPollInterval}, the consumers are safe only if a record takes less than ${formatPerRecord(batchMs)}`
@@ -34,6 +38,9 @@ export function describeProcessingCondition(world: BatchWorld): string | undefin
     return `With ${keys.sessionTimeout}=${sessionTimeout}, the consumers are safe in a rebalance only if a record takes less than ${formatPerRecord(bySessionMs)}`
   return `With ${limitKey}=${maxPollInterval}, the consumers are safe in a rebalance only if a record takes less than ${formatPerRecord(byPollIntervalMs)}`
 }
+
+export const describeReserve = ({ config }: BatchWorld, wrapper: WrapperId): string =>
+  `${wrappers[wrapper].name} doubles ${keys.maxPollInterval} to ${config.maxPollInterval}, but needs half of that time for the earlier records in its cache.`
 
 /** Returns the changes that make room for the world's time per record, in round numbers. Each is enough by itself. */
 export function listProcessingFixes(world: BatchWorld): BatchFix[] {

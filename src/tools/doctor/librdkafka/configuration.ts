@@ -26,7 +26,10 @@ export function librdkafkaConfigOf(
   repairs: readonly SettingChange[],
 ): Configuration {
   // A wrapper is a library around librdkafka. It fixes some values, whatever the file says.
-  const fixedByWrapper = Object.entries(fixedSettingsOf(section.wrapper)).map(([key, value]) => ({ key, value }))
+  const fixedByWrapper = Object.entries(fixedSettingsOf(section.wrapper, section.component)).map(([key, value]) => ({
+    key,
+    value,
+  }))
   const valuesById: Record<string, string> = {}
   const namesById: Record<string, string> = {}
   // A later setting wins over an earlier one, so the file's `entries` override the `defaults` of its framework. A
@@ -48,6 +51,7 @@ export function librdkafkaConfigOf(
     kafka: listedRelease(clusterReleases, config.kafka) ? config.kafka : newestRelease,
     given: valuesById,
     librdkafka: namesById,
+    wrapper: section.wrapper,
     defaults: section.defaults.map((setting) => ({ ...setting, key: inputIdOf(setting.key) ?? setting.key })),
     unresolved: keysWithUnknownValue.map(inputIdOf).filter((id) => id !== undefined),
   }

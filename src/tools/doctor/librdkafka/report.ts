@@ -19,6 +19,7 @@ import {
   newestLibrdkafka,
   recordedLibrdkafka,
 } from '../../../base/kafka/librdkafka/versions.ts'
+import { wrappers } from '../../../base/kafka/librdkafka/wrappers.ts'
 import type { Rejection, Verdict } from '../../../base/kafka/verdicts/types.ts'
 import { bySeverity } from '../findings.ts'
 import type { Options, SectionDraft, SettingLine } from '../report.ts'
@@ -41,7 +42,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
   const verdict = areDefaultsKnown ? fullVerdict : keepOnlySettingsOfFile(fullVerdict, section)
 
   // The findings say where these versions behave differently.
-  const olderVersions = options.librdkafka ? [] : librdkafkaVersions.filter((version) => version !== config.version)
+  const olderVersions = options.librdkafka ? [] : listOlderVersions(section)
   const allFindings = findingsOf(section, config, olderVersions)
   // An admin client is judged as a producer, but it sends no records.
   const isAdmin = section.component === 'admin'
@@ -59,6 +60,12 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
     findings: bySeverity(findings),
     upgrade: [],
   }
+}
+
+/** Returns the recorded versions before the newest that the client can have. */
+function listOlderVersions({ wrapper }: Section): LibrdkafkaVersion[] {
+  const firstIndex = wrapper ? librdkafkaVersions.indexOf(wrappers[wrapper].oldestLibrdkafka) : 0
+  return librdkafkaVersions.slice(firstIndex, -1)
 }
 
 /** Returns the version whose rules apply. We have recorded only a few, so 2.3 gets the rules of 2.6.1. */

@@ -10,7 +10,7 @@ import { isVariable } from '../../../analysis/configFiles/settings.ts'
 import { fallbackIn } from '../../../analysis/configFiles/syntax/code/values.ts'
 import type { Entry, Section } from '../../../analysis/configFiles/types.ts'
 import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
-import { toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'
+import { describePlaceInWrapper, toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { SettingChange } from '../check.ts'
 import { numberClassOf } from './numberObjects.ts'
@@ -65,6 +65,7 @@ export function describeChanges(section: Section, changes: readonly SettingChang
   const comments = changes.map((change) => {
     const { key, value } = writtenChangeOf(section, change)
     if (value === undefined) return `# Remove ${key}.`
+    if (section.wrapper) return `# Set ${key} to ${value}. ${describePlaceInWrapper(section.component)}`
     return `# Set Kafka’s ${key} to ${value}. Its place in this file is not known.`
   })
   return comments.join('\n')
@@ -92,7 +93,7 @@ function planEdit(section: Section, entries: readonly Entry[], change: SettingCh
   const { key, value } = writtenChangeOf(section, change)
   const entry = entries.find((candidate) => candidate.key === key)
   if (value === undefined) return entry ? { kind: 'remove', entry } : undefined
-  if (entry) return createEdit('set', entry, entry, spellChangedValue(section, entry, value))
+  if (entry && !entry.isDerived) return createEdit('set', entry, entry, spellChangedValue(section, entry, value))
 
   // The file may have the setting under a name that never reaches Kafka. That line then gets the working name
   // (`rename`), and no line is added. Only the section itself lists such lines, and its copies do not.
@@ -126,8 +127,8 @@ function spellNewLine(
   entries: readonly Entry[],
   key: string,
 ): (Spelling & { readonly model: Entry }) | undefined {
-  const { format, component, context, place } = section
-  const models = rankModels(entries)
+  const { format, component, context, place, wrapper, neighbor } = section
+  const models = wrapper ? [neighbor].filter((entry) => entry !== undefined) : rankModels(entries)
   // Quarkus needs a level of YAML for each word of a key, and an edit adds only one line.
   const needsSeveralLevels = place?.syntax === 'nested-yaml' && key.includes('.')
   if (models.length === 0 || needsSeveralLevels) return undefined
@@ -180,7 +181,7 @@ function canBeModel({ key, written, isRenamed, hidden }: Entry): boolean {
 
 /** Returns the spelling of a new key in source code: a string with the model's quotes, in the model's template. */
 function spellInCode({ wrapper }: Section, model: Entry, key: string): Spelling {
-  const quote = model.written.startsWith("'") ? "'" : '"'
+  const quote = model.written.startsWith("'") || (wrapper && !model.written.startsWith('"')) ? "'" : '"'
   // Kafka takes a string for a setting of any type. A wrapper computes with some values, so `spellValue` chooses their type.
   const valueSlot = wrapper ? '%v' : `${quote}%v${quote}`
   const template = (model.template ?? '%k: %v').replace(/["']?%v["']?/, valueSlot)

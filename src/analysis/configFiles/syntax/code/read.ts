@@ -13,6 +13,7 @@ import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { ReadOptions } from '../../context.ts'
 import { findComponentInName, isKafkaKey } from '../../keys.ts'
+import { usesPromiseApi } from '../../librdkafka/promiseApi.ts'
 import { type AddNote, noNote, type Pair } from '../../pair.ts'
 import { isStandIn } from '../../placeholders.ts'
 import type { CodeDoubt } from '../../types.ts'
@@ -23,6 +24,7 @@ import { type CodeConfiguration, findCodeConfigurations } from './configurations
 import { constantsIn } from './constants.ts'
 import { findCodeMaps } from './maps.ts'
 import { type CodeBlock, isScript, itemsOf } from './outline.ts'
+import { readPromiseClients } from './promiseClients.ts'
 import { ADDRESS_KEY } from './variants.ts'
 
 /** What holds for all maps of a source file. */
@@ -36,6 +38,11 @@ type CodeFile = {
   readonly needsFinalValues: boolean
   evaluateWithConstants(expression: string): string | undefined
 }
+
+type Setting = Omit<MapEntry, 'branches'>
+
+/** What holds for all settings of a map. */
+type MapFacts = Pick<Pair, 'doubt' | 'scope' | 'hint'> & Pick<CodeConfiguration, 'changes'>
 
 const MAX_SETTINGS = 900
 const MAX_INDENT_LENGTH = 100
@@ -65,7 +72,8 @@ const OTHER_RECEIVER = /^(System|log|logger|console|span)$/
 export function readCode(source: string, note: AddNote, options: ReadOptions): Pair[] {
   const { name = '', needsFinalValues = false } = options
   const text = uncommented(source, 'code', name, note)
-  const maps = findCodeMaps(itemsOf(text, isScript(source, name), noNote))
+  const items = itemsOf(text, isScript(source, name), noNote)
+  const maps = findCodeMaps(items)
   const settingsByMap = findSettings(maps)
   const firstBeyondLimit = [...settingsByMap.values()].flat().at(MAX_SETTINGS)
   if (firstBeyondLimit) {
@@ -81,14 +89,27 @@ export function readCode(source: string, note: AddNote, options: ReadOptions): P
     needsFinalValues,
     evaluateWithConstants: constantsIn(text),
   }
+  // The clients of this API are put together from several objects, and have their own notes.
+  const isPromiseApi = usesPromiseApi(text)
   const pairsOfMaps: Pair[][] = []
   for (const [index, configuration] of findCodeConfigurations(maps, settingsByMap).entries()) {
     const { map, variants } = configuration
     if (!variants.some((settings) => isKafkaMap(map, settings))) continue
-    noteUnknownChanges(configuration, note)
+    if (!isPromiseApi) noteUnknownChanges(configuration, note)
     pairsOfMaps.push(listPairs(configuration, index, file))
   }
-  return pairsOfMaps.flat()
+  const mapPairs = pairsOfMaps.flat()
+  if (!isPromiseApi) return mapPairs
+  return readPromiseClients({
+    text,
+    items,
+    mapPairs,
+    note,
+    toPair(property, isPart) {
+      const doubtOfClient = isPart ? 'part' : undefined
+      return createPair(property, { changes: [], doubt: file.isTest ? 'test' : doubtOfClient, scope: '' }, file)
+    },
+  })
 }
 
 /** Returns the entries that look like settings, for each map that has any. */
@@ -149,20 +170,19 @@ function noteUnknownChanges({ map, changes }: CodeConfiguration, note: AddNote):
 
 /** Returns the pairs of all variants of a map. */
 function listPairs(configuration: CodeConfiguration, mapIndex: number, file: CodeFile): Pair[] {
-  const doubtOfMap = findDoubt(configuration, file)
-  const hint = guessComponent(configuration.map)
-  const pairs: Pair[] = []
-  for (const [variantIndex, entries] of configuration.variants.entries()) {
-    const scope = `map ${mapIndex} ${variantIndex}`
-    for (const entry of entries) {
-      const { key, written, writtenValue, line } = entry
-      const value = findValue(entry, configuration, file)
-      const template = findIndentBefore(file.text, entry.start) + entry.template
-      const doubt = entry.isOverridable && value !== undefined ? 'override' : doubtOfMap
-      pairs.push({ key, written, value, writtenValue, line, format: 'code', template, scope, hint, doubt })
-    }
-  }
-  return pairs
+  const { map, variants, changes } = configuration
+  const ofMap = { changes, doubt: findDoubt(configuration, file), hint: guessComponent(map) }
+  return variants.flatMap((entries, variantIndex) =>
+    entries.map((entry) => createPair(entry, { ...ofMap, scope: `map ${mapIndex} ${variantIndex}` }, file)),
+  )
+}
+
+function createPair(entry: Setting, { changes, doubt: doubtOfMap, scope, hint }: MapFacts, file: CodeFile): Pair {
+  const { key, written, writtenValue, line } = entry
+  const value = findValue(entry, changes, file)
+  const template = findIndentBefore(file.text, entry.start) + entry.template
+  const doubt = entry.isOverridable && value !== undefined ? 'override' : doubtOfMap
+  return { key, written, value, writtenValue, line, format: 'code', template, scope, hint, doubt }
 }
 
 /**
@@ -183,7 +203,7 @@ function findDoubt({ map, variants, isFinal }: CodeConfiguration, file: CodeFile
 }
 
 /** Returns the value of a setting, or undefined if it is not known or is a placeholder. */
-function findValue(entry: MapEntry, { changes }: CodeConfiguration, file: CodeFile): string | undefined {
+function findValue(entry: Setting, changes: MapFacts['changes'], file: CodeFile): string | undefined {
   const { key, isOverridable } = entry
   if (isOverridable && file.needsFinalValues) return undefined
   // A value can be missing for two reasons. It may be a constant such as `LINGER`, which is looked up here. Or a later

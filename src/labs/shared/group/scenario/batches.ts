@@ -6,6 +6,7 @@
 // hear of it, and then two batches to do its part. That takes 403 s, so the coordinator removes the member.
 
 import { ceilToSeconds } from '../../../../base/core/time.ts'
+import { toWrittenValue, type WrapperId } from '../../../../base/kafka/librdkafka/wrappers.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
 import { keyInForce, settingKeys } from '../../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
@@ -14,7 +15,10 @@ import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
 export type BatchWorld = Pick<
   GroupWorld,
   'config' | 'behavior' | 'consumers' | 'timePerRecord' | 'latency' | 'hasListener' | 'faults' | 'until'
->
+> & {
+  /** The wrapper around librdkafka, which is not simulated. It keeps a part of the poll interval for its cache. */
+  readonly wrapper?: WrapperId | undefined
+}
 
 export type BatchCheck = {
   /**
@@ -74,11 +78,16 @@ function chooseVerdict(
   const { maxPollInterval, sessionTimeout } = world.config
   // If only every second poll restarts the timer, it has to cover two batches.
   const longestPollTimerMs = skipsPolls(world) ? longest + fullBatch : longest
-  if (longestPollTimerMs > maxPollInterval) return 'too long'
+  if (longestPollTimerMs > usablePollIntervalOf(world)) return 'too long'
   if (rebalanceMs > maxPollInterval || neededSession > sessionTimeout) return 'rebalance'
   if (needed > maxPollInterval) return 'tight'
   if (hasRecordLimit(world) || world.timePerRecord === 0) return 'enough'
   return 'unbounded'
+}
+
+/** Returns the part of the poll interval that the application can count on, which is the value that the user writes. */
+export function usablePollIntervalOf({ config, wrapper }: BatchWorld): number {
+  return Number(toWrittenValue(wrapper, settingKeys.maxPollInterval, String(config.maxPollInterval)))
 }
 
 /** Returns whether a poll has a limit of records. It has none in 0.9, and the default of 0.10.0 is the largest int. */

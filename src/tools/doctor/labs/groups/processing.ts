@@ -4,12 +4,17 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { describePolls, SKIPPED_POLLS } from '../../../../labs/groups/advice/texts.ts'
 import { groupFields } from '../../../../labs/groups/scenario/types.ts'
-import { describeProcessingCondition, listProcessingFixes } from '../../../../labs/shared/group/processingCondition.ts'
+import {
+  describeProcessingCondition,
+  describeReserve,
+  listProcessingFixes,
+} from '../../../../labs/shared/group/processingCondition.ts'
 import {
   checkBatches,
   hasRecordLimit,
   readsWhileJoining,
   skipsPolls,
+  usablePollIntervalOf,
 } from '../../../../labs/shared/group/scenario/batches.ts'
 import { FRAMEWORK_SKIP_CURE } from '../../../../labs/shared/group/skipRisk.ts'
 import { settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
@@ -68,8 +73,9 @@ export const processingCheck: Check = {
       }
     const limit = exceededLimit(given)
     const config = limit ? withChanges(given, withSessionTimeout(given, numberInForce(brokerFor(given), limit))) : given
-    const world = worldFor(config)
-    if (!world) return undefined
+    const simulated = worldFor(config)
+    if (!simulated) return undefined
+    const world = { ...simulated, wrapper: config.wrapper }
     const { verdict, limitKey } = checkBatches(world)
     const { maxPollRecords, maxPollInterval } = world.config
     const isBounded = hasRecordLimit(world)
@@ -81,10 +87,10 @@ export const processingCheck: Check = {
     const full = isBounded ? maxPollRecords : records
     const batch = `If each record takes ${formatDuration(world.timePerRecord)} to process, as we assume, a batch of ${formatCount(full, 'record')} takes ${formatDuration(full * world.timePerRecord)}.`
     const condition = describeProcessingCondition(world)
-    const allowance = [
-      settingIn(config, limitKey),
-      ` allows ${formatDuration(Math.floor(maxPollInterval / full))} per record.`,
-    ]
+    const perRecord = formatDuration(Math.floor(usablePollIntervalOf(world) / full))
+    const allowance = world.wrapper
+      ? [`${describeReserve(world, world.wrapper)} That allows ${perRecord} per record.`]
+      : [settingIn(config, limitKey), ` allows ${perRecord} per record.`]
     const wording = (effect: string, { isRisky = false } = {}): Pick<CheckResult, 'keys' | 'sentence'> => ({
       keys: [keys.maxPollRecords, limitKey],
       sentence: [
@@ -99,6 +105,15 @@ export const processingCheck: Check = {
     if (verdict === 'enough') return { severity: 'fine', ...wording('') }
 
     const candidates = listProcessingFixes(world).map((fix) => fix.map(({ key, value }) => changeTo(key, value)))
+    const fitsOnlyWithReserve = world.wrapper && verdict === 'too long' && world.timePerRecord <= maxPollInterval
+    if (fitsOnlyWithReserve)
+      return {
+        severity: 'risky',
+        problem: `If a record takes ${formatDuration(world.timePerRecord)}, a consumer can lose its partitions`,
+        ...wording('', { isRisky: true }),
+        noRun: 'The cache of the JavaScript client is not simulated.',
+        ...(candidates.length > 0 && { fix: { changes: candidates[0], verifiedBy: 'verdict' } }),
+      }
     const result = await runTrial(config, run, {
       ...membershipTrial(backlog(world, records), candidates),
       upgrades: ['0.10.1', '2.0'],

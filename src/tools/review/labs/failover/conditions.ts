@@ -4,11 +4,12 @@
 // bootstrap server is offline. For each setting that it calls risky, a sentence here has the same threshold and the same
 // fix. Times are in ms.
 
-import { isRestoredByDeletion } from '../../../../analysis/results/applied.ts'
+import { isRestoredByDeletion, wrapperIn } from '../../../../analysis/results/applied.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import { ASSUMED_HANDSHAKE_MS, ASSUMED_IDLE_LIMIT_MS, SLOW_RECORD_MS } from '../../../../base/kafka/assumedTimes.ts'
 import { type ClientRole, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { toWrittenValue } from '../../../../base/kafka/librdkafka/wrappers.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
 import { openOf } from '../../../../base/scenario/edit/openSettings.ts'
@@ -109,7 +110,9 @@ function describeSlowRecords(system: Scenario): string | undefined {
   const world = withSlowRecords(system)
   const condition = describeProcessingCondition(world)
   if (!condition) return undefined
-  const fixes = listProcessingFixes(world).map((fix) => formatList(fix.map(({ key, value }) => `${key}=${value}`)))
+  const fixes = listProcessingFixes(world).map((fix) =>
+    formatList(fix.map(({ key, value }) => `${key}=${toWrittenValue(world.wrapper, key, String(value))}`)),
+  )
   if (fixes.length === 0) return `${condition}.`
   return `${condition}. If a record can take ${formatDuration(world.timePerRecord)}, set ${formatList(fixes, 'or')}.`
 }
@@ -118,7 +121,8 @@ function describeSlowRecords(system: Scenario): string | undefined {
 function withSlowRecords(system: Scenario): BatchWorld {
   const members = compileMembers(groupSpecOf(system.variants[0]), 1)
   const timePerRecord = Math.max(SLOW_RECORD_MS, failoverOf(system).timePerRecord)
-  return { ...members, timePerRecord, latency: 1, hasListener: false, faults: [], until: 0 }
+  const wrapper = wrapperIn(system, 'consumers')
+  return { ...members, wrapper, timePerRecord, latency: 1, hasListener: false, faults: [], until: 0 }
 }
 
 function describeHeartbeat(system: Scenario): string | undefined {

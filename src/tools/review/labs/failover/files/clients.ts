@@ -8,6 +8,7 @@
 import type { ConfigInput } from '../../../../../analysis/configFiles/types.ts'
 import { ownerOf, wrapperIn } from '../../../../../analysis/results/applied.ts'
 import { type Client, type ClientRole, usesLibrdkafka } from '../../../../../base/kafka/clients.ts'
+import type { LibrdkafkaClient } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import { setClient } from '../../../../../base/scenario/edit/clients.ts'
 import { setSetting } from '../../../../../base/scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../../../../base/scenario/scenario.ts'
@@ -28,7 +29,8 @@ const TARGET_KEYS: { readonly [role in ClientRole]: readonly string[] } = {
 
 /** Returns the system with the libraries that the sources are for, and notes each switch in `remarks`. */
 export function withClientsOf(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
-  let changed = withoutEarlierWrapper(system, sources, remarks)
+  let changed = withoutEarlierWrapper(system, 'producer', sources, remarks)
+  changed = withoutEarlierWrapper(changed, 'consumer', sources, remarks)
   for (const { owner, client, file } of sources) {
     const role = ROLE_BY_COMPONENT[owner]
     if (!role || !client || comparesLibraries(system, role)) continue
@@ -97,26 +99,31 @@ function describeSwitch(role: ClientRole, client: Client, hadSettings: boolean):
 }
 
 /**
- * Removes the consumers' settings if they come from a wrapper, which is a library on top of librdkafka, and the files
- * now have a librdkafka consumer without it. The values that the wrapper has set or changed must not pass for that
- * consumer's.
+ * Removes a client's settings if they come from a wrapper, which is a library on top of librdkafka, and the files now
+ * have such a client without it. The values that the wrapper has set or changed must not pass for that client's.
  */
-function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
-  const earlierWrapper = wrapperIn(system, 'consumers')
+function withoutEarlierWrapper(
+  system: Scenario,
+  component: LibrdkafkaClient,
+  sources: readonly Source[],
+  remarks: Remarks,
+): Scenario {
+  const role = component === 'producer' ? 'producer' : 'consumers'
+  const earlierWrapper = wrapperIn(system, role)
   if (!earlierWrapper) return system
-  const consumers = sources.filter(({ owner }) => owner === 'consumer')
-  const newConsumer = consumers.find(({ client }) => client === 'librdkafka')
-  const keepsWrapper = consumers.some(({ section }) => section.wrapper === earlierWrapper)
-  if (!newConsumer || keepsWrapper) return system
+  const clients = sources.filter(({ owner }) => owner === component)
+  const newClient = clients.find(({ client }) => client === 'librdkafka')
+  const keepsWrapper = clients.some(({ section }) => section.wrapper === earlierWrapper)
+  if (!newClient || keepsWrapper) return system
 
   remarks.note(
-    newConsumer.file,
-    'This file is for a different client library, so the earlier settings of the consumers are removed.',
+    newClient.file,
+    `This file is for a different client library, so the earlier settings of the ${role} are removed.`,
   )
-  // The target `consumerPlace` names the wrapper, so it is removed too.
-  const { consumerPlace: _, ...targets } = system.targets ?? {}
+  // The client's place names the wrapper, so it is removed too.
+  const { [`${component}Place` as const]: _, ...targets } = system.targets ?? {}
   let changed: Scenario = { ...system, targets }
-  for (const variant of system.variants.keys()) changed = withoutSettingsOfRole(changed, variant, 'consumers')
+  for (const variant of system.variants.keys()) changed = withoutSettingsOfRole(changed, variant, role)
   return changed
 }
 

@@ -34,7 +34,7 @@ export function librdkafkaSettingsOf(section: Section): Settings {
     if (value !== undefined) values.set(key, value)
   }
   // A wrapper is a library on top of librdkafka, and can fix some settings.
-  return { ...Object.fromEntries(values), ...fixedSettingsOf(section.wrapper) }
+  return { ...Object.fromEntries(values), ...fixedSettingsOf(section.wrapper, section.component) }
 }
 
 /**
