@@ -16,6 +16,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
 import type { LabPage } from '../labPage.ts'
 import { pageTools } from '../tools.ts'
+import { changeHistory } from './changeHistory.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
@@ -114,7 +115,8 @@ const startScenario = (): Scenario => savedScenario() ?? firstPresetOf(labNames(
 
 /** Moves a link whose # arrived as %23 from the path or the query to the fragment. */
 export function restoreEscapedHash(): void {
-  if (fragment() === '' && hasLink(location.href)) history.replaceState(null, '', location.href.replace('%23', '#'))
+  if (fragment() === '' && hasLink(location.href))
+    changeHistory('replaceState', null, location.href.replace('%23', '#'))
 }
 
 /** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab early, and may be called twice. */
@@ -234,8 +236,8 @@ export async function navigateToScreen(screen: Screen): Promise<void> {
   if (historyBusy()) await historyBusy()
   const shown = usePanels.getState().screen
   if (shown === screen) return
-  addEntry(screen)
-  canStepBack = shown === undefined
+  const hasEntry = addEntry(screen)
+  canStepBack = hasEntry && shown === undefined
   showAddress(screen)
 }
 
@@ -261,8 +263,8 @@ export function navigateToCurrentScenario(): void {
 /** Shows a part of the course. With `isSameLesson`, it adds no entry to the browser's history. */
 export function navigateToCourse(address: string, { isSameLesson = false } = {}): void {
   if (isSameLesson) {
-    history.replaceState(null, '', `#${address}`)
-    lastFragment = address
+    changeHistory('replaceState', null, `#${address}`)
+    lastFragment = fragment()
   } else addEntry(address)
   showAddress(address)
 }
@@ -286,13 +288,14 @@ export async function navigateToDocument(address: DocumentAddress): Promise<void
   )
 }
 
-/** Brings the current history entry up to date, and adds one after it. */
-function addEntry(link: string, wayBack?: WayBack): void {
+/** Brings the current history entry up to date, and adds one after it. Returns false if the browser refuses. */
+function addEntry(link: string, wayBack?: WayBack): boolean {
   writeUrl()
   const before = pushEntry(`#${link}`, wayBack ? { wayBack } : null)
   if (showsScenario(usePanels.getState())) leftFragment = before
   lastFragment = fragment()
   canStepBack = false
+  return before !== undefined
 }
 
 function writeUrl(): void {
@@ -311,9 +314,9 @@ function writeUrl(): void {
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.
   if (lastFragment !== undefined && fragment() !== lastFragment) return
   const wayBack = isScenarioAt(link) ? currentWayBack() : undefined
-  history.replaceState(wayBack || history.state ? { ...history.state, wayBack } : null, '', `#${link}`)
+  changeHistory('replaceState', wayBack || history.state ? { ...history.state, wayBack } : null, `#${link}`)
   lastFragment = fragment()
-  // A browser ignores changes of the URL that come too often.
+  // The browser may have refused the change.
   isUrlOutdated ||= lastFragment !== link
 }
 

@@ -5,6 +5,7 @@
 // module steps back by itself, so that the next Back is not wasted. That step is asynchronous, and no entry can be added
 // until it has arrived. Dialogs inside of dialogs share the one entry.
 
+import { changeHistory } from './changeHistory.ts'
 import { type OpenPanels, usePanels } from './panels.ts'
 
 /** The `history.state` of the dialogs' entry. */
@@ -58,8 +59,8 @@ function addDialogEntry(): void {
   if (!needsEntry || pendingStepBack || !writeUrl) return
   writeUrl()
   const { dialog, hasSettings, hasCompare = false } = usePanels.getState()
-  dialogEntry = { dialog: { dialog, hasSettings, hasCompare }, below: location.hash }
-  history.pushState(dialogEntry, '')
+  const entry = { dialog: { dialog, hasSettings, hasCompare }, below: location.hash }
+  if (changeHistory('pushState', entry)) dialogEntry = entry
 }
 
 /** Steps back from the entry, if all dialogs have closed. */
@@ -79,12 +80,11 @@ export const historyBusy = (): Promise<void> | undefined => pendingStepBack?.don
 
 /**
  * Adds a history entry for another scenario or screen. It takes the place of a dialog's entry. Returns the fragment of
- * the entry before it, without the #.
+ * the entry before it, without the #, or undefined if the browser refuses.
  */
-export function pushEntry(url: string, state: unknown): string {
+export function pushEntry(url: string, state: unknown): string | undefined {
   const previousHash = dialogEntry?.below ?? location.hash
-  if (dialogEntry) history.replaceState(state, '', url)
-  else history.pushState(state, '', url)
+  if (!changeHistory(dialogEntry ? 'replaceState' : 'pushState', state, url)) return undefined
   dialogEntry = undefined
   return previousHash.slice(1)
 }

@@ -1,6 +1,7 @@
 // The state of the "What is modeled" dialog. It never affects a run.
 
 import { create } from 'zustand'
+import { changeHistory } from './changeHistory.ts'
 
 type ModeledDialogState = {
   /** The entry that the dialog opens at. Empty means the top, and undefined means closed. */
@@ -23,5 +24,5 @@ export function closeModeledDialog(): void {
   const url = new URL(location.href)
   if (!url.searchParams.has(QUERY_PARAMETER)) return
   url.searchParams.delete(QUERY_PARAMETER)
-  history.replaceState(history.state, '', url)
+  changeHistory('replaceState', history.state, url.href)
 }
