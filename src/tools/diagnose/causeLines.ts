@@ -83,6 +83,7 @@ export const causeLines: readonly CauseLine[] = [
   { keywords: ' disconnected.', pattern: /clientId=.*Node \+?\d+ disconnected/, words: 'a node ID that the client got from a broker’s metadata', shows: 'response' },
   // The lines of kafka-producer-perf-test, of kafka-verifiable-producer, and usual ones of a delivery callback.
   { keywords: ' records sent, |producer_send_success|essage delivered to|elivered message to|Produced record to|Produced event to|ent message', pattern: /[1-9]\d* records sent, [\d.,]+ records\/sec|send_success|(?:elivered|Produced) .*(?:\[\d+\]|to topic)|ent message.*offset\W{1,3}(?<!-)\d/, words: 'acknowledged records', shows: 'work' },
+  { keywords: ' records sent, ', pattern: /records sent, \d{3,}[.,]\d+ records\/sec/, words: 'a load test with at least 100 records per second', against: { excludes: ['idle-dropped', 'idle-closed'], excluded: 'An idle connection' } },
   { keywords: 'Discovered group coordinator|Discovered coordinator', pattern: /coordinator (?!localhost|127\.)[a-z\d][\w.-]*:\d+ /i, words: 'a coordinator on another host', address: 'coordinator is remote' },
   { keywords: 'could not be established|Error connecting to node', pattern: new RegExp(`(?:node|id:) ${COORDINATOR_ID}`), words: 'a failed connection to a coordinator', address: 'coordinator fails' },
   { keywords: 'Starting controlled shutdown|Beginning controlled shutdown', words: 'the shutdown of a broker', names: ['broker-down'] },

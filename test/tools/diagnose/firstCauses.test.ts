@@ -23,12 +23,31 @@ const kafkajs = (time: string, message: string): string =>
 const TIMED_OUT = '[Connection] Connection timeout'
 const NO_TLS =
   '[Connection] Connection error: Client network socket disconnected before secure TLS connection was established'
+const produceTimeout = (time: string, node = 3): string =>
+  `[2026-03-04 ${time}] WARN [Producer clientId=meter] Got error produce response with correlation id 911 on topic-partition readings-1, retrying (2147483646 attempts left). Error: REQUEST_TIMED_OUT. Error Message: Disconnected from node ${node} due to timeout`
+const progress = (rate: number): string =>
+  `${5 * rate} records sent, ${rate}.0 records/sec (0.87 MB/sec), 12.4 ms avg latency, 88.0 ms max latency.`
+const SHUTDOWN = [
+  'INFO [BrokerLifecycleManager id=5] Beginning controlled shutdown.',
+  'ERROR [BrokerServer id=5] Timed out waiting for the controller to approve controlled shutdown',
+]
+const FENCED_AFTER_STALL = [
+  'ERROR [QuorumController id=7] Exceptionally slow controller event writeNoOpRecord(81726354) took 14210 ms.',
+  'INFO [QuorumController id=7] handleBrokerFenced: changing 240 partition(s)',
+]
 
 // biome-ignore format: a case is one line.
 test.each([
   ['a broker that is fenced every 2 s', ['10:04:10,710', '10:04:12,712', '10:04:14,714'].map((time) => fenced(time)), 'too-short'],
   ['a broker that is fenced again after 1 min', [fenced('10:04:10,710'), fenced('10:05:10,710')], 'broker-down'],
   ['two brokers that are fenced within 2 s', [fenced('10:04:10,710'), fenced('10:04:12,712', 3)], 'broker-down'],
+  ['a broker that is fenced after a slow event of the controller', FENCED_AFTER_STALL, 'controller-paused'],
+  ['a shutdown that no controller approves', SHUTDOWN, 'no-majority'],
+  ['a retry that also times out', [produceTimeout('14:10:30,015'), produceTimeout('14:11:00,230')], 'broker-paused'],
+  ['a second timeout after 10 min', [produceTimeout('14:10:30,015'), produceTimeout('14:20:30,230')], 'idle-dropped'],
+  ['a second timeout at another node', [produceTimeout('14:10:30,015'), produceTimeout('14:11:00,230', 2)], 'idle-dropped'],
+  ['a timeout in a load test', [progress(5002), produceTimeout('14:10:30,015')], 'broker-paused'],
+  ['a timeout at one record per second', [progress(1), produceTimeout('14:10:30,015')], 'idle-dropped'],
   ['a leader without a listener', [NO_LISTENER], 'no-leader'],
   ['metadata after a refused bootstrap connection', [...REFUSED_BOOTSTRAP, NO_LISTENER], 'no-leader'],
   ['a session that ends in a rebalance', [sessionEnds('Broker: Group rebalance in progress')], 'rebalance-waits'],

@@ -25,7 +25,7 @@ describe('regular timeouts of one node', () => {
 
   test.each(Object.entries(writers))('are no retries if they are from different %s', (_, write) => {
     const { summary, matches, causes } = diagnose([0, 1, 2].map((client) => write(10 * client, client)))
-    expect(summary).not.toContain('time out every')
+    expect(summary).not.toContain('time out again')
     expect([matches[0].values, causes[0].id]).toEqual([{}, 'idle-dropped'])
   })
 

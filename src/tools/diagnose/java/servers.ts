@@ -292,7 +292,34 @@ export const serverMessages: readonly JavaMessage[] = [
     meaning:
       'The controller did not get a heartbeat from a broker for a whole session timeout. It takes the leadership of all partitions away from that broker.',
     causes: ['broker-down', 'broker-paused', 'controller-paused'],
+    replaces: ['broker-fenced'],
     run: { situation: 'cluster', endsIn: [{ kind: 'SESSION', rule: 'broker-session', word: 'fenced' }] },
+  },
+  {
+    id: 'broker-fenced',
+    event: 'other',
+    keyword: 'handleBrokerFenced: changing',
+    title: 'The controller has fenced a broker',
+    source: 'ReplicationControlManager',
+    process: 'server',
+    settings: ['broker.session.timeout.ms'],
+    isTimerOptional: true,
+    meaning:
+      'The controller takes a broker out of the in-sync replicas, and its partitions lose their leader or get another one. Either the broker’s session has timed out, or the broker is shutting down.',
+    causes: ['broker-down', 'broker-paused', 'controller-paused'],
+  },
+  {
+    id: 'controlled-shutdown-timeout',
+    event: 'other',
+    keyword: 'waiting for the controller to approve controlled shutdown',
+    title: 'Timed out waiting for the controller to approve controlled shutdown',
+    source: 'BrokerServer',
+    process: 'server',
+    settings: [],
+    timerNote: 'The broker waits for 5 min, and no setting changes that.',
+    meaning:
+      'The broker asked the active controller to move its partitions to other leaders, and did not get permission to stop. It now stops anyway.',
+    causes: ['no-majority', 'controller-paused'],
   },
   {
     id: 'broker-heartbeat',

@@ -73,22 +73,28 @@ function gapsOf({ entries }: Log, { message, stated }: Occurrence): number[] {
     .filter((gap) => gap > SAME_MOMENT)
 }
 
-/** The time between at least 3 request timeouts of one node, if each follows the last at once. It is the timeout and a backoff. */
-export function retryGapOf(log: Log, occurrence: Occurrence): number | undefined {
+/** Returns the times between the request timeouts of one node. It is empty unless each is too short for an idle connection. */
+function listRetryGaps(log: Log, occurrence: Occurrence): number[] {
   const { message, stated } = occurrence
   if (message.settings.join() !== 'request.timeout.ms' || message.isTimerOptional || stated.node === undefined)
-    return undefined
+    return []
   const gaps = gapsOf(log, occurrence)
+  return gaps.every((gap) => gap < LEAST_IDLE_LIMIT) ? gaps : []
+}
+
+/** The time between at least 3 request timeouts of one node, if each follows the last at once. It is the timeout and a backoff. */
+export function retryGapOf(log: Log, occurrence: Occurrence): number | undefined {
+  const gaps = listRetryGaps(log, occurrence)
   const [least, most] = [Math.min(...gaps), Math.max(...gaps)]
-  return gaps.length > 1 && most - least < SAME_MOMENT && most < LEAST_IDLE_LIMIT ? least : undefined
+  return gaps.length > 1 && most - least < SAME_MOMENT ? least : undefined
 }
 
 function* ofRegularGaps(log: Log, occurrence: Occurrence): Generator<Inference> {
   const { line, message } = occurrence
-  const retryGap = retryGapOf(log, occurrence)
-  if (retryGap)
+  const retryGaps = listRetryGaps(log, occurrence)
+  if (retryGaps.length > 0)
     yield {
-      sentence: `Starting at line ${line}, requests to one node time out every ${formatResultDuration(retryGap)}, each on a new connection.`,
+      sentence: `Starting at line ${line}, requests to one node time out again within ${formatResultDuration(Math.max(...retryGaps))}, although the client has opened a new connection.`,
       ...NOT_IDLE,
     }
   const gaps = message.causes.includes('idle-closed') ? gapsOf(log, occurrence) : []
