@@ -161,6 +161,7 @@ const ofBroker = (config: Configuration): Result[] =>
 export function transactionFindings(section: Section, config: Configuration, isJava: boolean): ReportedFinding[] {
   const { component, entries } = section
   if (component !== 'producer' && component !== 'broker') return []
+  if (section.wrapper && !usesTransactions(section)) return []
   const results = component === 'producer' ? ofProducer(section, config, isJava) : ofBroker(config)
   return results.map((result) => {
     const line = result.keys.map((key) => entries.find((entry) => entry.key === key)?.line).find(Boolean)
@@ -172,8 +173,12 @@ export function transactionFindings(section: Section, config: Configuration, isJ
   })
 }
 
-/** The replicas of the transaction log do not count, because the sample files of all brokers set them. */
-export const usesTransactions = ({ entries, defaults, component }: Section): boolean =>
-  component === 'broker'
-    ? entries.some(({ key }) => [MAXIMUM, EXPIRATION].includes(key) || key.startsWith('transaction.abort.'))
-    : component === 'producer' && [...entries, ...defaults].some(({ key }) => key === ID || key === TIMEOUT)
+/** Returns whether a broker or a producer has a setting that shows the use of transactions. */
+export function usesTransactions({ entries, defaults, component, wrapper }: Section): boolean {
+  // The replicas of the transaction log do not count, because the sample files of all brokers set them.
+  if (component === 'broker')
+    return entries.some(({ key }) => [MAXIMUM, EXPIRATION].includes(key) || key.startsWith('transaction.abort.'))
+  // The JavaScript client gives a transaction timeout to every producer with a kafkaJS block.
+  const settings = wrapper ? entries : [...entries, ...defaults]
+  return component === 'producer' && settings.some(({ key }) => key === ID || key === TIMEOUT)
+}

@@ -66,7 +66,7 @@ const IMPORT = "const { Kafka } = require('@confluentinc/kafka-javascript').Kafk
 test('the promise API of the JavaScript client doubles the poll interval, and a fix has half of it', async () => {
   const text = `${IMPORT}const consumer = new Kafka().consumer({\n  'bootstrap.servers': 'a:1',\n  'group.id': 'g',\n  'max.poll.interval.ms': 30000,\n})`
   const { stdout } = await checkFiles({ 'a.js': text }, '--time-per-record', '70s')
-  expect(stdout).toMatch(/accepts[\s\S]*max.poll.interval.ms=60000[\s\S]*\+.*: 72000/)
+  expect(stdout).toMatch(/accepts[\s\S]*max.poll.interval.ms\s+to\s+60000[\s\S]*\+.*: 72000/)
 })
 
 test.each([
@@ -76,6 +76,13 @@ test.each([
   const text = `${IMPORT}new Kafka({ kafkaJS: { brokers } }).consumer({\n  kafkaJS: {\n    groupId,\n    rebalanceTimeout: 60000,\n  },\n})`
   const { stdout } = await checkFiles({ 'a.js': text }, '--time-per-record', time, '--verbose')
   expect(stdout.replace(/\s+/g, ' ')).toMatch(expected)
+})
+
+test('a producer is judged by the options of its kafkaJS block, and the defaults of the block raise no alarm', async () => {
+  const text = `${IMPORT}new Kafka().producer({\n  'bootstrap.servers': 'a:1,b:1',\n  kafkaJS: { acks: 1, timeout: 5000 },\n})`
+  const { stdout } = await checkFiles({ 'a.js': text }, '--verbose')
+  expect(stdout).toMatch(/With acks=1[\s\S]*\+.*acks: -1/)
+  expect(stdout).not.toMatch(/does not start|simulate\s+transactions|Transaction timeout/)
 })
 
 test('a kafkaJS block has its own defaults, unless an option replaces them', () => {

@@ -139,9 +139,9 @@ test('a slow record gets only the written poll interval, in a condition and in t
 })
 
 test('a producer has the options of its block, and a change overrides them and the block’s defaults', () => {
-  const text = `${IMPORTS[0]}\nnew Kafka({ kafkaJS: { brokers } }).producer({ kafkaJS: { idempotent: true, timeout: 5000 } })`
+  const text = `${IMPORTS[0]}\nnew Kafka({ kafkaJS: { brokers } }).producer({ kafkaJS: { idempotent: true, requestTimeout: 5000 } })`
   const system = read({ name: 'producer.js', text })
-  const expected = { 'enable.idempotence': 'true', 'request.timeout.ms': 5000, retries: 5 }
+  const expected = { 'enable.idempotence': 'true', 'socket.timeout.ms': 5000, retries: 5 }
   expect(system.variants[0].config.cluster).toMatchObject(expected)
   const steps = [stepTo(system, 'retries', 2_147_483_647)]
   const linesOf = (scenario) => appliedOf(applyValueChanges(scenario, 0, steps), steps)[0].lines

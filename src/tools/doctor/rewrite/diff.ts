@@ -74,6 +74,8 @@ export function describeChanges(section: Section, changes: readonly SettingChang
 /** Returns the change with the value to write. A `wrapper` around librdkafka doubles some values, so the file needs half. */
 export function writtenChangeOf({ wrapper }: Section, change: SettingChange): SettingChange {
   const { key, value } = change
+  // The type declarations of the JavaScript client allow only a number for acks.
+  if (wrapper && key.endsWith('acks') && value === 'all') return { ...change, value: '-1' }
   return value === undefined ? change : { ...change, value: toWrittenValue(wrapper, key, value) }
 }
 
