@@ -6,6 +6,7 @@ import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'
+import { openOf } from '../../../src/base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
 import { tradeOffs } from '../../../src/labs/failover/tradeOffs.ts'
@@ -143,6 +144,7 @@ test('a producer has the options of its block, and a change overrides them and t
   const system = read({ name: 'producer.js', text })
   const expected = { 'enable.idempotence': 'true', 'socket.timeout.ms': 5000, retries: 5 }
   expect(system.variants[0].config.cluster).toMatchObject(expected)
+  expect(openOf(system).map(({ key }) => key)).not.toContain('partitioner')
   const steps = [stepTo(system, 'retries', 2_147_483_647)]
   const linesOf = (scenario) => appliedOf(applyValueChanges(scenario, 0, steps), steps)[0].lines
   expect(linesOf(system)).toEqual([

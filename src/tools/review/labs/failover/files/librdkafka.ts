@@ -18,6 +18,18 @@ const KEYS_SET_BY_TRANSACTIONS = ['enable.idempotence', 'socket.timeout.ms', 'me
 /** Matches the type of a setting whose text the library parses, such as `integer`. */
 const PARSED_TYPE = /integer|float|boolean/
 
+/**
+ * A wrapper sets these for every producer with a kafkaJS block. Its partitioner differs from librdkafka's only in the
+ * hash function, and its transaction timeout is librdkafka's default.
+ */
+const HARMLESS_DEFAULTS = ['partitioner', 'transaction.timeout.ms']
+
+/** Returns the section without the defaults that a review would ask about, although they cannot change its result. */
+export function withoutHarmlessDefaults(section: Section): Section {
+  if (!section.wrapper) return section
+  return { ...section, defaults: section.defaults.filter(({ key }) => !HARMLESS_DEFAULTS.includes(key)) }
+}
+
 /** Returns the values as the library reads them, by their main names. */
 export function librdkafkaSettingsOf(section: Section): Settings {
   const written = collectWrittenSettings(section)

@@ -23,7 +23,7 @@ import { unreadLines } from '../../../../../base/scenario/edit/openSettings.ts'
 import { couldChangeOutcome } from '../../../../../base/scenario/unsimulated.ts'
 import { keys } from '../../../../../simulation/cluster/input/settingKeys.ts'
 import { unreadNotes } from '../../../../doctor/certainty.ts'
-import { librdkafkaSettingsOf } from './librdkafka.ts'
+import { librdkafkaSettingsOf, withoutHarmlessDefaults } from './librdkafka.ts'
 import type { ReadFile, Remarks } from './remarks.ts'
 
 /** The part of a user's file that configures one process or topic. */
@@ -85,7 +85,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     const values = [...defaults, ...entries].filter(({ key }) => !unresolved.includes(key))
     const isLibrdkafka = isForLibrdkafka(input.context, whole)
     const given = isLibrdkafka
-      ? librdkafkaSettingsOf(section)
+      ? librdkafkaSettingsOf(withoutHarmlessDefaults(section))
       : Object.fromEntries(values.map(({ key, value }) => [key, value]))
     if (entries.length > 0 && ['guess', 'default'].includes(context.component.basis))
       remarks.note(
