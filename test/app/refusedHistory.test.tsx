@@ -1,7 +1,7 @@
 // A browser refuses changes of its history that come too often. The page must go on, and catch up later.
 
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
-import { describe, expect, test, vi } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { leaveScreen, navigateToCourse } from '../../src/app/state/addressBar.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
 import { click, openPage } from '../support/wholePage.tsx'
@@ -9,6 +9,8 @@ import { click, openPage } from '../support/wholePage.tsx'
 const throwError = () => {
   throw new DOMException('Too many calls to the history.', 'SecurityError')
 }
+
+afterEach(() => vi.restoreAllMocks())
 
 describe.each([
   ['throws', throwError],
