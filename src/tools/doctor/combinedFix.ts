@@ -14,7 +14,7 @@ import { countFindings } from './headline.ts'
 import { rejectionTexts } from './rejectionTexts.ts'
 import { withoutRepeats } from './repeats.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
-import { describeChanges, type Edit, editsOf } from './rewrite/diff.ts'
+import { describeChanges, type Edit, editsOf, withNumericAcks } from './rewrite/diff.ts'
 import type { Rewritten } from './rewrite/rewrite.ts'
 
 export type Recheck = {
@@ -168,7 +168,8 @@ function hasFixedSection(changedFile: ConfigInput, section: Section, fixes: read
   // A shared line also changes the other sections that use it, so a key that any fix changes may differ.
   const changedKeys = fixes.flatMap((fix) => fix.changes).map(({ key }) => key)
   const untouchedEntries = section.entries.filter(({ key }) => !changedKeys.includes(key))
-  const expected = [...listChangesIn(section, fixes), ...untouchedEntries]
+  const changes = listChangesIn(section, fixes).map((change) => withNumericAcks(section, change))
+  const expected = [...changes, ...untouchedEntries]
   return changedFile.sections.some(({ component, entries }) => {
     if (component !== section.component) return false
     const values = new Map(entries.map(({ key, value }) => [key, value]))

@@ -72,11 +72,15 @@ export function describeChanges(section: Section, changes: readonly SettingChang
 }
 
 /** Returns the change with the value to write. A `wrapper` around librdkafka doubles some values, so the file needs half. */
-export function writtenChangeOf({ wrapper }: Section, change: SettingChange): SettingChange {
-  const { key, value } = change
-  // The type declarations of the JavaScript client allow only a number for acks.
-  if (wrapper && key.endsWith('acks') && value === 'all') return { ...change, value: '-1' }
-  return value === undefined ? change : { ...change, value: toWrittenValue(wrapper, key, value) }
+export function writtenChangeOf(section: Section, change: SettingChange): SettingChange {
+  const { key, value } = withNumericAcks(section, change)
+  return value === undefined ? change : { ...change, value: toWrittenValue(section.wrapper, key, value) }
+}
+
+/** Returns acks=-1 for acks=all in the JavaScript client, whose type declarations allow only a number. */
+export function withNumericAcks({ wrapper }: Section, change: SettingChange): SettingChange {
+  const needsNumber = wrapper && change.key.endsWith('acks') && change.value === 'all'
+  return needsNumber ? { ...change, value: '-1' } : change
 }
 
 /** Returns the line with this value, by filling in its template. */
