@@ -12,14 +12,14 @@ import type { Bracket, Item } from './outline.ts'
 /** Some code, and its offset in the text. */
 type Expression = { readonly text: string; readonly at: number }
 
-export type Property = CodeEntry & {
+export type CodeProperty = CodeEntry & {
   readonly expression: Expression
   /** Code that comes later, and that cannot be followed, may replace its value. */
   readonly isOverridable?: true
 }
 
 export type CodeObject = {
-  readonly properties: ReadonlyMap<string, Property>
+  readonly properties: ReadonlyMap<string, CodeProperty>
   /** It can have further properties, which the text does not show. */
   readonly isOpen: boolean
 }
@@ -113,7 +113,7 @@ export class ObjectReader {
 
 /** Returns what `Object.assign` makes of some objects. A repeated key has its first place and its last value. */
 export function mergeObjects(objects: readonly CodeObject[]): CodeObject {
-  const properties = new Map<string, Property>()
+  const properties = new Map<string, CodeProperty>()
   for (const object of objects) {
     if (object.isOpen)
       for (const [key, property] of properties) properties.set(key, { ...property, isOverridable: true })

@@ -12,7 +12,7 @@ import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/defi
 import { componentNames } from '../../componentNames.ts'
 import { type BlockSetting, hasOption, type PromiseClient, translateBlock } from '../../librdkafka/kafkaJsBlock.ts'
 import { type AddNote, lineNumberAt, type Pair } from '../../pair.ts'
-import { type CodeObject, EMPTY, mergeObjects, ObjectReader, type Property, UNKNOWN } from './objects.ts'
+import { type CodeObject, type CodeProperty, EMPTY, mergeObjects, ObjectReader, UNKNOWN } from './objects.ts'
 import type { Item } from './outline.ts'
 import { stringIn } from './values.ts'
 
@@ -24,7 +24,7 @@ export type ReadCode = {
   readonly mapPairs: readonly Pair[]
   readonly note: AddNote
   /** `isPart` says that the client can have further settings. */
-  toPair(property: Property, isPart: boolean): Pair
+  toPair(property: CodeProperty, isPart: boolean): Pair
 }
 
 type Client = {
@@ -63,7 +63,7 @@ export function readPromiseClients(code: ReadCode): Pair[] {
 const isIn = (places: readonly Place[], { line, written }: Place): boolean =>
   places.some((place) => place.line === line && place.written === written)
 
-const listSettings = ({ properties }: CodeObject): Property[] =>
+const listSettings = ({ properties }: CodeObject): CodeProperty[] =>
   [...properties.values()].filter(({ key }) => /\.|^(acks|retries)$/.test(key))
 
 /** Returns a client for each call such as `kafka.producer()`, and one for each map that no such call is seen to get. */
@@ -171,7 +171,7 @@ function listOptions(block: CodeObject, objects: ObjectReader): CodeObject {
 }
 
 /** Returns the value of an option, which can also be a member of one of the client's enums, or a list. */
-function evaluateOption({ value, expression }: Property): string | undefined {
+function evaluateOption({ value, expression }: CodeProperty): string | undefined {
   const list = /^\[([^[\]]*?),?\s*\]$/.exec(expression.text)?.[1]
   const words = (list?.split(/,(?=\s*['"`A-Z])/) ?? [expression.text]).map((item) => {
     const member = ENUM_MEMBER.exec(item.trim())?.[1]
