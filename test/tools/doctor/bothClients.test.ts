@@ -66,7 +66,23 @@ const IMPORT = "const { Kafka } = require('@confluentinc/kafka-javascript').Kafk
 test('the promise API of the JavaScript client doubles the poll interval, and a fix has half of it', async () => {
   const text = `${IMPORT}const consumer = new Kafka().consumer({\n  'bootstrap.servers': 'a:1',\n  'group.id': 'g',\n  'max.poll.interval.ms': 30000,\n})`
   const { stdout } = await checkFiles({ 'a.js': text }, '--time-per-record', '70s')
-  expect(stdout).toMatch(/accepts[\s\S]*max.poll.interval.ms=60000[\s\S]*\+.*: 72000/)
+  expect(stdout).toMatch(/accepts[\s\S]*max.poll.interval.ms\s+to\s+60000[\s\S]*\+.*: 72000/)
+})
+
+test.each([
+  ['50s', /That allows 60 s per record/],
+  ['70s', /safe only if a record takes less than 60 s[\s\S]*\+.*rebalanceTimeout: 72000/],
+])('a record of %s in the JavaScript client gets only the written poll interval', async (time, expected) => {
+  const text = `${IMPORT}new Kafka({ kafkaJS: { brokers } }).consumer({\n  kafkaJS: {\n    groupId,\n    rebalanceTimeout: 60000,\n  },\n})`
+  const { stdout } = await checkFiles({ 'a.js': text }, '--time-per-record', time, '--verbose')
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(expected)
+})
+
+test('a producer is judged by the options of its kafkaJS block, and the defaults of the block raise no alarm', async () => {
+  const text = `${IMPORT}new Kafka().producer({\n  'bootstrap.servers': 'a:1,b:1',\n  kafkaJS: { acks: 1, timeout: 5000 },\n})`
+  const { stdout } = await checkFiles({ 'a.js': text }, '--verbose')
+  expect(stdout).toMatch(/With acks=1[\s\S]*\+.*acks: -1/)
+  expect(stdout).not.toMatch(/does not start|simulate\s+transactions|Transaction timeout/)
 })
 
 test('a kafkaJS block has its own defaults, unless an option replaces them', () => {
@@ -74,6 +90,23 @@ test('a kafkaJS block has its own defaults, unless an option replaces them', () 
   const [{ defaults, unresolved }] = readInput(text, { name: 'a.js' }).sections
   expect(defaults).toContainEqual(expect.objectContaining({ key: 'retries', value: '5' }))
   expect(unresolved).toEqual(['socket.timeout.ms'])
+})
+
+test.each([
+  ['const c = { kafkaJS: { acks: 1 }, "linger.ms": 5 }\nc["message.timeout.ms"] = 9000\nkafka.producer(c)', 'override'],
+  ['kafka.producer({ kafkaJS: { acks: 1, ...more }, "linger.ms": 5, "message.timeout.ms": 9000 })', 'override'],
+  [
+    'const make = () => ({ kafkaJS: { acks: 1 }, "linger.ms": 5, "message.timeout.ms": 9000 })\nkafka.producer(make())',
+    'part',
+  ],
+])('a JavaScript client keeps its settings if its object cannot be followed to the end: %s', (code, doubt) => {
+  const { sections } = readInput(`${IMPORT}const kafka = new Kafka({ kafkaJS: { brokers } })\n${code}`, {
+    name: 'a.js',
+  })
+  expect(sections).toHaveLength(1)
+  const values = Object.fromEntries(sections[0].entries.map(({ key, value }) => [key, value]))
+  expect(values).toMatchObject({ acks: '1', 'linger.ms': '5', 'message.timeout.ms': '9000' })
+  expect(sections[0].entries.find(({ key }) => key === 'acks').doubt).toBe(doubt)
 })
 
 test.for(['delivery.timeout.ms', 'message.timeout.ms'])('a finding states no value for an unknown %s', async (key) => {
