@@ -45,9 +45,6 @@ export const describeSlowFetch = (config: QuorumConfig, roundTripMs: number): st
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`
 
-export const describeSlowVotes = ({ electionTimeout }: QuorumConfig, roundTripMs: number): string =>
-  `A vote needs a round trip of ${formatDuration(roundTripMs)}, which is too slow for an election timeout of ${formatDuration(electionTimeout)}.`
-
 export const describeMissingResponse = (name: string, config: QuorumConfig): string =>
   `The follower ${name} does not get a Fetch response within its ${nameFetchTimeout(config)}.`
 

@@ -15,7 +15,6 @@ import {
   describeIdleFetch,
   describeRoundTrip,
   describeSlowFetch,
-  describeSlowVotes,
   describeTooSlowForFetchTimeout,
   describeTooSlowForRequestTimeout,
   nameFetchTimeout,
@@ -25,7 +24,10 @@ const NETWORK = ['latency', 'zoneLatency']
 
 const aboutFetchTimeout = { timers: ['fetch'], suspects: [FETCH, ...NETWORK] }
 
-/** Fits if nobody ever wins an election, because every round trip takes at least the election timeout. */
+/**
+ * Fits if nobody wins an election, and every round trip takes at least the election timeout. Each attempt lasts from one to
+ * two such timeouts (QuorumState.randomElectionTimeoutMs), so below two, a later attempt can still win.
+ */
 export const votesAreTooSlow: Entry = (facts) => {
   const { trace, history, config, elections, gaps, slowFetch, hasPreVote } = facts
   const endsWithoutLeader = gaps.at(-1)?.to === trace.until
@@ -36,12 +38,20 @@ export const votesAreTooSlow: Entry = (facts) => {
   const roundTripMs = findShortestRoundTripMs(facts)
   if (!hasElectionTimeout || roundTripMs < config.electionTimeout) return undefined
 
+  const isAlwaysTooSlow = roundTripMs >= 2 * config.electionTimeout
+  const roundTrip = formatDuration(roundTripMs)
+
   // Mention the fetch timeout only if it is too short as well.
   if (slowFetch?.limit !== 'fetchTimeout') {
-    const text = `${describeSlowVotes(config, roundTripMs)} So the votes always arrive too late.`
+    const [shortest, longest] = [formatDuration(config.electionTimeout), formatDuration(2 * config.electionTimeout)]
+    const text = isAlwaysTooSlow
+      ? `A vote needs a round trip of ${roundTrip}, which is too slow for an election timeout of ${shortest}. So the votes always arrive too late.`
+      : `A vote needs a round trip of ${roundTrip}, but each election timeout is a random time from ${shortest} to ${longest}. So the votes can arrive too late.`
     return { text, timers: ['election'], suspects: [ELECTION, ...NETWORK] }
   }
-  const cause = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
+  const cause = isAlwaysTooSlow
+    ? `A round trip takes ${roundTrip}, which is too slow for both the fetch timeout and the election timeout.`
+    : `A round trip takes ${roundTrip}, which is too slow for the fetch timeout, and sometimes for the election timeout too.`
   const tested = { timers: ['fetch', 'election'], suspects: [FETCH, ELECTION, ...NETWORK] }
   if (hasPreVote && elections.length === 0)
     return {
