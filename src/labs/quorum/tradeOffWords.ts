@@ -3,7 +3,8 @@
 import type { TradeOffWords } from '../../analysis/sweep/sides/tradeOffWords.ts'
 
 export const fetchWords: TradeOffWords = {
-  purpose: 'A controller that has not heard from the leader for this long starts an election.',
+  purpose:
+    'A controller whose Fetch requests do not succeed for this long gives up on the leader, and tries to replace it.',
   delay: {
     ask: ['A healthy leader can freeze for ', ', as in a garbage collection.'],
     condition: (length) => `the leader can freeze for ${length}`,

@@ -26,7 +26,7 @@ type SideEffectWords = {
 }
 
 export type TradeOffWords = {
-  /** What the timeout does. */
+  /** What the timeout does. It stands above all variants, so it must hold for each release, client and configuration. */
   readonly purpose: string
 
   readonly delay: DelayWords

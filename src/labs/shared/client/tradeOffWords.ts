@@ -3,7 +3,8 @@
 import type { TradeOffWords } from '../../../analysis/sweep/sides/tradeOffWords.ts'
 
 export const setupWords: TradeOffWords = {
-  purpose: 'The client gives up on a connection that is not ready after this long, and tries another broker.',
+  purpose:
+    'If a connection does not open within this timeout, the client gives up on that attempt, and can start another.',
   delay: {
     ask: ['Connecting to a healthy broker can take ', ' on a slow network.'],
     condition: (length) => `connecting can take ${length}`,
@@ -29,7 +30,7 @@ export const setupWords: TradeOffWords = {
 /** The request timeout must outlast the same delay in each lab, but it detects another failure. */
 export const requestDelayWords = {
   purpose:
-    'If a request gets no response within this timeout, the producer gives up on it, and sends the records again.',
+    'If a request gets no response within this timeout, the producer gives up on it. It sends the records again if it has a retry left.',
   delay: {
     ask: ['A healthy broker can freeze for ', ', as in a garbage collection.'],
     condition: (length) => `a broker can freeze for ${length}`,
@@ -64,7 +65,8 @@ const outage = {
 
 export const deliveryWords: TradeOffWords = {
   ...outage,
-  purpose: 'The producer keeps retrying a record for this long. Then it gives up, and the application gets an error.',
+  purpose:
+    'The producer has this long to deliver a record, including any retries. Then it gives up, and the application gets an error.',
   delay: {
     ask: ['Records must survive an outage of all brokers that lasts ', '.'],
     condition: (length) => `an outage can last ${length}`,

@@ -41,7 +41,7 @@ export const pollWords: TradeOffWords = {
   ...removal,
   ...unreadPartitions,
   purpose:
-    'A consumer leaves the group if its code does not call poll() for this long, and the others get its partitions.',
+    'A consumer loses its partitions if its code does not call poll() for this long. For a static member, the group also waits for the session timeout.',
   delay: {
     ask: ['A healthy consumer can take ', ' to process one batch.'],
     condition: (length) => `a batch can take ${length}`,
