@@ -27,7 +27,7 @@ const javaTerms = {
   sender: 'Sender',
   queue: 'accumulator',
   /** When the client notices that a timeout has expired. */
-  checks: 'when a poll returns',
+  checks: 'when its network poll returns',
   /** The call of a consumer that commits and waits for the result. */
   commit: 'commitSync()',
   /** The limit of 1 request. */

@@ -20,7 +20,7 @@ describe('why', () => {
   test('a setup timeout leads to the poll, the SYNs, the attempt and the fault', () => {
     const trace = traceOf(dark('2.7', 11_000))
     expect(chain(trace, eventOf(trace, kind.CLOSE))).toEqual([
-      '10047 happened: The attempt to reach broker 1 times out after 10,047 ms. [The setup timeout is 10 s. The client checks it when a poll returns.]',
+      '10047 happened: The attempt to reach broker 1 times out after 10,047 ms. [The setup timeout is 10 s. The client checks it when its network poll returns.]',
       '9996 looked: The client checks its connections every 50 ms. [reconnect.backoff.ms sets this interval. So the client can notice a timeout up to 51 ms late.]',
       '7000 happened: 7 SYNs to broker 1 are lost. [This is the last SYN of the attempt.]',
       '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',

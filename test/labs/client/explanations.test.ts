@@ -34,7 +34,7 @@ const cases: [preset: string, variant: number, values: object, words: string, me
   ['mute-broker', 1, { retries: 0 }, 'The producer has its own limit.'],
   ['retries-add-up', 0, { retries: 2 }, 'Each of the 3 attempts waits for a response'],
   ['duplicates', 0, { [REQUEST]: 60_000 }, 'The response arrives after 39 s, within the 60 s timeout, so the producer does not retry.'],
-  ['idle-connection', 0, { [REQUEST]: 60_000 }, 'late, when its network poll returns'],
+  ['idle-connection', 0, { [REQUEST]: 60_000 }, 'late, because it checks only when its network poll returns'],
   ['broker-closes-idle', 0, {}, 'The broker closes the idle connection'],
   ['wrong-advertised-address', 0, {}, 'a wrong address (advertised.listeners)'],
   ['tls-mismatch', 0, {}, 'Only one side uses TLS'],

@@ -7,11 +7,18 @@ import { formatDuration, formatResultDuration } from '../../../base/core/text/du
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { eventsOfKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { CONNECT } from '../../../simulation/client/trace/events.ts'
-import { OLD_ADDRESS_CACHED, ONE_REQUEST_AT_A_TIME } from '../../../simulation/client/trace/rules.ts'
+import {
+  OLD_ADDRESS_CACHED,
+  ONE_REQUEST_AT_A_TIME,
+  SYN_DOUBLED,
+  SYN_RETRANSMITTED,
+  SYN_SENT,
+} from '../../../simulation/client/trace/rules.ts'
 import { peerOf } from '../../shared/client/events/peers.ts'
-import { nameSetting, settingInForce, withMaximumKey } from '../../shared/client/events/settingValue.ts'
+import { decidingKeyOf, nameSetting, settingInForce, withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import { connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { firstRebootstrapEvent } from '../results/analysis.ts'
 import {
@@ -61,21 +68,24 @@ function dnsCacheKeepsOldAddress(run: DrawnRun): WrittenExplanation | undefined 
   return { text: describeCachedAddress(peerOf(trace, event), nameSetting(run, DNS_TTL_KEY)), suspects: [DNS_TTL_KEY] }
 }
 
+/** The kernel's retries of a SYN, all of which tcp_syn_retries limits. */
+const SYN_RULES = [SYN_SENT, SYN_RETRANSMITTED, SYN_DOUBLED]
+
 /** Returns a reason for each input that ends some parts of a wait, the largest share first. `who` waits: `The client`. */
 export function explainParts(run: DrawnRun, parts: readonly WaitPart[], who: string): WrittenExplanation[] {
   const explanations: WrittenExplanation[] = []
   for (const { rule, total, label, isBacklog, isLate } of sharesOf(parts)) {
     const clause = `${who} waits ${formatResultDuration(total)} ${isBacklog ? 'behind' : 'for'} ${label}`
-    // The kernel's retries of a SYN have no setting of their own.
-    const isSynRetry = rule.owner === 'kernel' && [undefined, 'tcp_syn_linear_timeouts'].includes(rule.setting)
-    const key = isSynRetry ? 'tcp_syn_retries' : rule.setting
-    if (key && isLate)
-      explanations.push({
-        text: `${who} checks its timeout ${formatResultDuration(total)} late, because its network poll waits for ${nameSetting(run, key)}.`,
-        suspects: withMaximumKey(key),
-      })
-    else if (key) explanations.push({ text: `${clause} (${nameSetting(run, key)}).`, suspects: withMaximumKey(key) })
-    else if (rule === rules[ONE_REQUEST_AT_A_TIME]) explanations.push({ text: `${clause}.`, suspects: ['service'] })
+    if (rule === rules[ONE_REQUEST_AT_A_TIME]) explanations.push({ text: `${clause}.`, suspects: ['service'] })
+    const key = SYN_RULES.some((each) => rule === rules[each]) ? 'tcp_syn_retries' : rule.setting
+    if (!key) continue
+    const isMissing = rule.owner !== 'kernel' && !settingInForce(run.scenario, 0, key)
+    // librdkafka has no network poll whose length a setting decides.
+    if (isMissing || (isLate && usesLibrdkafka(run.trace, 'producer'))) continue
+    const text = isLate
+      ? `The client checks its timeout ${formatResultDuration(total)} late, because its network poll waits for ${nameSetting(run, key)}.`
+      : `${clause} (${nameSetting(run, key)}).`
+    explanations.push({ text, suspects: withMaximumKey(decidingKeyOf(run.scenario, key)) })
   }
   return explanations
 }
@@ -94,7 +104,7 @@ export function explainEndedAttempts(run: DrawnRun): WrittenExplanation[] {
       end === 'kernel'
         ? `The kernel gives up on ${name} (${setting}).`
         : `The client gives up on ${name} after ${setting}.`
-    explanations.push({ text, suspects: withMaximumKey(key) })
+    explanations.push({ text, suspects: withMaximumKey(decidingKeyOf(run.scenario, key)) })
   }
   return explanations
 }

@@ -8,9 +8,11 @@ import { timerOfRule } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
 import {
+  decidingKeyOf,
   formatSettingAsCode,
   nameSetting,
   settingInForce,
@@ -72,14 +74,14 @@ export function producerIdIsDelayed(facts: ConnectionFacts): Explanation {
   }
 }
 
-export function setupTimeoutIsCheckedLate({ setback, parts, wait }: ConnectionFacts): Explanation {
+export function setupTimeoutIsCheckedLate({ trace, setback, parts, wait }: ConnectionFacts): Explanation {
   if (setback?.end !== 'setup timeout') return undefined
   const lateMs = totalLengthOf(parts.filter(({ isLate }) => isLate))
   if (lateMs < LATE_SHARE * lengthOf(wait)) return undefined
   const limit = formatResultDuration(setback.attempt.setupTimeout)
   const noticedAfter = formatResultDuration(lengthOf(setback))
   return {
-    text: `The setup timeout expires after ${limit}, but the client checks it only when its network poll returns. So the attempt to connect lasts ${noticedAfter}.`,
+    text: `The setup timeout expires after ${limit}, but the client checks it only ${termsOf(trace).checks}. So the attempt to connect lasts ${noticedAfter}.`,
     timers: ['setup'],
   }
 }
@@ -89,8 +91,7 @@ export function kernelEndsAttempt(facts: ConnectionFacts): Explanation {
   if (setback?.end !== 'kernel' || setback.attempt.tcpUp) return undefined
   const { attempt } = setback
   const length = formatResultDuration(lengthOf(setback))
-  // TCP_USER_TIMEOUT can end the attempt before the retries are used up.
-  const key = ruleOf(trace, attempt.endEvent).setting ?? 'tcp_syn_retries'
+  const key = decidingKeyOf(scenario, ruleOf(trace, attempt.endEvent).setting ?? 'tcp_syn_retries')
   const about = { timers: ['syn-retries', 'setup'], endedBy: endingInputOf(facts, key), suspects: [key] }
   if (hasSetupTimeout(facts) && attempt.setupTimeout < lengthOf(setback))
     return {
@@ -185,11 +186,8 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
   if (!rule.setting) return undefined
   const limit = nameSetting(facts, rule.setting)
   const timer = timerOfRule(clientTimers(scenario, 0), rule)
-  const about = {
-    timers: timer ? [timer.id] : [],
-    endedBy: endingInputOf(facts, rule.setting),
-    suspects: [rule.setting],
-  }
+  const key = decidingKeyOf(scenario, rule.setting)
+  const about = { timers: timer ? [timer.id] : [], endedBy: endingInputOf(facts, key), suspects: [key] }
   if (setback.problem === 'frozen' && setback.end === 'request timeout')
     return {
       ...about,

@@ -285,7 +285,7 @@ const kinds = {
     plural: 'do not match the security.protocol of the client',
     noun: 'protocol mismatch',
     correction:
-      'Set the client’s security.protocol to the protocol of the broker’s listener, or use the port of another listener.',
+      'Let the client use the same security protocol as the broker’s listener, or use the port of another listener.',
     help: 'Either the client or the broker uses TLS, but not both. TCP connects, and the broker closes the connection at the first request.',
   },
   'no topic': {

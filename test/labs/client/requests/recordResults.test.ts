@@ -135,7 +135,7 @@ describe('why', () => {
       '1150 happened: Record 2 fails with a TimeoutException after 250 ms.',
       '1150 happened: Batch 2 fails after 1 attempt, with no retry left. [Its record fails.]',
       '1150 happened: PRODUCE request 3 to broker 1 is canceled after 250 ms. [PRODUCE request 2 timed out on the same connection.]',
-      '1150 happened: A request to broker 1 times out after 1050 ms. [The request timeout is 1 s. The client checks it when a poll returns.]',
+      '1150 happened: A request to broker 1 times out after 1050 ms. [The request timeout is 1 s. The client checks it when its network poll returns.]',
     ])
     expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)
   })

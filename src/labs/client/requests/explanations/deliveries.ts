@@ -28,7 +28,10 @@ export function retryDuplicatesRecord(facts: RecordFacts): Explanation {
   const { scenario, status, intervals } = facts
   if (status !== 'duplicated') return undefined
   const key = settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries'
-  const cannotRecognize = `The broker cannot recognize the retry (${nameSetting(facts, key)}).`
+  const cannotRecognize =
+    key === IDEMPOTENCE
+      ? `The broker cannot recognize the retry (${nameSetting(facts, key)}).`
+      : 'The broker cannot recognize the retry, because a producer before Kafka 0.11 has no idempotence.'
   const hasTimedOut = intervals.find(({ what }) => what === 'in flight')?.rule.setting === REQUEST
   if (!hasTimedOut)
     return {

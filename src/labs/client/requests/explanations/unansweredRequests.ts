@@ -6,11 +6,11 @@ import { formatDuration, formatResultDuration } from '../../../../base/core/text
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import { type EventIndex, fieldOf, type Trace, timeOf } from '../../../../base/core/trace/trace.ts'
-import { errorPhrase, keyFor } from '../../../../base/kafka/vocabulary.ts'
+import { errorPhrase, keyFor, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import { RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { DATA_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
-import { formatSettingAsCode, settingInForce } from '../../../shared/client/events/settingValue.ts'
+import { decidingKeyOf, formatSettingAsCode, settingInForce } from '../../../shared/client/events/settingValue.ts'
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
 import { recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
@@ -30,7 +30,7 @@ const LATE_SHARE = 0.2
 const timeoutOf = (trace: Trace, sendEvent: EventIndex): number =>
   fieldOf(trace, sendEvent, 'expiresAt') - timeOf(trace, sendEvent)
 
-export function idleConnectionWasDropped({ scenario, setback, intervals, wait }: RecordFacts): Explanation {
+export function idleConnectionWasDropped({ trace, scenario, setback, intervals, wait }: RecordFacts): Explanation {
   if (setback?.problem !== 'idle drop') return undefined
   // The suspect is the timeout that ends the wait for the lost request.
   const key = intervals.find(({ from, to, rule }) => rule.setting && from < setback.to && setback.from < to)?.rule
@@ -39,7 +39,7 @@ export function idleConnectionWasDropped({ scenario, setback, intervals, wait }:
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
   if (lateMs > LATE_SHARE * lengthOf(wait))
     return {
-      text: `The load balancer has silently dropped the idle connection. The producer notices the request timeout ${formatResultDuration(lateMs)} late, when its network poll returns.`,
+      text: `The load balancer has silently dropped the idle connection. The producer notices the ${termsOf(trace).requestTimeout} ${formatResultDuration(lateMs)} late, because it checks only ${termsOf(trace).checks}.`,
       timers: ['request', 'idle-limit'],
       ...tested,
     }
@@ -78,28 +78,25 @@ export function onlyTcpCouldNotice({ status, intervals, setback }: RecordFacts):
 }
 
 export function tcpGivesUp(facts: RecordFacts): Explanation {
-  const { trace, mainInterval, sendEvents, setback, ending } = facts
+  const { trace, scenario, mainInterval, sendEvents, setback, ending } = facts
   if (mainInterval?.what !== 'in flight' || mainInterval.rule !== rules[DATA_GAVE_UP] || !setback) return undefined
   const endsRecord = ending === rules[RETRIES_EXHAUSTED] && sendEvents.length === 1
   if (!endsRecord) return undefined
-  const about = {
-    timers: ['request', 'tcp-retries'],
-    endedBy: endingInputOf(facts, 'tcp_retries2'),
-    suspects: ['tcp_retries2', 'retries'],
-  }
+  const key = decidingKeyOf(scenario, 'tcp_retries2')
+  const about = { timers: ['request', 'tcp-retries'], endedBy: endingInputOf(facts, key), suspects: [key, 'retries'] }
   if (Number.isFinite(timeoutOf(trace, sendEvents[0])))
     return {
       ...about,
-      text: 'Linux gives up on the lost request (tcp_retries2) before the request timeout expires. It reports the broken connection, and the record fails.',
+      text: `Linux gives up on the lost request (${key}) before the ${termsOf(trace).requestTimeout} expires. It reports the broken connection, and the record fails.`,
     }
   if (faultBehind(trace, setback, 'black hole'))
     return {
       ...about,
-      text: 'The producer relies on TCP to notice a failure. An offline broker sends no error, so Linux keeps sending the request until tcp_retries2 is used up.',
+      text: `The producer relies on TCP to notice a failure. An offline broker sends no error, so Linux keeps sending the request until ${key} is used up.`,
     }
   return {
     ...about,
-    text: 'The producer relies on TCP to notice a failure. Lost packets cause no error, so Linux keeps sending the request until tcp_retries2 is used up.',
+    text: `The producer relies on TCP to notice a failure. Lost packets cause no error, so Linux keeps sending the request until ${key} is used up.`,
   }
 }
 
@@ -125,7 +122,7 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
   if (lateMs > LATE_SHARE * lengthOf(wait))
     return {
-      text: `The producer checks ${key} only when its network poll returns, so it notices the timeout ${formatResultDuration(lateMs)} late.`,
+      text: `The producer checks ${key} only ${termsOf(trace).checks}, so it notices the timeout ${formatResultDuration(lateMs)} late.`,
       ...tested,
     }
   const about = { ...tested, endedBy: endingInputOf(facts, REQUEST) }

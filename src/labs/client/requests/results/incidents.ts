@@ -3,9 +3,11 @@
 import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
 import { code, type RichText } from '../../../../base/core/text/richText.ts'
 import { type EventIndex, eventsOfKind, hasRule, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { isAtLeastVersion, releaseById } from '../../../../base/kafka/releases.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
-import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { DROPPED, EXPIRED, LOST, SEND } from '../../../../simulation/client/trace/events.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
@@ -27,12 +29,21 @@ const hints: { readonly [kind: string]: RichText } = {
   'no coordinator': ['Brokers report COORDINATOR_NOT_AVAILABLE. Check the topic ', code('__consumer_offsets'), '.'],
 }
 
+/** The client of Kafka 0.8.2 has no security.protocol. It came with 0.9 (CommonClientConfigs). */
+const WITHOUT_TLS = 'A client before Kafka 0.9 cannot use TLS. Upgrade it, or connect it to a listener without TLS.'
+
+function hintFor(kind: string, variant: Variant): RichText | undefined {
+  const release = releaseById(variant.kafka)
+  const lacksTls = !usesLibrdkafka(variant, 'producer') && release && !isAtLeastVersion(release, '0.9.0.0')
+  return kind === 'tls mismatch' && lacksTls ? [WITHOUT_TLS] : hints[kind]
+}
+
 /** A hint applies only if its fault is the only kind in a variant that fails, so that nothing else can be the cause. */
 export function incidentNotes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   const faults = scenario.world.faults.filter((fault, n) => isFaultEnabledIn(scenario.variants[variant], n, fault))
   const [kind, other] = new Set(faults.map((fault) => fault.kind))
   return asNotes([
-    isBad(scenario, trace) && !other && hints[kind],
+    isBad(scenario, trace) && !other && hintFor(kind, scenario.variants[variant]),
     hasHarmlessClose(scenario, trace) && HARMLESS,
     staysInUse(trace, scenario, variant) && describeKeptOpen(trace),
   ])

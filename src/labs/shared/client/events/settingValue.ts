@@ -28,6 +28,11 @@ export function settingInForce(scenario: Scenario, variant: number, key: string)
   return settingValue(scenario, variant, key)
 }
 
+/** Returns `key`, or TCP_USER_TIMEOUT if that overrides this sysctl (tcp_write_timeout). The scenario has one variant. */
+export function decidingKeyOf(scenario: Scenario, key: string): string {
+  return sysctlInForce(scenario, 0, key)?.key ?? key
+}
+
 function dnsTtlInForce(scenario: Scenario, variant: number): SettingWithOrigin {
   const value = dnsTtlOf(worldOf(scenario, variant))
   const origin = value === DEFAULT_DNS_TTL ? 'the default of the JVM' : `changed from ${DEFAULT_DNS_TTL}`
