@@ -4,6 +4,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { eventsOfKind } from '../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { isElection } from '../trace/queries.ts'
 import type { Facts } from './facts.ts'
@@ -26,7 +27,7 @@ export function noRecordFails({ outages, longest }: Facts): WrittenExplanation |
   if (!longest.next)
     return { text: 'Writes have stopped, but the run ends before the producer gives up on a record that waits.' }
   return {
-    text: `Writes resume after ${formatResultDuration(lengthOf(longest))}, before the producer gives up on a record. Until then, it keeps its records and retries.`,
+    text: `Writes resume after ${formatResultDuration(lengthOf(longest))}, before the producer gives up on a record. Until then, it keeps its records.`,
   }
 }
 
@@ -37,9 +38,9 @@ export function noRetryIsWritten({ outages }: Facts): WrittenExplanation | undef
   }
 }
 
-export function bufferHasRoom({ outages, setting }: Facts): WrittenExplanation | undefined {
+export function bufferHasRoom({ trace, outages, setting }: Facts): WrittenExplanation | undefined {
   if (outages.length === 0) return undefined
   return {
-    text: `The records that wait for the leader fit into ${setting('buffer.memory')}, so send() returns at once.`,
+    text: `The records that wait for the leader fit into ${setting('buffer.memory')}, so ${termsOf(trace).send} returns at once.`,
   }
 }

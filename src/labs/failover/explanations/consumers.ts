@@ -130,6 +130,14 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
   const consumer = consumerName(trace, part.consumer)
   const session = setting(timer.key)
   const ofTimer = aboutTimer(facts, part, timer)
+  const isStatic = input.group.world.consumers[0].instance !== undefined
+  // A static member that joins replaces its old membership at once (GroupCoordinator.updateStaticMemberAndRebalance).
+  if (isOldMemberPart(trace, part) && isStatic)
+    return {
+      text: `${capitalize(consumer)} considers its session expired, and gives up its partitions. A static member keeps its place until it joins again, for up to ${session}.`,
+      suspects: [timer.key],
+      ...ofTimer,
+    }
   if (isOldMemberPart(trace, part))
     return {
       text: `${capitalize(consumer)} considers its session expired, and joins as a new member. The coordinator still waits for its old membership, for up to ${session}.`,

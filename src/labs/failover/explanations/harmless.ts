@@ -89,12 +89,13 @@ function onlyFollowersFail(facts: Facts): WrittenExplanation | undefined {
   }
 }
 
+/** A broker gets its blocks of producer IDs from the controller (RPCProducerIdManager.generateProducerId). */
 function onlyControllersFail(facts: Facts): WrittenExplanation | undefined {
   const faults = startedFaultsOf(facts)
   if (faults.length === 0 || !faults.every(isControllerFault) || facts.input.faults.length > 0) return undefined
   if (facts.outages.length > 0) return undefined
   return {
-    text: 'Clients talk only to brokers, and all brokers still work. They need a controller only when a leader or an ISR has to change.',
+    text: 'Clients talk only to brokers, and all brokers still work. Brokers need a controller for changes, such as a new leader, a smaller ISR, or more IDs for new producers.',
   }
 }
 

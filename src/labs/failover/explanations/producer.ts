@@ -144,7 +144,9 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
     return { text: `The leader has moved, but the producer waits until ${broker} responds again.` }
   const isOvertaken = !endsInOutage && outageEndsAt < trace.until
   if (isOvertaken && hasOtherLeader(facts, outageEndsAt))
-    return { text: 'Its request still waits when it learns of the new leader, and sends its newer records there.' }
+    return {
+      text: 'While its old request still waits, the producer learns of the new leader, and sends newer records there.',
+    }
   if (Math.min(wait.to, outageEndsAt) > deadline)
     return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
   return { text: `The producer keeps waiting, because ${timeout} has not passed.`, timers }

@@ -96,7 +96,7 @@ function checkLongBacklog(facts: RunFacts, { unread, outage }: Readings): Doubt 
   return {
     effect: 'fails',
     cause: 'max.poll.records',
-    text: `One poll can return a backlog that takes longer to process than max.poll.interval.ms=${pollIntervalMs}. The consumer then leaves the group before it commits, and that can repeat. Whether this happens depends on chance, so a run may not show it.`,
+    text: `One poll can return a backlog that takes longer to process than max.poll.interval.ms=${pollIntervalMs}. The consumer then loses its partitions before it commits, and that can repeat. Whether this happens depends on chance, so a run may not show it.`,
   }
 }
 

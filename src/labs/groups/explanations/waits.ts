@@ -149,5 +149,8 @@ export const explainWaitEnd: EventEntry = (facts) => findExplanation(waits, fact
 
 export const rebalanceWaitsForBatches: GroupEntry = ({ world, rebalances }) => {
   if (rebalances.length === 0 || world.timePerRecord === 0) return undefined
-  return { text: 'A rebalance waits until each consumer has finished its batch.', suspects: suspectsOf('batch', world) }
+  return {
+    text: 'A consumer can take part in a rebalance only after it has finished its batch.',
+    suspects: suspectsOf('batch', world),
+  }
 }
