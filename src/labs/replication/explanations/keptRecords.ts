@@ -27,16 +27,16 @@ export const leaderAcceptsEveryWrite: PartitionEntry = ({ config, behavior, reco
     return {
       text: 'This release does not have min.insync.replicas, so the leader accepts a write however small the ISR is.',
     }
-  if (config.acks >= 0 && behavior.watermarkNeedsMinIsr)
+  if (config.acks < 0)
     return {
-      text: `With acks=${config.acks}, the leader accepts a write however small the ISR is. But consumers cannot read it while the ISR is smaller than min.insync.replicas=${config[MIN_ISR]}.`,
+      text: `The ISR is large enough for min.insync.replicas=${config[MIN_ISR]} whenever a record arrives, so the leader has no reason to reject a write.`,
     }
-  if (config.acks >= 0)
-    return {
-      text: `In this release, min.insync.replicas applies only to acks=all. With acks=${config.acks}, the leader accepts a write however small the ISR is.`,
-    }
+  const accepts = `With acks=${config.acks}, the leader accepts a write however small the ISR is.`
+  if (!behavior.watermarkNeedsMinIsr)
+    return { text: `In this release, min.insync.replicas applies only to acks=all. ${accepts}` }
+  if (config[MIN_ISR] === 1) return { text: accepts }
   return {
-    text: `The ISR is large enough for min.insync.replicas=${config[MIN_ISR]} whenever a record arrives, so the leader has no reason to reject a write.`,
+    text: `${accepts} But consumers cannot read it while the ISR is smaller than min.insync.replicas=${config[MIN_ISR]}.`,
   }
 }
 
@@ -168,6 +168,6 @@ export const partitionStaysWritable: PartitionEntry = ({ blockedIntervals }) => 
   return { text: 'After each step, a leader is running or can be elected, and enough replicas are left for a write.' }
 }
 
-export const isrStaysLargeEnough: PartitionEntry = () => ({
-  text: 'A write fails only if the ISR becomes too small while the leader waits for it. That does not happen in these steps.',
+export const noWriteFailsAfterAppend: PartitionEntry = () => ({
+  text: 'With acks=all, a write can still fail after the leader has appended it. That does not happen in these steps.',
 })

@@ -110,7 +110,7 @@ const entriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] 
     failed.writeWaitsForLargerIsr,
     kept.writeWaitsInsteadOfFailing,
     nothingIsAcknowledged,
-    kept.isrStaysLargeEnough,
+    kept.noWriteFailsAfterAppend,
   ],
   leaderless: [failed.writeFindsNoLeader, kept.noRecordIsSent, kept.partitionStaysWritable],
 }
