@@ -28,7 +28,7 @@ test.each([
   ['4.4', { acks: '0' }, 'c A; p', 'lost', 'does not notice that no leader is running'],
   ['4.4', { acks: '1' }, 'p; f B; c A; d A', 'lost', 'The new leader B happens to have every acknowledged record'],
   ['4.4', { acks: '1' }, 'p; c B; c A; d A', 'acked', 'is itself down'],
-  ['4.4', { acks: '1' }, 'p', 'rejected', 'But consumers cannot read it'],
+  ['4.4', { acks: '1', 'min.insync.replicas': 2 }, 'p', 'rejected', 'But consumers cannot read it'],
   ['3.6', { acks: '1' }, 'p', 'rejected', 'min.insync.replicas applies only to acks=all'],
   ['4.4', {}, 'p; f B; f C; f B; f C', 'rejected', 'The ISR is large enough'],
   ['4.4', {}, 'c A; p', 'leaderless', 'no leader is running when the producer wants to send'],
