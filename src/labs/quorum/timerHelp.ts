@@ -135,7 +135,7 @@ const requestHelp: TimerHelp = {
   starts: 'when a node sends a request, such as Fetch or Vote. It sends only one request at a time to each other node.',
   stops: 'when the response arrives, or the connection fails.',
   expiry:
-    'The node closes the connection, and sends a new request on a new one. It can take a second request timeout until the node closes the connection.',
+    'The node closes the connection, which can take a second request timeout. It then sends the request again on a new connection.',
   relation:
     'By default, this timeout equals the fetch timeout, so a lost Fetch is retried too late. The fetch timeout must cover two request timeouts and the retry. The request timeout must cover a new connection, the leader’s wait for new records and a round trip.',
   log: '[RaftManager id=2] Disconnecting from node 1 due to request timeout.',
