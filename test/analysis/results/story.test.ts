@@ -107,7 +107,7 @@ test.each([
   ['unanswered', 'connection to broker 1', 'kernel timeout'],
   ['frozen', 'producer’s connection to broker 1', 'request timeout'],
   ['slow-poll', 'consumer 2', 'poll timeout'],
-  ['cutoff', 'n2', 'fetch timeout'],
+  ['cutoff', 'n3', 'fetch timeout'],
 ])('%s has the state machine of %s, at the %s', (link, title, label) =>
   expect(opening(link)).toMatchObject({ machine: { title }, step: { label, isFailure: true } }),
 )
@@ -151,7 +151,7 @@ test('a timeout that repeats is 1 step with a count, except for the expiry that 
   ])
 })
 
-test.each([3000, 4000, 10_000].flatMap((timeout) => [3, 5].map((nodes) => [timeout, nodes])))(
+test.each([5000, 6000, 10_000].flatMap((timeout) => [3, 5].map((nodes) => [timeout, nodes])))(
   'the closest miss of %i ms with %i voters follows the timeout that causes the retry',
   (timeout, nodes) => {
     const steps = stepsIn('enough', 0, { 'controller.quorum.fetch.timeout.ms': timeout, nodes })

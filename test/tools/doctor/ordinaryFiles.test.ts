@@ -70,7 +70,10 @@ test('the replicas beside the settings of a chart’s topic count', async () => 
     '      config:',
     '        min.insync.replicas: "2"',
   ])
-  expect(section.findings[0]).toMatchObject({ severity: 'risky', keys: expect.arrayContaining(['min.insync.replicas']) })
+  expect(section.findings[0]).toMatchObject({
+    severity: 'risky',
+    keys: expect.arrayContaining(['min.insync.replicas']),
+  })
 })
 
 test('a fix that keeps the fetch timeout lacks the drawback of a shorter one', async () => {
@@ -89,6 +92,8 @@ test.each([
 ])('a controller with min.insync.replicas=%i in another file counts', async (minIsr, hasFinding) => {
   const { sections } = readInput([...serverLines('controller'), `min.insync.replicas=${minIsr}`].join('\n'))
   const otherServers = sections.map((section) => givenConfigOf(section, '4.4'))
-  const { text } = await check('broker.properties', [...serverLines('broker'), 'min.insync.replicas=2'], { otherServers })
+  const { text } = await check('broker.properties', [...serverLines('broker'), 'min.insync.replicas=2'], {
+    otherServers,
+  })
   expect(text.includes('its controllers need')).toBe(hasFinding)
 })

@@ -21,8 +21,8 @@ import type { Options, Report } from '../../../tools/doctor/report.ts'
 import { choiceOf, choices, describeOptions, formatOption, type OptionValues, parseArguments } from '../arguments.ts'
 import { checkFile } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
-import { baseOption, pageAddress } from '../pageAddress.ts'
 import { findServersIn } from '../otherServers.ts'
+import { baseOption, pageAddress } from '../pageAddress.ts'
 import { withNamedFiles } from '../variableFiles.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson, sarif: toSarif }))

@@ -72,7 +72,10 @@ describe('the rules of the fetch timer', () => {
   })
 
   it('lostMessage: is the same in 3.7, where the network client wakes the follower', () => {
-    expect(ruleOf(world(2000, 10, { requestSlots: 'by id' }, 684), 'lostMessage')).toMatchObject({ spare: 2, holds: true })
+    expect(ruleOf(world(2000, 10, { requestSlots: 'by id' }, 684), 'lostMessage')).toMatchObject({
+      spare: 2,
+      holds: true,
+    })
   })
 
   it('idleFetch, connectionReset and lostMessage fail if every idle Fetch reaches the request timeout', () => {

@@ -3,8 +3,8 @@
 
 import { formatDuration } from '../../../../../base/core/text/duration.ts'
 import { numberIn } from '../../../../../base/kafka/verdicts/verdict.ts'
-import { adviseOnFirstCall } from '../conditions.ts'
 import { safeCallMsFor } from '../../../../../labs/shared/group/processingCondition.ts'
+import { adviseOnFirstCall } from '../conditions.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
