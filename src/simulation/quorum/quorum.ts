@@ -19,7 +19,7 @@ import type { NodeEvent, QuorumFaultEvent, QuorumWorld } from './input/world.ts'
 import { type Message, MessagePool } from './messages.ts'
 import { Network } from './network.ts'
 import { expireWaitingFetch } from './node/fetches.ts'
-import { NetworkClient } from './node/networkClient.ts'
+import { RaftNetworkClient } from './node/networkClient.ts'
 import { RaftNode } from './node/raftNode.ts'
 import { drainInbox, failAwaitedRequest, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
@@ -97,7 +97,7 @@ class Quorum {
     clock.setNodes(this.nodes)
     if (world.hasNetworkClients) {
       for (const node of this.nodes)
-        node.networkClient = new NetworkClient(node, (to, event) => failAwaitedRequest(node, to, event))
+        node.networkClient = new RaftNetworkClient(node, (to, event) => failAwaitedRequest(node, to, event))
     }
     this.scheduleEvents()
     this.begin()

@@ -46,7 +46,7 @@ class Connection {
   constructor(readonly to: number) {}
 }
 
-export class NetworkClient {
+export class RaftNetworkClient {
   private connections: readonly Connection[] = []
   private wakesAt: number = NEVER
   /** The time of this client's entry in the clock. Most messages only postpone `wakesAt`, and leave that entry alone. */

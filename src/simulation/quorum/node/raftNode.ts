@@ -12,7 +12,7 @@ import { CANDIDATE, FOLLOWER, LEADER, messageWords, PROSPECTIVE, RESIGNED, roleW
 import type { Message } from '../messages.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import type { NetworkClient } from './networkClient.ts'
+import type { RaftNetworkClient } from './networkClient.ts'
 import { NodeState } from './nodeState.ts'
 
 const ELECTION = word('election')
@@ -35,7 +35,7 @@ const NOT_TRACED = -2
 
 export class RaftNode extends NodeState {
   /** Undefined in a world without network clients. */
-  networkClient: NetworkClient | undefined
+  networkClient: RaftNetworkClient | undefined
   private changes = 0
   private readonly changeRule = new Uint16Array(CHANGE_COUNT)
   private readonly changeCause = new Int32Array(CHANGE_COUNT)
