@@ -22,6 +22,7 @@ import { sweep } from './commands/sweep.ts'
 import { transcript } from './commands/transcript.ts'
 import { verify } from './commands/verify.ts'
 import { fileHint, fileHints, findUnexpectedKindOfArgument, keepingStdin } from './fileHints.ts'
+import { fitHelp } from './fitHelp.ts'
 import { optionErrors } from './optionErrors.ts'
 import { namesScenario, SCENARIO_HELP } from './readScenario.ts'
 
@@ -63,7 +64,10 @@ Examples:
   timeout-lab doctor producer.properties --kafka 3.9 --to 4.4
   timeout-lab diagnose app.log
 
-Exit codes: 0 means success, 1 that a check found a problem, and 2 wrong usage or unreadable input.`
+Exit codes:
+  0  success
+  1  a check has found a problem
+  2  wrong usage or unreadable input, or something was not tested in full, such as in a quick review`
 
 const usageOf = ({ name, usage }: Command): string => `Usage: timeout-lab ${name} ${usage}`
 
@@ -82,7 +86,7 @@ export async function runCommandLine(
   }
   const text = helpOrVersion(args, named)
   if (text !== undefined) {
-    terminal.write(`${text}\n`)
+    terminal.write(`${fitHelp(text, terminal.screen.columns)}\n`)
     if (text === version && named?.options.kafka && args.length > 2)
       terminal.warn('--version only prints the version of Timeout Lab. For a Kafka release, use --kafka.')
     return EXIT.fine

@@ -37,8 +37,7 @@ For a configuration file, use 'timeout-lab doctor' instead.
   --min-isr N          min.insync.replicas
   --unclean on|off     unclean.leader.election.enable
   --lag-max N|none     replica.lag.max.messages (Kafka 0.8 only)
-  --order ABC|...|any  the assignment order (default: ABC). "any" tries every candidate in each election,
-                       so a requirement that holds then holds for every order.
+  --order ABC|...|any  the assignment order (default: ABC). "any" tries every candidate in each election, so a requirement that holds then holds for every order.
   --history NAME       a named set of bounds (default: H1). The options below override single bounds.
 ${historyClasses.map(({ name, requirement, bounds }) => `                         ${name.padEnd(4)} ${requirement}  ${describeBounds(bounds)}`).join('\n')}
   --require NAME       R1: no acknowledged record is lost, and writes are never blocked
@@ -58,7 +57,8 @@ ${historyClasses.map(({ name, requirement, bounds }) => `                       
 ${exampleSteps.map((step) => `                         ${scheduleInWords(step).padEnd(52)}${step}`).join('\n')}
   --states N           the most states to search (default: 10000000). If it needs more, the result is undecided.
 
-Example: timeout-lab check --kafka 3.9 --acks 1
+Example:
+  timeout-lab check --kafka 3.9 --acks 1
 
 Exit codes: 0 the requirement holds, 1 it is violated, 2 invalid input, 3 undecided.`
 

@@ -71,8 +71,7 @@ export const doctor: Command = {
   help: `Checks whether Kafka accepts a configuration file, and simulates what happens with it when something fails.
 FILE has properties, environment variables, YAML, JSON, HOCON, Terraform or source code. Use - for standard input.
 The line "Read as" in the report says how the file was understood. Correct that with the options from --component to --brokers.
-A key with your own prefix, such as app.kafka.retries, may not reach Kafka. If it contains Kafka's exact name and Kafka
-would reject its value, the exit code is still 1.
+A key with your own prefix, such as app.kafka.retries, may not reach Kafka. If it contains Kafka's exact name and Kafka would reject its value, the exit code is still 1.
 The report leaves out passwords, JAAS and host names. To see a run, pass its link in quotes to 'timeout-lab open'.
 
 ${describeOptions(options)}

@@ -9,8 +9,7 @@ const help = `Simulates cases that were recorded from real Kafka, and compares e
 It can also be a document of search results (replication.verdicts.json).
 Layers: ${layerNames.join(', ')}.
 
-Prints a line for each case that does not pass in full, then the counts. A case counts as neither passed nor failed if it needs
-something that is not simulated ("not built"), if its recording is unreliable ("doubted"), or if it is unreadable.
+Prints a line for each case that does not pass in full, then the counts. A case counts as neither passed nor failed if it needs something that is not simulated ("not built"), if its recording is unreliable ("doubted"), or if it is unreadable.
 
 Exit codes: 0 all cases pass, 1 a case fails or a pass mark is missed, 2 a file or case cannot be read.`
 

@@ -69,12 +69,11 @@ export const sweep: Command = {
   options,
   takes: 'scenario',
   summary: 'finds the values of an input for which requirements hold',
-  help: `Tries many values of an input, and prints the range in which all requirements hold. Each value runs with several random
-seeds, and with the failure starting at different moments. Without --vary or --require, the command uses the inputs and
-requirements of the scenario, or suggests some. 'timeout-lab inputs' lists inputs and measures.
+  help: `Tries many values of an input, and prints the range in which all requirements hold. Each value runs with several random seeds, and with the failure starting at different moments. Without --vary or --require, the command uses the inputs and requirements of the scenario, or suggests some. 'timeout-lab inputs' lists inputs and measures.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}
 
-Example: timeout-lab sweep killed-or-shut-down --vary broker.session.timeout.ms=3s..12s --require 'outage<=10s'
+Example:
+  timeout-lab sweep killed-or-shut-down --vary broker.session.timeout.ms=3s..12s --require 'outage<=10s'
 
 Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usage.`,
   async run(args, terminal, budget) {

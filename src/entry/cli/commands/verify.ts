@@ -43,7 +43,8 @@ If a requirement could not be tested, for example because a fault has no effect,
 If the scenario has the field bothSides, it also tests whether your timeout meets the limit and survives the delay in that field.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}
 
-Example: timeout-lab verify killed-or-shut-down --require 'outage<=15s'
+Example:
+  timeout-lab verify killed-or-shut-down --require 'outage<=15s'
 
 Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong usage.`,
   async run(args, terminal, budget) {
