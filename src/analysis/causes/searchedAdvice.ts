@@ -77,7 +77,8 @@ export function* adviceOfSearch(search: ValueSearch, failures?: TestedFailures):
         ? describeMove(system, { id, was, is }, 'today')
         : `the requirement “${requirement}” is met`
     const gain = today.isMet ? undefined : improvement
-    const result = gain ? writeBenefit([gain]) : 'This change is needed only because of the other changes'
+    const reason = `With the other changes alone, the system would miss the requirement “${requirement}”`
+    const result = gain ? writeBenefit([gain]) : reason
     const note = writeRemedyNote(remedy, changed)
     return [
       {

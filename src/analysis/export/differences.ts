@@ -1,7 +1,7 @@
 // The inputs in which the variants of a scenario differ.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
+import { capitalize, lowerFirstWord } from '../../base/core/text/grammar.ts'
 import { clientNameOf, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { changedSysctls, hasSysctl } from '../../base/kafka/kernel/edit.ts'
@@ -13,9 +13,10 @@ import { settingKeys, settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
 import { documentedKeyOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { formerNames } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
-import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -147,7 +148,16 @@ const describedInputs = [
   'backlog',
 ]
 
-/** The changed values that no row of `differencesOf` has, as `id=value`: those in which all variants agree. */
+/** A call sends one record unless it says otherwise. */
+const USUAL_CALL = /^call\.\d+\.(count=1|every=0)$/
+
+/** Returns an input that is no key of Kafka with its label, such as `second record at: 2 s`. */
+function describeOwnInput(input: Input, value: Value): string[] {
+  if (USUAL_CALL.test(`${input.id}=${value}`)) return []
+  return [`${lowerFirstWord(input.label)}: ${formatInputValue(input, value)}`]
+}
+
+/** The changed values that no row of `differencesOf` has: those in which all variants agree. */
 export function sharedValuesOf(scenario: Scenario): string[] {
   const { variants } = scenario
   const isAlone = variants.length === 1
@@ -157,7 +167,7 @@ export function sharedValuesOf(scenario: Scenario): string[] {
     const [value = ''] = values
     const isKey = input.keyIn !== undefined
     if (isListed || values.size > 1) return []
-    if (!isKey) return `${input.id}=${formatInputValue(input, value)}`
+    if (!isKey) return describeOwnInput(input, value)
     const written = variants.map((variant, n) => {
       const key = variant.clients && input.keyIn?.(scenario, n)
       return key ? `${documentedKeyOf(key)}=${input.writtenIn?.(scenario, n, value) ?? value}` : `${input.id}=${value}`

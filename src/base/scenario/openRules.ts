@@ -104,8 +104,7 @@ export function placeOfSetting(key: string): string | undefined {
   return settingKeys.includes(key) ? placeByOwner[declaredSetting(key).owners?.[0] ?? ''] : undefined
 }
 
-const mayDiffer: OpenRule['says'] = (names) =>
-  `Your system may have a different value of ${names} than the simulation, such as a default of your platform.`
+const mayDiffer: OpenRule['says'] = (names) => `We do not know which value of ${names} your system really uses.`
 
 const misplacedRule: OpenRule = {
   reason: 'ignored',

@@ -358,7 +358,7 @@ test.each([
   [
     { lab: 'failover', variants: [{ config: { producer: { 'min.insync.replicas': 3 } } }] },
     'failed = 0',
-    'Your system may have a different value of min.insync.replicas',
+    'We do not know which value of min.insync.replicas',
   ],
   [withFaults('groups', [{ kind: 'pause', node: 0, at: 5000, length: 30 }]), 'removals = 0', 'lasts only 30 ms'],
   [

@@ -30,13 +30,19 @@ function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: Time
   if (lateMs > NEGLIGIBLE_SHARE * (deadline - armedAt)) {
     const late = formatResultDuration(lateMs, isExact)
     return [
-      `Times out after ${limit}${formula}${where}, but this is noticed only ${late} later`,
+      `Times out after ${limit}${formula}${where}, but Kafka notices that only ${late} later`,
       `Limit of ${limit}, noticed ${late} late`,
       `${limit} limit`,
     ]
   }
 
   const shortest = [`Times out after ${limit}`, `${limit}${where}`, limit]
+  // Otherwise a limit of 9 s would seem to expire too early at 8 s.
+  if (armedAt < 0)
+    return [
+      `Times out after ${limit}${formula}${where}, counted from ${formatResultDuration(-armedAt, isExact)} before the run`,
+      ...shortest,
+    ]
   if (!runsOnNodes || nodes.length !== 1)
     return [`Times out after ${limit}${formula}${where}`, `Times out after ${limit}${where}`, ...shortest]
   const node = capitalize(nodes[0])

@@ -42,8 +42,6 @@ type CaptionedWait = {
 
 /** A share with this fraction of a wait is the only one that is named. */
 export const DOMINANT_FRACTION = 0.85
-/** The two largest shares are both named if they have this fraction together. */
-const PAIR_FRACTION = 0.75
 /** A shorter wait is only a few round trips, unless a timer fills it. */
 const MIN_NOTABLE_MS = 100
 
@@ -136,13 +134,11 @@ function describeSeveralShares(wait: CaptionedWait, endingTimeout: Timer | undef
   return { details, endingTimeout, hasOtherParts: true }
 }
 
-/** Returns the form that names the two largest shares. The list is empty if one dominates, or if both cover too little. */
+/** Returns the form that names the two largest shares. The list is empty if one dominates, or if both do not add up to the wait. */
 function describePair(pair: readonly Share<EndedPart>[], wait: CaptionedWait): string[] {
-  if (hasDominantShare(wait)) return []
+  if (hasDominantShare(wait) || !addsUpToWait(pair, wait)) return []
   const [earlier, later] = pair
-  if (earlier.total + later.total < PAIR_FRACTION * wait.lengthMs) return []
-  if (addsUpToWait(pair, wait)) return [`: ${describeShare(earlier, wait)} + ${describeShare(later, wait)}`]
-  return [`, including ${describeShare(earlier, wait)} and ${describeShare(later, wait)}`]
+  return [`: ${describeShare(earlier, wait)} + ${describeShare(later, wait)}`]
 }
 
 /** Returns the time of a share with its name, such as `9 s session timeout`. */

@@ -85,7 +85,8 @@ export function sharesOf<Part extends WaitPart>(
   const groups = groupBy(parts, keyOf)
   const shares = [...groups.values()].map((group) => ({
     total: totalLengthOf(group),
-    count: group.length,
+    // The rest of a period that follows another has run beside it, such as the fetch timeouts of two followers.
+    count: group.filter((part, n) => n === 0 || !part.isRest || part.from !== group[n - 1].to).length,
     ...group.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
   }))
   return shares.sort((a, b) => b.total - a.total)

@@ -20,7 +20,7 @@ export function describeRepeat(trace: Trace, world: QuorumWorld, tick: number): 
   if (world.behavior.beginQuorumEpoch === 'every voter')
     return `${leader} sends BeginQuorumEpoch again, as it does every ${interval} in this release.`
   const voters = nodeNames(trace, recipientsOf(trace, tick))
-  return `${leader} has not had a Fetch from ${voters} in the last ${interval}, so it sends BeginQuorumEpoch again.`
+  return `${leader} has had no Fetch from ${voters} for ${interval}, so it announces again that it is the leader (BeginQuorumEpoch).`
 }
 
 /** Returns the story of the measure `repeats`, or undefined if the run lacks that measure. */

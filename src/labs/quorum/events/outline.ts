@@ -12,8 +12,10 @@
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
+  causeOf,
   type EventIndex,
   eventsOfKind,
+  fieldOf,
   hasKind,
   hasRule,
   NO_EVENT,
@@ -23,7 +25,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
+import { ARRIVED, HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { CHECK_QUORUM_EXPIRED, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { tellRepeats } from '../announcements/story.ts'
 import {
@@ -286,11 +288,16 @@ function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
   const winner = findWinner(contest)
   const isReplacedFirst = winner !== undefined && winner.event < endEvent
   if (!stepsDown || isReplacedFirst) return undefined
-  return {
-    event: endEvent,
-    text: `${raftNodeName(trace, node)} learns of the newer election, and steps down.`,
-    isMinor: contest.length === 1,
-  }
+  return { event: endEvent, text: describeStepDown(trace, node, endEvent), isMinor: contest.length === 1 }
+}
+
+function describeStepDown(trace: Trace, node: number, event: EventIndex): string {
+  const leader = raftNodeName(trace, node)
+  const cause = causeOf(trace, event)
+  const isAskedToVote = hasKind(trace, cause, ARRIVED) && wordAt(trace, cause, 'message') === 'Vote'
+  if (!isAskedToVote) return `${leader} learns that a new election has begun, and steps down.`
+  const candidate = raftNodeName(trace, fieldOf(trace, cause, 'from'))
+  return `${candidate} asks ${leader} for its vote in a new election, so ${leader} steps down.`
 }
 
 /** Returns the split vote of an election that nobody wins. Only candidates that can reach a majority count. */

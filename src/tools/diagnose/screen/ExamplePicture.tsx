@@ -10,7 +10,7 @@ export function ExamplePicture({ causes }: { readonly causes: readonly ListedCau
       <header>
         <h2>An example, not your log</h2>
         <p className="log-note">
-          Your messages have no timestamps. The picture shows a simulation of one possible cause: {text}.
+          The lines that you pasted have no timestamps. The picture shows a simulation of one possible cause: {text}.
         </p>
       </header>
       <RunPicture scenario={attempt.scenario} />
