@@ -34,7 +34,7 @@ test('the fetch timeout has its own length, although a last response resets it a
     ...scenario,
     world: { ...scenario.world, faults: [{ kind: 'stop', node: 0, at: 5000, on: true }] },
   })
-  expect(laneOf(run, 0, 'leaderless').captions[0]).toContain('including 2 s fetch timeout')
+  expect(laneOf(run, 0, 'leaderless').captions[0]).toContain(': 2 s fetch timeout, then')
 })
 
 test('a second gap has its cause', () => {

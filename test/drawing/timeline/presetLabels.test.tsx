@@ -35,10 +35,12 @@ const overlap = (a: DrawnText, b: DrawnText): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && Math.abs(a.y - b.y) < (a.size + b.size) / 2
 
 /** The lane names as timeline.css places them, relative to the plot. */
-function namesOf(groups: readonly LaneGroup[], { groups: boxes, left, scale }: Layout): DrawnText[] {
+function namesOf(groups: readonly LaneGroup[], { groups: boxes, left, scale }: Layout, narrow: boolean): DrawnText[] {
   return groups.flatMap(({ lanes }, g) =>
-    lanes.map(({ name, about }, l) => {
+    lanes.flatMap(({ name, about, isBrief }, l) => {
       const { top, states, isNameAbove } = boxes[g].lanes[l]
+      // A phone hides the name of a brief lane, such as that of a variant's own faults.
+      if (narrow && isBrief && !isNameAbove) return []
       const text = isNameAbove ? `${name}  ${about}` : name
       const y = isNameAbove ? top + 8 * scale : states.top + 12 * scale
       return { text, x: 16 * scale - left, y, size: 13 * scale, width: estimateWidth(text, 13 * scale) }
@@ -94,7 +96,7 @@ test.each(sampledInputs(allPresets()).map(({ id, scenario }) => [id, scenario] a
           log.texts.filter((text) => text.x < 0 || text.size < 12 * scale || !isInLane(text)),
           where,
         ).toEqual([])
-        const texts = [...log.texts, ...onAxis, ...namesOf(groups, layout)]
+        const texts = [...log.texts, ...onAxis, ...namesOf(groups, layout, narrow)]
         expect(problemsOf(texts, -layout.left, axis.width + RIGHT_MARGIN), where).toEqual([])
       }
   },

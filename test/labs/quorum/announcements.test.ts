@@ -128,7 +128,7 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
     [
       1500,
       expect.stringMatching(
-        /^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends.* this does not change anything/,
+        /^n1 has had no Fetch from n2 and n3 for 500.ms, so it announces.* this does not change anything/,
       ),
     ],
   ])

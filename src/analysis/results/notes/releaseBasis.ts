@@ -4,7 +4,7 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { listedRelease, releaseName } from '../../../base/kafka/releases.ts'
 import type { Lab } from '../../../base/scenario/lab.ts'
 
-/** `Kafka 3.5.1 follows the recordings of 3.5.2.` Empty for a listed release or draft that names no recordings. */
+/** `Kafka 3.5.1 is simulated with the recorded behavior of 3.5.2.` Empty for a listed release or draft that names no recordings. */
 export function describeReleaseBasis({ releases, switches, behaviorOf }: Lab, kafka: string): string {
   const listed = listedRelease(releases, kafka)
   if (listed === undefined) return ''

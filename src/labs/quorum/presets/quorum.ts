@@ -154,7 +154,7 @@ export const quorumPresets: readonly Preset[] = [
     world: worldWithQuorum(3, 10, { faults: [loseMessage('Fetch answer', 0, 1)] }),
     variants: [
       release('3.7', { [REQUEST]: 1000 }, '2 s fetch timeout'),
-      release('3.7', { [REQUEST]: 1000, [FETCH]: 3000 }, '3 s fetch timeout'),
+      release('3.7', { [FETCH]: 3000, [REQUEST]: 1000 }, '3 s fetch timeout'),
     ],
   }),
   // G19, compared with a lost Fetch response.
