@@ -50,7 +50,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
     .getByRole('button', { name: 'Compare' })
     .click()
   await expect(headline(page)).toContainText(/1\sunnecessary election.*no elections with the proposal/)
-  await expect(page.locator('.comparison-line')).toContainText(/fetch\.timeout\.ms=5\d+ instead of 1000/)
+  await expect(page.locator('.comparison-line')).toContainText(/fetch\.timeout\.ms=8000 instead of 1000/)
   const text = await headline(page).textContent()
   await page.waitForURL(/fetch|c1\.z/)
   await reopen(page)
