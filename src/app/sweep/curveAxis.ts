@@ -68,17 +68,19 @@ export function listSweptInputs(scenario: Scenario): Input[] {
 
 /**
  * Returns the input that the user has changed last, by going back through the edits. Returns undefined if the user has
- * chosen what to sweep after that, because their choice counts then. The length of the run (`until`) is ignored.
+ * chosen what to sweep after that, because their choice counts then. The length of the run (`until`) is ignored. So is an
+ * edit in the Sweep tab itself: it did not change the axis then, so it must not when the user returns from another screen.
  */
 function findLastEditedInput(state: AppState, inputs: readonly Input[]): Input | undefined {
   const history = listEditHistory(state)
   for (let step = history.length - 1; step > 0; step--) {
-    const before = history[step - 1]
-    const after = history[step]
+    const { scenario: before, tab } = history[step - 1]
+    const after = history[step].scenario
     if (!hasSameQuestion(before, after)) return undefined
     // The values before such an edit cannot be compared with the present ones, so the search ends.
     if (before.variants.length !== after.variants.length || !hasSameInputs(before, state.draft.scenario))
       return undefined
+    if (tab === 'sweep') continue
     // Another release or client brings other defaults, which nobody has edited.
     if (!isEqual(listReleases(before), listReleases(after))) continue
 
@@ -90,16 +92,19 @@ function findLastEditedInput(state: AppState, inputs: readonly Input[]): Input |
   return undefined
 }
 
+/** A scenario, and the tab in which the user went on to edit it. */
+type EditStep = { readonly scenario: Scenario; readonly tab?: AppState['view']['chosen']['tab'] }
+
 /** Returns the scenario after each edit since it was opened, from the oldest to the current one. */
-function listEditHistory(state: AppState): Scenario[] {
+function listEditHistory(state: AppState): EditStep[] {
   const { past, draft, view } = state
   // The steps of Undo also go back to other scenarios. `opening` is the same for all edits of one opened scenario.
   const undoSteps = past.filter((step) => step.view.fitted.opening === view.fitted.opening)
-  const history = [...undoSteps.map((step) => step.draft.scenario), draft.scenario]
+  const history = [...undoSteps, state].map((step) => ({ scenario: step.draft.scenario, tab: step.view.chosen.tab }))
   // A link has no steps of Undo, but its baseline has the values before its edits. An axis of the link's own takes
   // precedence.
   const baselineScenario = draft.scenario.vary ? undefined : baselineScenarioIn(state)
-  return baselineScenario ? [baselineScenario, ...history] : history
+  return baselineScenario ? [{ scenario: baselineScenario }, ...history] : history
 }
 
 const hasSameQuestion = (a: Scenario, b: Scenario): boolean =>

@@ -142,7 +142,20 @@ test('the curve is about the last slider that was moved, until the user chooses 
   expect((await openTab()).points).toHaveLength(2)
   set('latency', '50')
   expect((await curveWith()).question.axis.input.id).toBe('kafka')
+  endGesture()
+  showPicture('timeline')
+  set('latency', '60')
   expect((await openTab(1)).question.axis.input.id).toBe('latency')
+})
+
+test.each([
+  ['the user', ['latency=1..100'], 'latency'],
+  ['the page', [], 'socket.connection.setup.timeout.ms'],
+])('after an edit in the tab, the input that %s chose returns from another screen', async (_, vary, input) => {
+  openWithMeasure(setQuestion(fromLink('#c1.offline.1'), { vary }))
+  await openTab(1)
+  set('request.timeout.ms', '20 s')
+  expect((await openTab(1)).question.axis.input.id).toBe(input)
 })
 
 test('a drag of the input is one undo step and keeps the points, and another edit replaces them', async () => {
