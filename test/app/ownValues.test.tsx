@@ -72,7 +72,9 @@ test('a notice names the kept values, and offers those of the preset', async () 
   await openPage(SYSTEM)
   await act(() => openPreset(preset('my-crash')))
   const notice = (await screen.findByText('Your values are kept:')).closest('.notice')
-  expect(notice).toHaveTextContent(/kept: Kafka 3\.9, .*8 consumers.*Not part of this example: .*6 brokers/)
+  expect(notice).toHaveTextContent(
+    /kept: Kafka 3\.9, .*8 consumers.*does not use these values from your previous scenario: .*6 brokers/,
+  )
   await click('Use the example’s values')
   await waitFor(() => expect(currentScenario()).toEqual(preset('my-crash').scenario))
   expect(notice).not.toBeInTheDocument()

@@ -5,9 +5,9 @@ import { type Carried, type RunObstacle, setAppState } from '../state/state.ts'
 import './carriedNotice.css'
 
 const obstacles: { readonly [obstacle in RunObstacle]: string } = {
-  lacks: 'Not part of this example',
-  sets: 'Set by this example',
-  conflicts: 'Not possible in this example',
+  lacks: 'This example does not use these values from your previous scenario',
+  sets: 'This example replaces these values from your previous scenario',
+  conflicts: 'This example cannot run with these values from your previous scenario',
 }
 
 /** Says which of the user's values a preset was opened with, and which it could not take. */
