@@ -14,7 +14,7 @@ export function Overview({ address }: { readonly address: string }) {
     <main className="overview" tabIndex={-1}>
       <FigureScreen address={address} />
       <section>
-        <h2>
+        <h2 id="lessons">
           Lessons <small>about 5 minutes each</small>
         </h2>
         <ol className="overview-lessons">

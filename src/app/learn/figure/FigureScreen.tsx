@@ -18,6 +18,7 @@ import { HistoryButtons } from '../../frame/UndoButtons.tsx'
 import { useDocumentTitle } from '../../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../../results/HeadlineView.tsx'
 import { editCourseAddress, navigateToCourse, navigateToScenario } from '../../state/addressBar.ts'
+import { goToElement } from '../../state/panels.ts'
 import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureRuns.ts'
 import { reportDrawn } from '../../state/run.ts'
 import type { StoredRun } from '../../state/state.ts'
@@ -111,6 +112,9 @@ export function FigureScreen({ address }: { readonly address: string }) {
           )}
           <button type="button" className="link" onClick={openInLab}>
             Open in the lab
+          </button>
+          <button type="button" className="link" onClick={() => goToElement('lessons', 'start')}>
+            Go to the {lessons.length} lessons
           </button>
         </div>
       </div>
