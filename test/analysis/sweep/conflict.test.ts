@@ -63,3 +63,31 @@ test('if the only broker is offline, the answer does not blame the long wait on 
   const key = { timeout: 'socket.connection.setup.timeout.ms', delay: 2000, limit: 20_000 }
   expect(textsOf(answerOf(system, key, SMALL_BUDGET)).join(' ')).not.toMatch(/twice/)
 })
+
+const systemFor = (key, client) =>
+  scenarioOfChoice(
+    timeoutChoices().find((choice) => choice.key === key),
+    client,
+  )
+
+test.each([
+  ['max.poll.interval.ms', 'librdkafka', 20_000, 40_000, 'session.timeout.ms'],
+  ['delivery.timeout.ms', 'java', 1000, 4000, 'linger.ms + request.timeout.ms'],
+  ['session.timeout.ms', 'java', 1000, 4000, 'group.min.session.timeout.ms'],
+])(
+  'if short values of %s are rejected with %s, the answer blames the other setting',
+  (timeout, client, delay, limit, other) => {
+    const conflict = answerOf(systemFor(timeout, client), { timeout, delay, limit }, SMALL_BUDGET)
+    expect(normalizeSpaces(conflict.summary)).toMatch(/^A timeout of [.\d]+ s or less is rejected\./)
+    expect(conflict.summary).toContain(other)
+    expect(textsOf(conflict).join(' ')).not.toContain('did not find')
+
+    const withoutLimit = answerOf(
+      { ...systemFor(timeout, client), bothSides: { timeout } },
+      { timeout, delay },
+      SMALL_BUDGET,
+    )
+    expect(withoutLimit.headline.sentence[0]).toMatch(/^Set the /)
+    expect(textsOf(withoutLimit).join(' ')).toContain(other)
+  },
+)

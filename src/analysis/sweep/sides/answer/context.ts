@@ -55,6 +55,17 @@ export function formatSafeRange(context: AnswerContext, { from, to }: Span): str
   return `${formatTestedTime(from)} to ${formatTestedTime(to)}`
 }
 
+/**
+ * Returns the sentences that say why values below `valueMs` cannot be used, if all that were tested are rejected. Then
+ * another setting decides the lowest value, and the delay does not.
+ */
+export function explainRejectionBelow({ values }: VariantSweep, valueMs: number): string | undefined {
+  const shorter = values.filter(({ at }) => at < valueMs)
+  const nearest = shorter.at(-1)
+  if (!nearest || shorter.some(({ rejection }) => rejection === undefined)) return undefined
+  return `A timeout of ${formatTestedTime(nearest.at)} or less is rejected. ${nearest.rejection}`
+}
+
 /** Returns the key that the variant's user writes in a configuration file to set an input. It depends on the client. */
 export function keyOfInput({ scenario }: VariantSweep, input: Input): string {
   const keyInScenario = input.keyIn?.(scenario, 0) ?? input.id

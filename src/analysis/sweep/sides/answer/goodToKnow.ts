@@ -15,7 +15,14 @@ import { type Remark, scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { failureClauseOf, hasUsualDelay } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
-import { type AnswerContext, formatLongestWait, formatSafeRange, hasOnlyLowerBound, keyOfInput } from './context.ts'
+import {
+  type AnswerContext,
+  explainRejectionBelow,
+  formatLongestWait,
+  formatSafeRange,
+  hasOnlyLowerBound,
+  keyOfInput,
+} from './context.ts'
 import { SHOW_RUN, settingsForValue } from './values.ts'
 
 /** A range or a wait that is this many times what the user would expect needs an explanation. */
@@ -87,6 +94,8 @@ function describeOtherSettings({ sides, variant }: AnswerContext): Remark | unde
   if (!conflict || conflict.triedCount === 0) return undefined
   const { at, triedCount, help } = conflict
   if (!help) {
+    // The changes were run with this timeout. They say nothing about a shorter one, which another setting can allow.
+    if (explainRejectionBelow(variant, at)) return undefined
     const changes = formatCount(triedCount, 'change of another setting', 'changes of other settings')
     return { text: `We also tested ${changes}, but did not find a clearly shorter wait.` }
   }
@@ -170,11 +179,14 @@ function describeUntestedValues(context: AnswerContext): string | undefined {
   return `Values above ${formatTestedTime(axis.to)} were not tested. They may be safe too.`
 }
 
-/** Explains why the range starts well above the delay, for example at 13 s for a pause of 10 s. */
+/** Explains why the range starts well above the delay, for example at 13 s for a pause of 10 s, or where rejections end. */
 function explainStartOfRange({ sides, variant }: AnswerContext): string | undefined {
   const startMs = variant.safe.at(0)?.from
+  if (startMs === undefined) return undefined
+  const rejection = explainRejectionBelow(variant, startMs)
+  if (rejection) return rejection
   const delayMs = sides.length
-  if (startMs === undefined || !delayMs || !hasUsualDelay(sides)) return undefined
+  if (!delayMs || !hasUsualDelay(sides)) return undefined
 
   const lowerValues = variant.values.filter((value) => value.at < startMs)
   const failsDelayBelowStart = lowerValues.some((value) => value.tallies[DELAY]?.failed > 0)

@@ -11,7 +11,13 @@ import { DELAY, FAILURE } from '../sides.ts'
 import { delayWordsOf, describeHarm, failureClauseOf } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
 import type { Sides } from '../tradeOff.ts'
-import { type AnswerContext, formatLongestWait, hasOnlyLowerBound, keyOfInput } from './context.ts'
+import {
+  type AnswerContext,
+  explainRejectionBelow,
+  formatLongestWait,
+  hasOnlyLowerBound,
+  keyOfInput,
+} from './context.ts'
 
 /** `For these limits, set the session timeout between 11 s and 27 s`. */
 export function writeHeadline(context: AnswerContext): Headline {
@@ -33,9 +39,10 @@ export function writeHeadline(context: AnswerContext): Headline {
   return { sentence: [`For these limits, set ${timeout} between `, { text: `${from} and ${to}`, tone: 'good' }] }
 }
 
-function writeLowerBound({ sides }: AnswerContext, range: Span): Headline {
+function writeLowerBound({ sides, variant }: AnswerContext, range: Span): Headline {
   const timeout = termWithArticle(sides.timer)
   const bound = { text: `at least ${formatTestedTime(range.from)}`, tone: 'good' } as const
+  if (explainRejectionBelow(variant, range.from)) return { sentence: [`Set ${timeout} to `, bound] }
   if (sides.length === undefined) return { sentence: [`For this scenario, set ${timeout} to `, bound] }
   if (sides.length === 0) return { sentence: [`Even if nothing fails, ${timeout} must be `, bound] }
   const condition = delayWordsOf(sides).condition(formatPreciseDuration(sides.length))
@@ -64,8 +71,10 @@ function explainConflict({ sweep, question, sides, variant }: AnswerContext): st
   if (best) {
     const leastMs = variant.spans[DELAY][0].from
     const recovery = sides.tradeOff.words.waitsUpTo(failureClauseOf(sides), formatLongestWait(best.wait))
-    const bound = stateLeastValue(sides, formatTestedTime(leastMs))
-    if (best.at === leastMs) return `${bound} With that value, ${recovery}.`
+    const rejection = explainRejectionBelow(variant, leastMs)
+    const bound = rejection ?? stateLeastValue(sides, formatTestedTime(leastMs))
+    const least = rejection ? formatTestedTime(leastMs) : 'that value'
+    if (best.at === leastMs) return `${bound} With ${least}, ${recovery}.`
     return `${bound} The wait is shortest with ${formatTestedTime(best.at)}: ${recovery}.`
   }
 
