@@ -104,3 +104,10 @@ test('--version with a release keeps its exit code, and names --kafka', async ()
 test('the help groups the commands', async () => {
   expect((await command('--help')).stdout).toMatch(/your own system:\n {2}doctor .*\n {2}diagnose .*\n {2}review /)
 })
+
+test('diagnose reads a pipe without the argument -, and still refuses an empty one', async () => {
+  const piped = await command('diagnose --format json', error)
+  expect(piped.code).toBe(0)
+  expect(piped).toEqual(await command('diagnose - --format json', error))
+  expect((await command('diagnose', '')).code).toBe(2)
+})

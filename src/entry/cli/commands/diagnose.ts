@@ -21,12 +21,12 @@ const options = {
 
 export const diagnose: Command = {
   name: 'diagnose',
-  usage: 'FILE|- [options]',
+  usage: '[FILE|-] [options]',
   options,
   takes: 'log',
   summary: 'explains the Kafka errors in a log',
   help: `Tells you which timeout expired in a log, and when the wait began. It lists the possible causes, and simulates them.
-FILE has an error, a stack trace or a log of any size, also compressed with gzip. Use - for standard input.
+FILE has an error, a stack trace or a log of any size, also compressed with gzip. Without FILE, it reads a pipe.
 The clients are ${formatList([...clientIds.keys()])}.
 The output does not contain the log's hosts or topics. To see a run, pass its link in quotes to 'timeout-lab open'.
 
@@ -36,13 +36,14 @@ Exit codes: 0 the input was read, with or without a match, 2 wrong usage, or emp
 
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
-    if (positionals.length !== 1) throw new UsageError('Specify one log file, or - for standard input.')
+    const lacksInput = positionals.length === 0 && terminal.isInteractive()
+    if (lacksInput || positionals.length > 1) throw new UsageError('Specify one log file, or - for standard input.')
     const format = choiceOf('--format', values.format ?? 'text', formats)
     const reader = new LogReader(
       values.client === undefined ? undefined : choiceOf('--client', values.client, clientIds),
     )
     let characters = 0
-    for await (const text of streamText(...openInput(positionals[0], terminal))) {
+    for await (const text of streamText(...openInput(positionals.at(0) ?? '-', terminal))) {
       reader.add(text)
       characters += text.length
       terminal.progress(`Reading the log: ${Math.floor(characters / 1e6)} MB`)
