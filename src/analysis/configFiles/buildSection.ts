@@ -79,7 +79,8 @@ export function buildSection(
   const entries = dropUndecidedEntries(knownEntries, unknownKeys, { component, kafka, given }, note)
   const undecidedKeys = knownEntries.filter((entry) => !entries.includes(entry)).map(({ key }) => key)
   const keysOfImage = listKeysThatImageMaySet(input).filter((key) => !(key in given))
-  if (given['process.roles'] && builtInDefaults.length === 0) noteMissingControllerListener(writtenPairs, input)
+  const isKraftWithoutDefaults = Boolean(given['process.roles']) && builtInDefaults.length === 0
+  const lacksControllerListener = isKraftWithoutDefaults && noteMissingControllerListener(writtenPairs, input)
   const lookalikeKeys = noteLookalikes(file, input)
 
   const brokers = file.brokersOf(group)
@@ -109,6 +110,7 @@ export function buildSection(
     ...(partitions > 0 && { partitions }),
     ...(layout && { layout }),
     ...(lacksRack && { lacksRack: true }),
+    ...(lacksControllerListener && { lacksControllerListener }),
     ...(msk && { msk }),
     ...(place && { place }),
     copies: [],
@@ -201,16 +203,17 @@ function listKeysThatImageMaySet(input: SectionInput): readonly string[] {
   return isPartial ? [...SAMPLE_KEYS, ...(deployment?.ownDefaults ?? [])] : []
 }
 
-/** Adds a note if a KRaft server without any defaults lacks the name of its controller listener. */
-function noteMissingControllerListener(pairs: readonly Pair[], { group, framework, note }: SectionInput): void {
+/** Returns whether a KRaft server without any defaults lacks the name of its controller listener, and adds a note if so. */
+function noteMissingControllerListener(pairs: readonly Pair[], { group, framework, note }: SectionInput): boolean {
   const { deployment, line } = group.origin
   // These images write only their variables into the file of the server. So a missing variable is a missing setting, if
   // it is certain that nothing else adds settings (`isPartial` is false).
   const hasOnlyVariables = framework === 'apache-image' || framework === 'confluent-image'
-  if (!hasOnlyVariables || deployment?.isPartial !== false) return
-  if (pairs.some(({ key }) => key === 'controller.listener.names')) return
+  if (!hasOnlyVariables || deployment?.isPartial !== false) return false
+  if (pairs.some(({ key }) => key === 'controller.listener.names')) return false
   const says = 'A KRaft server does not start without KAFKA_CONTROLLER_LISTENER_NAMES, which this container lacks.'
   note(line, says, 'skipped')
+  return true
 }
 
 /** Returns the keys that a guessed section seems to set under other names, and adds a note about them. */

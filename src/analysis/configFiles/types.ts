@@ -117,6 +117,8 @@ export type Section = {
   readonly neighbor?: Entry
   /** The settings that Kafka Streams validates itself. */
   readonly ofStreams?: StreamsSettings
+  /** The container of this KRaft server lacks KAFKA_CONTROLLER_LISTENER_NAMES, so the server does not start. */
+  readonly lacksControllerListener?: true
   /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */
   readonly copies: readonly (readonly Entry[])[]
 }

@@ -35,6 +35,7 @@ export function writeSectionAnswer(sectionReport: SectionReport, report: Report)
     return { sentence: [`Kafka ${kafka} `, { text: 'rejects', tone: 'bad' }, ` this ${subject}`] }
   }
 
+  if (section.lacksControllerListener) return commandHeadline
   const isIncomplete = !report.complete || report.failures.length > 0
   if (isIncomplete || findings.some(isBroken) || upgrade.some(isBroken)) return commandHeadline
   return describeProblems(`Kafka ${kafka} accepts this ${subject}`, sectionReport, report) ?? commandHeadline

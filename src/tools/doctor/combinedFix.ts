@@ -258,8 +258,11 @@ function describeRecheck(reportAfter: Report, separateFixes: number): string {
   // The review simulates a system with the file's settings, and has a failure for each situation that it tests.
   const failingCount = reportAfter.review?.failing.length ?? 0
   const sentences = ['We applied the diff to a copy of the file, and checked it again.']
+  const failsToStart = reportAfter.sections.some(({ section }) => section.lacksControllerListener)
+  if (failsToStart) sentences.push('The server still does not start until you add KAFKA_CONTROLLER_LISTENER_NAMES.')
   if (remainingFindings)
     sentences.push(`The changes cause no new problem, but the changed file still has ${remainingFindings}.`)
+  else if (failsToStart) sentences.push('No other finding remains.')
   else if (failingCount > 0) sentences.push('The changed file has no findings.')
   else sentences.push('No finding remains, but we checked only the known values and a few failures.')
 

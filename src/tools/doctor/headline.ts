@@ -76,6 +76,7 @@ function describeOutcome(
   const software = file.librdkafka ? `librdkafka ${file.approximated ?? file.librdkafka}` : `Kafka ${config.kafka}`
   const rejection = describeRejection(software, config, results, allFindings)
   if (rejection) return rejection
+  if (results.section.lacksControllerListener) return describeFailedStart(software, results, file)
 
   const accepts = describeAcceptance(software, subject, results.section)
   return describeProblems(accepts, results, file) ?? describeLimitsOfCheck(accepts, config, results, file)
@@ -87,6 +88,12 @@ function describePartlyReadFile(subject: string, { findings }: SectionResults, f
   const counts = countFindings(findings)
   if (counts && file.complete) return `Only a part of the file was read. Its ${subject} settings have ${counts}`
   return `Only a part of the file was read, so we cannot judge this ${subject} configuration`
+}
+
+function describeFailedStart(software: string, { findings }: SectionResults, file: FileResults): string {
+  const sentence = `${software} does not start, because this container lacks KAFKA_CONTROLLER_LISTENER_NAMES`
+  const counts = countFindings(findings)
+  return counts && file.complete ? `${sentence}. Its other settings have ${counts}` : sentence
 }
 
 /** Says who rejects the settings. Returns undefined if nobody does. */

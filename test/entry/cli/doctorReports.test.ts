@@ -231,3 +231,15 @@ test('several files give one report, which names those that cannot be checked', 
     'c.properties',
   )
 })
+
+test('neither the headline nor the fix gives an all-clear for a container that does not start', async () => {
+  const variables = ['PROCESS_ROLES: broker,controller', 'NODE_ID: 1', 'CONTROLLER_QUORUM_VOTERS: 1@kafka:9093']
+  const environment = variables.map((variable) => `      KAFKA_${variable}\n`).join('')
+  const { code, stdout } = await checkFiles({
+    'compose.yml': `services:\n  kafka:\n    image: confluentinc/cp-kafka:7.6.0\n    environment:\n${environment}`,
+  })
+  expect(stdout).toMatch(/^Kafka 3.6 does not start, because this container lacks KAFKA_CONTROLLER_LISTENER_NAMES/)
+  expect(stdout).toContain('The server still does not start')
+  expect(stdout).not.toMatch(/accepts|has no findings/)
+  expect(code).toBe(0)
+})

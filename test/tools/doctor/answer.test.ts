@@ -27,6 +27,7 @@ const failingReview = { review: { failing: ['broker-crashes'] } }
 // biome-ignore format: one line a case
 test.each([
   ['a computed value keeps the headline of the command', { section: { ...section, hasComputed: true }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
+  ['a server that does not start keeps it', { section: { ...section, lacksControllerListener: true }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['a later failure keeps it', { verdict: { verdict: 'accepted', later: {} }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['an uncertain rejection keeps it', { verdict: rejected, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['a broken upgrade keeps it', { upgrade: [found('broken')], findings: [found('risky')] }, {}, AS_IN_COMMAND],
