@@ -70,7 +70,7 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
 test('the check names the failures that miss a requirement, and opens the review of its text', async ({ page }) => {
   await openLab(page, 'check')
   await textBox(page).fill('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
-  await expect(answer(page)).toContainText('in at least one failure')
+  await expect(answer(page)).toContainText('but records fail')
   await expect(check(page)).toContainText('if a follower stalls')
   await button(page, 'Open the review').click()
   await expect(page).toHaveURL(/delivery\.timeout\.ms=25000.*tab=review/)

@@ -13,7 +13,7 @@ import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { FindingSeverity } from './check.ts'
 import { describeSimulatedVersion } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
-import { failsInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
+import { findHarmInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
 
 const CHECKED_STATUSES = ['accepted', 'adjusted', 'rejected'] as const
 const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
@@ -54,11 +54,8 @@ function describeProblems(accepts: string, { section, findings }: SectionReport,
     return { sentence: [`${accepts}, but it has problems in `, { text: situations, tone: 'bad' }] }
   }
   // The review simulates a system with the file's settings under the usual faults.
-  if (!hasRisk && failsInReview(section, report)) {
-    return {
-      sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in at least one failure'],
-    }
-  }
+  const worst = findHarmInReview(section, report)
+  if (!hasRisk && worst) return { sentence: [`${accepts}, but `, { text: worst.harm, tone: 'bad' }, worst.when] }
   const counts = countFindings(findings)
   if (!counts) return undefined
   return { sentence: [`${accepts}, with `, { text: counts, tone: hasRisk ? 'bad' : 'setting' }] }

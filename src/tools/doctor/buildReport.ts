@@ -32,7 +32,7 @@ import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
 import { repair } from './repair.ts'
 import { joinFindingsByFix, withoutRepeats } from './repeats.ts'
-import { failsInReview, type Options, type Report, type SectionDraft, type SectionReport } from './report.ts'
+import { findHarmInReview, type Options, type Report, type SectionDraft, type SectionReport } from './report.ts'
 import { buildSettingLines, withOrigins } from './settingLines.ts'
 import { smallQuorumFindings } from './smallQuorum.ts'
 import { streamsFindings } from './streamsRules.ts'
@@ -188,7 +188,7 @@ function sectionReport(
   return {
     ...judged,
     headline: withCondition(section, writeSectionHeadline(config, judged, weighed, frame)),
-    severity: severity === 'fine' && failsInReview(section, frame) ? 'notable' : severity,
+    severity: severity === 'fine' && findHarmInReview(section, frame) ? 'notable' : severity,
     settings: withOrigins(section, withSaslFindings(draft.settings, weighed)),
     // The bars would show defaults for the settings that were not read.
     bars: unreadNotes(frame).length > 0 ? [] : draft.bars,

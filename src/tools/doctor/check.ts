@@ -177,6 +177,8 @@ export type FileReview = {
   readonly system: Scenario
   /** The ids of the review's failures that are known to fail. Others may fail too. */
   readonly failing: readonly string[]
+  /** The worst result of those failures, for the headline: "records fail" and " if a follower stalls". Undefined if none fails. */
+  readonly worst?: { readonly harm: string; readonly when: string } | undefined
   /** The IDs of the checks that ask the same as one of those failures. Their result is not reported as fine. */
   readonly overrules: readonly string[]
   readonly says: string

@@ -14,7 +14,7 @@ import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { FindingSeverity } from './check.ts'
 import { usesReauthentication } from './reauthentication.ts'
-import { failsInReview, type Report, type ReportedFinding, type SectionReport } from './report.ts'
+import { findHarmInReview, type Report, type ReportedFinding, type SectionReport } from './report.ts'
 import { isOfStreams } from './streamsRules.ts'
 import { usesTransactions } from './transactions.ts'
 
@@ -150,8 +150,9 @@ function describeProblems(accepts: string, results: SectionResults, file: FileRe
   // A review simulates the file in many more failures. The headline mentions a failed review only if no risky finding
   // already warns the reader.
   const hasRisk = findings.some(({ severity }) => severity === 'risky')
-  if (hasRisk || !failsInReview(section, file)) return withCounts
-  return `${withCounts ?? accepts}, but records fail or are lost in at least one failure`
+  const worst = findHarmInReview(section, file)
+  if (hasRisk || !worst) return withCounts
+  return `${withCounts ?? accepts}, but ${worst.harm}${worst.when}`
 }
 
 /** Says that the settings do not work. It names the number of brokers, unless one of the findings holds for any number. */

@@ -125,9 +125,9 @@ export type Report = {
   readonly failures: readonly string[]
 }
 
-/** Whether records fail or are lost in the review of the file, and the section's settings take part in writes. */
-export const failsInReview = ({ component }: Section, { review }: Pick<Report, 'review'>): boolean =>
-  Boolean(review?.failing.length) && ['producer', 'topic', 'broker'].includes(component)
+/** Returns the worst harm to records in the review of the file, if the section's settings take part in writes. */
+export const findHarmInReview = ({ component }: Section, { review }: Pick<Report, 'review'>): FileReview['worst'] =>
+  ['producer', 'topic', 'broker'].includes(component) ? review?.worst : undefined
 
 /** Whether the combined diff has more than the diff of 1 finding. */
 export function hasSeveralFixes({ sections, fix }: Report): boolean {

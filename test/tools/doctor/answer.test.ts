@@ -22,7 +22,7 @@ const bad = (text) => ({ text, tone: 'bad' })
 const ACCEPTS = 'Kafka 3.9 accepts this producer'
 const AS_IN_COMMAND = ['As in the command']
 const rejected = { verdict: 'rejected' }
-const failingReview = { review: { failing: ['broker-crashes'] } }
+const failingReview = { review: { worst: { harm: 'records fail', when: ' if a broker crashes' } } }
 
 // biome-ignore format: one line a case
 test.each([
@@ -36,7 +36,7 @@ test.each([
   ['a certain rejection is marked', { verdict: rejected, findings: [found('broken')] }, {}, ['Kafka 3.9 ', bad('rejects'), ' this producer']],
   ['each run with a problem is a situation', { findings: [simulated('risky'), simulated('notable'), found('notable'), simulated('fine')] }, {}, [`${ACCEPTS}, but it has problems in `, bad('2 situations')]],
   ['a risk without a run makes it count findings', { findings: [simulated('risky'), found('risky')] }, failingReview, [`${ACCEPTS}, with `, bad('2 risky findings')]],
-  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail or are lost'), ' in at least one failure']],
+  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail'), ' if a broker crashes']],
   ['a notable finding is not marked as bad', { findings: [simulated('notable')] }, {}, [`${ACCEPTS}, with `, { text: '1 notable finding', tone: 'setting' }]],
 ])('%s', (_, ofSection, ofReport, sentence) => {
   expect(writeSectionAnswer({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })

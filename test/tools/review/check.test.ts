@@ -49,10 +49,17 @@ test.for([
   expect([fixed.review?.failing.includes(failureId), await statusOfFailure(fixed.review?.system, failureId)]).toEqual([false, 'holds'])
 })
 
+test('the check says that records are lost only if a run loses some', async () => {
+  const failed = await check('delivery.timeout.ms=30000\nrequest.timeout.ms=15000')
+  expect(failed.sections[0].headline).toMatch(/but records fail if a follower stalls$/)
+  expect(failed.review?.says).not.toContain('lost')
+  expect((await check('acks=0')).review?.says).toContain('records are lost if')
+})
+
 test('a file without a finding is no all-clear if a failure misses a requirement', async () => {
   const report = await check('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
   expect(report.sections).toMatchObject([
-    { severity: 'notable', headline: expect.stringContaining('in at least one failure') },
+    { severity: 'notable', headline: expect.stringContaining('but records fail') },
   ])
   expect(await statusOfFailure(report.review?.system, 'follower-stalls')).toBe('fails')
   const args = [[{ path: '', report }], { pageUrl: 'https://example.com/', isVerbose: false }] as const

@@ -36,7 +36,12 @@ const FAILURES: { readonly [id: string]: readonly string[] } = {
   'zone-drops-packets': [],
 }
 
-const MEASURES = ['lost', 'failed']
+/** The words for each measure that is read. The worse one is first. */
+const HARMS = { lost: 'records are lost', failed: 'records fail' }
+const MEASURES = Object.keys(HARMS)
+
+/** A failure whose run has a problem, with the ids of the measures that are above 0. */
+type Failing = Pick<Failure, 'id' | 'title'> & { readonly measures: readonly string[] }
 
 /** A stall lasts up to 15 s longer, depending on when it starts. */
 function worstDelayOf(scenario: Scenario): number {
@@ -66,7 +71,7 @@ function couldFail(system: Scenario): boolean {
 }
 
 /** The consumers are left out. They take most of the time, and do not change what becomes of a write. */
-async function findFailing(system: Scenario, run: CheckRunner): Promise<Failure[]> {
+async function findFailing(system: Scenario, run: CheckRunner): Promise<Failing[]> {
   const writers = withWorkload(system, { consumers: 0 })
   if (!couldFail(writers)) return []
   const failures = review.failuresOf(writers, new Map()).filter(({ id }) => id in FAILURES)
@@ -76,7 +81,25 @@ async function findFailing(system: Scenario, run: CheckRunner): Promise<Failure[
     return cases.trialOf({ ...cases.first(1)[0], delay }, cases.scenario, MEASURES)
   })
   const results = await run.trials(trials)
-  return failures.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
+  const measured = failures.map(({ id, title }, n) => ({
+    id,
+    title,
+    measures: MEASURES.filter((measure) => results[n].measured?.readings[measure]?.value),
+  }))
+  return measured.filter(({ measures }) => measures.length > 0)
+}
+
+/** Returns each harm that a run has found, the worse one first, with its failures in words such as "a follower stalls". */
+function listHarms(failing: readonly Failing[]): { harm: string; failures: string[] }[] {
+  const harms = Object.entries(HARMS).map(([measure, harm]) => ({
+    harm,
+    failures: failing.filter(({ measures }) => measures.includes(measure)).map(({ title }) => lowerFirst(title)),
+  }))
+  return harms.filter(({ failures }) => failures.length > 0)
+}
+
+function describeFirstFailure([first, ...others]: readonly string[]): string {
+  return others.length > 0 ? `, for example if ${first}` : ` if ${first}`
 }
 
 /** The file is the only source of this system, so even a guessed number of brokers fits better than our usual one. */
@@ -112,10 +135,9 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
   components.delete('consumer')
   const failing = components.size > 0 ? await findFailing(system, run) : []
   const [{ detail: size }, { main: rate }] = review.factsOf(system)
-  const failures = formatList(
-    failing.map(({ title }) => lowerFirst(title)),
-    'or',
-  )
+  const harms = listHarms(failing)
+  const worst = harms.at(0)
+  const found = harms.map(({ harm, failures }) => `${harm} if ${formatList(failures, 'or')}`).join('. Also, ')
   const marked = withOpenSettings(read, listOpenSettingsFromFacts([file], read))
   const open = openOf(marked)
     .filter(({ reason }) => reason === 'ignored')
@@ -125,10 +147,11 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
   return {
     system: asReview(marked),
     failing: failing.map(({ id }) => id),
+    worst: worst && { harm: worst.harm, when: describeFirstFailure(worst.failures) },
     overrules: failing.flatMap(({ id }) => FAILURES[id]),
     says:
       failing.length > 0
-        ? `With ${rate} on ${size}, records fail or are lost if ${failures}. A review tests more failures, and proposes changes.${lack}`
+        ? `With ${rate} on ${size}, ${found}. To find the cause and a fix, open the review, or pass your file to 'timeout-lab review'.${lack}`
         : `These checks try only a few faults. A review tests a whole system against the usual failures, with ${rate} on ${size}.${lack}`,
   }
 }
