@@ -2,7 +2,7 @@
 // a line that says what was checked:
 //
 //   Kafka 4.4 accepts this producer, but it has problems in 2 situations
-//   5 settings were checked, and a few failures were simulated. Of the others, 1 is unknown.
+//   5 settings were checked, and a few failures were simulated. Of the others, linger.sm is unknown.
 //
 // The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
 // condition, such as "If these settings reach Kafka", keeps the command's headline.
@@ -64,12 +64,13 @@ function describeProblems(accepts: string, { section, findings }: SectionReport,
 /** Returns the line below the headline. */
 export function describeChecked({ section, settings, verdict, findings }: SectionReport, report: Report): string {
   const hasRuns = findings.some(({ scenario }) => scenario)
-  const sentences = [describeCheckedCount(countInFile(settings, CHECKED_STATUSES), hasRuns)]
+  const sentences = [describeCheckedCount(listKeysInFile(settings, CHECKED_STATUSES).length, hasRuns)]
 
   const otherCounts: string[] = []
   for (const status of OTHER_STATUSES) {
-    const count = countInFile(settings, [status])
-    if (count > 0) otherCounts.push(`${formatCount(count, 'is', 'are')} ${status}`)
+    const keys = listKeysInFile(settings, [status])
+    if (keys.length === 1) otherCounts.push(`${keys[0]} is ${status}`)
+    else if (keys.length > 1) otherCounts.push(`${keys.length} are ${status}`)
   }
   if (otherCounts.length > 0) sentences.push(`Of the others, ${formatList(otherCounts)}.`)
 
@@ -83,9 +84,9 @@ export function describeChecked({ section, settings, verdict, findings }: Sectio
   return sentences.join(' ')
 }
 
-/** Counts the settings that have a line in the file, and one of these statuses. */
-function countInFile(settings: readonly SettingLine[], statuses: readonly SettingLine['status'][]): number {
-  return settings.filter(({ status, line }) => line && statuses.includes(status)).length
+/** Returns the keys of the settings that have a line in the file, and one of these statuses. */
+function listKeysInFile(settings: readonly SettingLine[], statuses: readonly SettingLine['status'][]): string[] {
+  return settings.filter(({ status, line }) => line && statuses.includes(status)).map(({ key }) => key)
 }
 
 function describeCheckedCount(count: number, hasRuns: boolean): string {

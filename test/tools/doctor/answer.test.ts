@@ -42,7 +42,8 @@ test.each([
   expect(writeSectionAnswer({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })
 })
 
-const settingsWith = (...statuses) => statuses.map((status, index) => ({ status, line: index + 1 }))
+const settingsWith = (...statuses) =>
+  statuses.map((status, index) => ({ key: `key.${index}`, status, line: index + 1 }))
 const withRun = { findings: [simulated('fine')] }
 const oldLibrdkafka = { context: { ...input.context, library: { value: 'librdkafka' } }, librdkafka: '1.9' }
 
@@ -51,7 +52,7 @@ test.each([
   ['counts the checked settings', { settings: settingsWith('accepted', 'adjusted', 'rejected') }, '3 settings were checked.'],
   ['leaves out a setting without a line', { settings: [{ status: 'adjusted' }] }, 'The text does not give a value for any setting that we check.'],
   ['says that runs have the defaults', withRun, 'The text does not give a value for any setting that we check, so the simulations use the defaults.'],
-  ['counts the other settings', { settings: settingsWith('accepted', 'not checked', 'unknown', 'unknown') }, '1 setting was checked. Of the others, 2 are unknown and 1 is not checked.'],
+  ['counts the other settings, and names a single one', { settings: settingsWith('accepted', 'not checked', 'unknown', 'unknown') }, '1 setting was checked. Of the others, 2 are unknown and key.1 is not checked.'],
   ['counts equal configurations', { settings: settingsWith('accepted'), section: { ...section, copies: [[], []] } }, '1 setting was checked. The text has 3 configurations with the same result.'],
   ['says what the runs of a rejected file assume', { ...withRun, settings: settingsWith('rejected'), verdict: rejected }, '1 setting was checked, and a few failures were simulated. The simulations assume that you have fixed the rejected settings.'],
 ])('the line below the headline %s', (_, ofSection, text) => {
