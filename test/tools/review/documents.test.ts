@@ -78,9 +78,11 @@ test('a caveat of many failures is written once, and the failures refer to it', 
     options,
   )
   expect(text.match(/.*It differs\./g)).toEqual(['  - Note 1: It differs.'])
-  expect(text.match(/\(note 1\)/g)).toHaveLength(1)
+  expect(text.match(/note 1\)/g)).toHaveLength(1)
+  // The reference is in the first column, with the failure, and not with its verdict.
+  expect(text).toMatch(/^ {2}\S+( \S+)* note 1\)/m)
   // One that all failures have needs no reference.
-  expect(reviewTextOf(all, options)).not.toContain('(note 1)')
+  expect(reviewTextOf(all, options)).not.toContain('note 1)')
 })
 
 test('the changes come before the only table, and the limit to settings is said once', () => {
@@ -114,6 +116,21 @@ test.each(STATUSES.flatMap((today) => STATUSES.map((changed) => [today, changed]
     for (const reason of ['Shared reason.', ...reasons]) expect(text.split(reason), reason).toHaveLength(2)
   },
 )
+
+test('a reason of most failures names the other failures, and the table points to it', () => {
+  const [variant] = review.variants
+  const [first] = variant.failures
+  const failures = ['A', 'B', 'C', 'D'].map((title) => ({
+    ...first,
+    failure: { ...first.failure, title },
+    ...(title === 'D'
+      ? { status: 'holds', problems: [] }
+      : { status: 'not tested', depends: [], problems: ['A file is missing.'] }),
+  }))
+  const text = oneLine(reviewTextOf({ ...review, variants: [{ ...variant, failures, changes: undefined }] }, options))
+  expect(text).toContain('All failures but “D”: A file is missing.')
+  expect(text).toContain('see “What the result depends on”')
+})
 
 test('a wait is red only if it misses a requirement', () => {
   const { outcomes } = review.variants[0].failures[1]

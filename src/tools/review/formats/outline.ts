@@ -25,7 +25,7 @@ import { changedResultsOf, listedFailuresOf } from '../shownFailures.ts'
 import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
 import { describeRequirements, describeSample, describeUpgrade, SCOPE } from '../words.ts'
 import type { DocumentOptions, Pictures } from './blocks.ts'
-import { reasonsOf, type Topic } from './reasons.ts'
+import { type Reason, reasonsOf, type Topic } from './reasons.ts'
 import { comparisonTable, resultsTable } from './tables.ts'
 
 type Level = 2 | 3
@@ -131,7 +131,12 @@ const notesOf = (today: FailureResult, changed: FailureResult): string[] =>
   [changed, today].flatMap(({ nearMiss, caveats }) => [...(nearMiss ? [nearMiss.text] : []), ...caveats])
 
 /** Notes have numbers, which the failures refer to. So one that many failures share is written once. */
-function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: DocumentOptions): Block[] {
+function resultBlocks(
+  review: Review,
+  variant: VariantReview,
+  reasons: readonly Reason[],
+  { isPlainText }: DocumentOptions,
+): Block[] {
   const changedResults = changedResultsOf(variant)
   const last = changedResults ?? variant.failures
   const ofFailures = variant.failures.map((failure, n) => notesOf(failure, last[n]))
@@ -143,12 +148,14 @@ function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: D
   const numbers = ofFailures.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
   const isAnyFailing = [...variant.failures, ...last].some(({ status }) => status === 'fails')
   const isAnyQuick = [...variant.failures, ...last].some(({ passesQuickTest }) => passesQuickTest)
+  const isAnyDependent = reasons.some(({ topic }) => topic === 'depends')
   const item = (label: string, text: string): RichText =>
     labeled(last.some((failure) => notesOf(failure, failure).includes(text)) ? label : `${label}, today`, [text])
   return [
     paragraph(
       'Each value is the worst that the runs of that failure found.',
       isAnyQuick ? ' A quick review makes only a few runs, so “no problem” is not yet “holds”.' : '',
+      isAnyDependent ? ' If a result is “depends”, see “What the result depends on” below.' : '',
       isPlainText && isAnyFailing ? ' A value with "!" misses a requirement.' : '',
       changedResults
         ? ' An arrow leads from today’s value to the value with the changes. The review stops testing a failure once a requirement is missed, so the real worst value can be higher.'
@@ -179,7 +186,7 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level, opt
   const failsWithChanges = changes?.isOwn ? 'What fails with the changes' : 'What still fails'
   return [
     ...first,
-    ...section(level, 'Results', [...resultBlocks(review, variant, options), pictures]),
+    ...section(level, 'Results', [...resultBlocks(review, variant, reasons, options), pictures]),
     ...section(level, changedResults ? failsWithChanges : 'What fails', about('fails')),
     ...section(level, 'What the result depends on', about('depends')),
     ...section(level, 'What was not tested', about('untested')),

@@ -4,6 +4,7 @@
 //   { topic: 'fails', titles: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { changedResultsOf } from '../shownFailures.ts'
 import type { FailureResult, VariantReview } from '../types.ts'
@@ -51,7 +52,7 @@ function collectSentences(variant: VariantReview, todayResults: readonly Failure
   for (const [index, result] of finalResults.entries()) {
     const today = todayResults.at(index)
     const isAsToday = today !== undefined && shownVerdictOf(today) === shownVerdictOf(result)
-    addOpen(result, isAsToday ? result.failure.title : `${result.failure.title}, with the changes`)
+    addOpen(result, isAsToday ? result.failure.title : withChanges(result.failure.title))
   }
   for (const result of finalResults) {
     if (result.status === 'fails') add('fails', result.failure.title, describeProblems(result))
@@ -100,11 +101,23 @@ function mergeEqualSentences(sentences: readonly FailureSentence[], todayResults
   const byText = groupBy(sentences, ({ text }) => text)
   return [...byText].map(([text, equalSentences]) => {
     const titles = [...new Set(equalSentences.map(({ title }) => title))]
-    const isOfAllFailures =
-      todayResults.length > 1 && todayResults.every(({ failure }) => titles.includes(failure.title))
-    return { topic: equalSentences[0].topic, titles: isOfAllFailures ? 'All failures' : titles.join('; '), text }
+    return { topic: equalSentences[0].topic, titles: nameFailures(titles, todayResults), text }
   })
 }
+
+/** Returns the titles as a list. If that would name most of the failures, it names the other failures instead. */
+function nameFailures(titles: readonly string[], todayResults: readonly FailureResult[]): string {
+  const allTitles = todayResults.map(({ failure }) => failure.title)
+  const others = allTitles.filter((title) => !titles.includes(title))
+  if (allTitles.length > 1 && others.length === 0) return 'All failures'
+  const isOfMost = allTitles.length - others.length > 2 * others.length
+  // A failure that has the reason only with the changes is no exception.
+  const areExceptions = others.length > 0 && others.every((title) => !titles.includes(withChanges(title)))
+  if (isOfMost && areExceptions) return `All failures but ${formatList(others.map((title) => `“${title}”`))}`
+  return titles.join('; ')
+}
+
+const withChanges = (title: string): string => `${title}, with the changes`
 
 /** Joins the reasons that have the same topic and the same failures into one paragraph. */
 function joinReasonsOfSameFailures(reasons: readonly Reason[]): Reason[] {

@@ -35,9 +35,11 @@ export function resultsTable(review: Review, variant: VariantReview, noteNumbers
   const rows = listedFailuresOf(variant).map((today) => {
     const index = variant.failures.indexOf(today)
     const changed = changedResults?.[index] ?? today
+    // Next to a verdict such as "depends", the number of a note would look like the reason for that verdict.
+    const note = [today.failure.detail, formatNoteNumbers(noteNumbers[index])].filter(Boolean).join('; ')
     const cells: DocumentCell[] = [
-      { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
-      { ...compareVerdicts(today, changed), note: formatNoteNumbers(noteNumbers[index]) },
+      { text: [today.failure.title], note, scenario: today.scenario },
+      compareVerdicts(today, changed),
       ...review.columns.map((id) => compareValues(review, today, changed, id, barScaleMs)),
       { text: today.decidedBy ?? [] },
     ]
