@@ -125,10 +125,10 @@ test('a reason of most failures names the other failures, and the table points t
     failure: { ...first.failure, title },
     ...(title === 'D'
       ? { status: 'holds', problems: [] }
-      : { status: 'not tested', dependence: {}, problems: ['A file is missing.'] }),
+      : { status: 'not tested', dependence: {}, problems: ['A file is missing.', 'Add it.'] }),
   }))
   const text = oneLine(reviewTextOf({ ...review, variants: [{ ...variant, failures, changes: undefined }] }, options))
-  expect(text).toContain('All failures but “D”: A file is missing.')
+  expect(text).toContain('All failures but “D”: Add it.')
   expect(text).toContain('see “What the result depends on”')
 })
 
