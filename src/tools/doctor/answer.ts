@@ -2,7 +2,7 @@
 // a line that says what was checked:
 //
 //   Kafka 4.4 accepts this producer, but it has problems in 2 situations
-//   5 settings were checked, and a few failures were simulated. Of the others, 1 is unknown.
+//   5 settings were checked, and a few failures were simulated. Of the others, linger.sm is unknown.
 //
 // The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
 // condition, such as "If these settings reach Kafka", keeps the command's headline.
@@ -13,7 +13,7 @@ import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { FindingSeverity } from './check.ts'
 import { describeSimulatedVersion } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
-import { failsInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
+import { findHarmInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
 
 const CHECKED_STATUSES = ['accepted', 'adjusted', 'rejected'] as const
 const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
@@ -35,6 +35,7 @@ export function writeSectionAnswer(sectionReport: SectionReport, report: Report)
     return { sentence: [`Kafka ${kafka} `, { text: 'rejects', tone: 'bad' }, ` this ${subject}`] }
   }
 
+  if (section.lacksControllerListener) return commandHeadline
   const isIncomplete = !report.complete || report.failures.length > 0
   if (isIncomplete || findings.some(isBroken) || upgrade.some(isBroken)) return commandHeadline
   return describeProblems(`Kafka ${kafka} accepts this ${subject}`, sectionReport, report) ?? commandHeadline
@@ -53,11 +54,8 @@ function describeProblems(accepts: string, { section, findings }: SectionReport,
     return { sentence: [`${accepts}, but it has problems in `, { text: situations, tone: 'bad' }] }
   }
   // The review simulates a system with the file's settings under the usual faults.
-  if (!hasRisk && failsInReview(section, report)) {
-    return {
-      sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in at least one failure'],
-    }
-  }
+  const worst = findHarmInReview(section, report)
+  if (!hasRisk && worst) return { sentence: [`${accepts}, but `, { text: worst.harm, tone: 'bad' }, worst.when] }
   const counts = countFindings(findings)
   if (!counts) return undefined
   return { sentence: [`${accepts}, with `, { text: counts, tone: hasRisk ? 'bad' : 'setting' }] }
@@ -66,12 +64,13 @@ function describeProblems(accepts: string, { section, findings }: SectionReport,
 /** Returns the line below the headline. */
 export function describeChecked({ section, settings, verdict, findings }: SectionReport, report: Report): string {
   const hasRuns = findings.some(({ scenario }) => scenario)
-  const sentences = [describeCheckedCount(countInFile(settings, CHECKED_STATUSES), hasRuns)]
+  const sentences = [describeCheckedCount(listKeysInFile(settings, CHECKED_STATUSES).length, hasRuns)]
 
   const otherCounts: string[] = []
   for (const status of OTHER_STATUSES) {
-    const count = countInFile(settings, [status])
-    if (count > 0) otherCounts.push(`${formatCount(count, 'is', 'are')} ${status}`)
+    const keys = listKeysInFile(settings, [status])
+    if (keys.length === 1) otherCounts.push(`${keys[0]} is ${status}`)
+    else if (keys.length > 1) otherCounts.push(`${keys.length} are ${status}`)
   }
   if (otherCounts.length > 0) sentences.push(`Of the others, ${formatList(otherCounts)}.`)
 
@@ -85,9 +84,9 @@ export function describeChecked({ section, settings, verdict, findings }: Sectio
   return sentences.join(' ')
 }
 
-/** Counts the settings that have a line in the file, and one of these statuses. */
-function countInFile(settings: readonly SettingLine[], statuses: readonly SettingLine['status'][]): number {
-  return settings.filter(({ status, line }) => line && statuses.includes(status)).length
+/** Returns the keys of the settings that have a line in the file, and one of these statuses. */
+function listKeysInFile(settings: readonly SettingLine[], statuses: readonly SettingLine['status'][]): string[] {
+  return settings.filter(({ status, line }) => line && statuses.includes(status)).map(({ key }) => key)
 }
 
 function describeCheckedCount(count: number, hasRuns: boolean): string {

@@ -14,7 +14,7 @@ import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { FindingSeverity } from './check.ts'
 import { usesReauthentication } from './reauthentication.ts'
-import { failsInReview, type Report, type ReportedFinding, type SectionReport } from './report.ts'
+import { findHarmInReview, type Report, type ReportedFinding, type SectionReport } from './report.ts'
 import { isOfStreams } from './streamsRules.ts'
 import { usesTransactions } from './transactions.ts'
 
@@ -76,6 +76,7 @@ function describeOutcome(
   const software = file.librdkafka ? `librdkafka ${file.approximated ?? file.librdkafka}` : `Kafka ${config.kafka}`
   const rejection = describeRejection(software, config, results, allFindings)
   if (rejection) return rejection
+  if (results.section.lacksControllerListener) return describeFailedStart(software, results, file)
 
   const accepts = describeAcceptance(software, subject, results.section)
   return describeProblems(accepts, results, file) ?? describeLimitsOfCheck(accepts, config, results, file)
@@ -87,6 +88,12 @@ function describePartlyReadFile(subject: string, { findings }: SectionResults, f
   const counts = countFindings(findings)
   if (counts && file.complete) return `Only a part of the file was read. Its ${subject} settings have ${counts}`
   return `Only a part of the file was read, so we cannot judge this ${subject} configuration`
+}
+
+function describeFailedStart(software: string, { findings }: SectionResults, file: FileResults): string {
+  const sentence = `${software} does not start, because this container lacks KAFKA_CONTROLLER_LISTENER_NAMES`
+  const counts = countFindings(findings)
+  return counts && file.complete ? `${sentence}. Its other settings have ${counts}` : sentence
 }
 
 /** Says who rejects the settings. Returns undefined if nobody does. */
@@ -143,8 +150,9 @@ function describeProblems(accepts: string, results: SectionResults, file: FileRe
   // A review simulates the file in many more failures. The headline mentions a failed review only if no risky finding
   // already warns the reader.
   const hasRisk = findings.some(({ severity }) => severity === 'risky')
-  if (hasRisk || !failsInReview(section, file)) return withCounts
-  return `${withCounts ?? accepts}, but records fail or are lost in at least one failure`
+  const worst = findHarmInReview(section, file)
+  if (hasRisk || !worst) return withCounts
+  return `${withCounts ?? accepts}, but ${worst.harm}${worst.when}`
 }
 
 /** Says that the settings do not work. It names the number of brokers, unless one of the findings holds for any number. */

@@ -22,11 +22,12 @@ const bad = (text) => ({ text, tone: 'bad' })
 const ACCEPTS = 'Kafka 3.9 accepts this producer'
 const AS_IN_COMMAND = ['As in the command']
 const rejected = { verdict: 'rejected' }
-const failingReview = { review: { failing: ['broker-crashes'] } }
+const failingReview = { review: { worst: { harm: 'records fail', when: ' if a broker crashes' } } }
 
 // biome-ignore format: one line a case
 test.each([
   ['a computed value keeps the headline of the command', { section: { ...section, hasComputed: true }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
+  ['a server that does not start keeps it', { section: { ...section, lacksControllerListener: true }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['a later failure keeps it', { verdict: { verdict: 'accepted', later: {} }, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['an uncertain rejection keeps it', { verdict: rejected, findings: [found('risky')] }, {}, AS_IN_COMMAND],
   ['a broken upgrade keeps it', { upgrade: [found('broken')], findings: [found('risky')] }, {}, AS_IN_COMMAND],
@@ -35,13 +36,14 @@ test.each([
   ['a certain rejection is marked', { verdict: rejected, findings: [found('broken')] }, {}, ['Kafka 3.9 ', bad('rejects'), ' this producer']],
   ['each run with a problem is a situation', { findings: [simulated('risky'), simulated('notable'), found('notable'), simulated('fine')] }, {}, [`${ACCEPTS}, but it has problems in `, bad('2 situations')]],
   ['a risk without a run makes it count findings', { findings: [simulated('risky'), found('risky')] }, failingReview, [`${ACCEPTS}, with `, bad('2 risky findings')]],
-  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail or are lost'), ' in at least one failure']],
+  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail'), ' if a broker crashes']],
   ['a notable finding is not marked as bad', { findings: [simulated('notable')] }, {}, [`${ACCEPTS}, with `, { text: '1 notable finding', tone: 'setting' }]],
 ])('%s', (_, ofSection, ofReport, sentence) => {
   expect(writeSectionAnswer({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })
 })
 
-const settingsWith = (...statuses) => statuses.map((status, index) => ({ status, line: index + 1 }))
+const settingsWith = (...statuses) =>
+  statuses.map((status, index) => ({ key: `key.${index}`, status, line: index + 1 }))
 const withRun = { findings: [simulated('fine')] }
 const oldLibrdkafka = { context: { ...input.context, library: { value: 'librdkafka' } }, librdkafka: '1.9' }
 
@@ -50,7 +52,7 @@ test.each([
   ['counts the checked settings', { settings: settingsWith('accepted', 'adjusted', 'rejected') }, '3 settings were checked.'],
   ['leaves out a setting without a line', { settings: [{ status: 'adjusted' }] }, 'The text does not give a value for any setting that we check.'],
   ['says that runs have the defaults', withRun, 'The text does not give a value for any setting that we check, so the simulations use the defaults.'],
-  ['counts the other settings', { settings: settingsWith('accepted', 'not checked', 'unknown', 'unknown') }, '1 setting was checked. Of the others, 2 are unknown and 1 is not checked.'],
+  ['counts the other settings, and names a single one', { settings: settingsWith('accepted', 'not checked', 'unknown', 'unknown') }, '1 setting was checked. Of the others, 2 are unknown and key.1 is not checked.'],
   ['counts equal configurations', { settings: settingsWith('accepted'), section: { ...section, copies: [[], []] } }, '1 setting was checked. The text has 3 configurations with the same result.'],
   ['says what the runs of a rejected file assume', { ...withRun, settings: settingsWith('rejected'), verdict: rejected }, '1 setting was checked, and a few failures were simulated. The simulations assume that you have fixed the rejected settings.'],
 ])('the line below the headline %s', (_, ofSection, text) => {
