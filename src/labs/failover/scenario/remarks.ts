@@ -167,7 +167,11 @@ function describeBrokerSpeed({ startupTime, catchUpTime, metadataDelay, metadata
 /** Returns a mark for each setting that has no effect in a variant, or another one than its value suggests. */
 export function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
   const input = compile(scenario, variant)
-  const marks = [...markUnusedSettings(input), ...markOverruledValues(scenario, variant, input)]
+  const marks = [
+    ...markUnusedSettings(input),
+    ...markOverruledValues(scenario, variant, input),
+    ...markShortSession(input),
+  ]
   if (hasConsumers(scenario)) marks.push(...groupSettingMarks(groupSpecOf(scenario.variants[variant])))
   return marks
 }
@@ -228,6 +232,21 @@ function markOverruledValues(
   const missingOffsets = describeMissingOffsets(scenario, variant)
   if (missingOffsets) marks.push({ key: keys.offsetsReplicas, label: 'too few brokers', text: missingOffsets })
   return marks
+}
+
+/**
+ * Returns a mark if the session does not cover two heartbeats, which is the limit of KafkaConfig.validateValues. A run
+ * shows only the gain of such a session, because its healthy brokers never pause.
+ */
+function markShortSession({ behavior, config: { sessionTimeout, heartbeatInterval } }: FailoverInput): SettingMark[] {
+  if (behavior.mode !== 'KRaft' || sessionTimeout >= 2 * heartbeatInterval) return []
+  const session = `${keys.session}=${sessionTimeout}`
+  const heartbeat = `${keys.heartbeat}=${heartbeatInterval}`
+  const text =
+    sessionTimeout > heartbeatInterval
+      ? `${session} is less than twice ${heartbeat}, so the controller can fence a broker that misses a single heartbeat.`
+      : `${session} is not longer than ${heartbeat}, so the controller can fence a healthy broker between two heartbeats.`
+  return [{ key: keys.session, label: 'too short', text }]
 }
 
 /** Returns a remark if a variant has settings for consumers, but the scenario has no consumers. */
