@@ -10,7 +10,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { chooseMainMeasure, gradeDifference, isBad, NOT_DIFFERENT } from '../measures.ts'
-import { type Odds, stateOdds } from '../notes/oddsNote.ts'
+import { findSameOdds, type Odds, stateOdds } from '../notes/oddsNote.ts'
 import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
 import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
@@ -45,9 +45,9 @@ export function describeOdds(
   variants: readonly NamedVariant[],
   followsOneClause: boolean,
 ): Addition {
-  const variantPhrase = variants.find(({ index }) => index === odds.index)?.phrase
+  const phraseOf = (variant: Odds): string | undefined => variants.find(({ index }) => index === variant.index)?.phrase
   const clause = stateOdds(run, odds)
-  const problem = variants.length > 1 ? `${clause} ${variantPhrase}` : clause
+  const problem = variants.length > 1 ? `${clause} ${phraseOf(odds)}` : clause
 
   // The run on the screen has the problem, and most others lack it. A share reads like `48 of 50 runs`.
   if (odds.isShown) {
@@ -58,8 +58,10 @@ export function describeOdds(
   }
 
   const share = { text: odds.share, tone: 'bad' } as const
-  if (followsOneClause) return { joint: ', but ', words: ['in ', share, ` ${problem}`] }
-  return { joint: '. ', words: ['With other random timing, in ', share, `, ${problem}`] }
+  const sameOdds = findSameOdds(run, odds, variants)
+  const ofOtherVariant = sameOdds ? `. The same problem occurs in ${sameOdds.share} ${phraseOf(sameOdds)}` : ''
+  if (followsOneClause) return { joint: ', but ', words: ['in ', share, ` ${problem}${ofOtherVariant}`] }
+  return { joint: '. ', words: ['With other random timing, in ', share, `, ${problem}${ofOtherVariant}`] }
 }
 
 /** Returns the sentence about a measure in the one or two variants that it harms. */

@@ -28,12 +28,23 @@ export function findHeadlineOdds(run: Run, variants: readonly ComparedVariant[])
 
 /** Returns what the headline adds as a note, for outputs without the headline: a report's caveats, and a diagram. */
 export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
-  const odds = findHeadlineOdds(run, headlineVariantsOf(run, compared))
+  const variants = headlineVariantsOf(run, compared)
+  const odds = findHeadlineOdds(run, variants)
   if (!odds) return []
-  const label = compared.length > 1 ? formatVariantPrefix(odds) : ''
-  const start = odds.isShown ? `In only ${odds.share}` : `With other random timing, in ${odds.share}`
-  const text = `${label}${start}, ${stateOdds(run, odds)}.`
-  return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: toOtherRunAction(odds) }]
+  const sameOdds = findSameOdds(run, odds, variants)
+  return (sameOdds ? [odds, sameOdds] : [odds]).map((each): Note => {
+    const label = compared.length > 1 ? formatVariantPrefix(each) : ''
+    const start = each.isShown ? `In only ${each.share}` : `With other random timing, in ${each.share}`
+    const text = `${label}${start}, ${stateOdds(run, each)}.`
+    return { id: 'odds', level: 'warning', variants: [each.index], text: [text], action: toOtherRunAction(each) }
+  })
+}
+
+/** Returns the odds of the other variant, if it has the same problem in runs that are not shown. Naming only one would clear the other. */
+export function findSameOdds(run: Run, odds: Odds, variants: readonly ComparedVariant[]): Odds | undefined {
+  const otherVariants = variants.filter(({ index }) => index !== odds.index)
+  const otherOdds = findMainOdds(run.analysis?.answers ?? [], otherVariants)
+  return otherOdds?.id === odds.id && !otherOdds.isShown ? otherOdds : undefined
 }
 
 /** Returns the note for a preset whose failure most other runs lack, or no note. */
