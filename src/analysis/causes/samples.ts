@@ -1,7 +1,7 @@
 // Repeats a variant in other cases, to show what is chance.
 
 import type { Measure, Measures, Reading, Readings } from '../../base/core/measure.ts'
-import type { Experiment } from '../../base/runs/trial.ts'
+import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Spread, VariantAnswer } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
@@ -14,6 +14,8 @@ import { median, readingGain } from './gain.ts'
 export type Sample = Case & {
   readonly index: number
   readonly readings: Readings
+  /** How its run ends. The shown run lacks this, because all of its variants end together. */
+  readonly end?: Pick<Measurement, 'until' | 'isSettled'>
   /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
   readonly hasHostTiming?: boolean
   /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
@@ -59,7 +61,13 @@ export function* addSamples(
     .slice(known[known.length - 1].index + 1, count)
     .map(adapt)
   const results = yield* tester.measure(added.map((each) => toTrialInSample(each, cases.scenario)))
-  return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
+  const samples = [...known]
+  for (const [n, result] of results.entries()) {
+    if (!result) continue
+    const { readings, until, isSettled } = result
+    samples.push({ ...added[n], readings, end: { until, isSettled } })
+  }
+  return samples
 }
 
 /** The timing of the hosts decides an outcome if its share differs by this much between the cases with and without it. */
@@ -140,6 +148,18 @@ export function worstOf(samples: readonly Sample[], measures: Measures, main: st
   )
 }
 
+/**
+ * Returns whether a count may be lower in one of two runs only because that run ends first, before its outcome is known.
+ * For example, writes never resume in either variant. One run has 156 failed records when it ends after 59 s, and the
+ * other has 606 after 139 s.
+ */
+export function isLeadUnproven(pair: readonly [Sample, Sample], measure: Measure, id: string): boolean {
+  const [shorter, longer] = pair.toSorted((a, b) => (a.end?.until ?? 0) - (b.end?.until ?? 0))
+  const isCutOffFirst = shorter.end?.isSettled === false && shorter.end.until !== longer.end?.until
+  if (measure.unit !== 'count' || !isCutOffFirst) return false
+  return (shorter.readings[id]?.value ?? 0) < (longer.readings[id]?.value ?? 0)
+}
+
 /** In how many runs with the same seed each of 2 variants does better. */
 export type WinCount = { readonly runs: number; readonly wins: readonly [number, number]; readonly hasOdds: boolean }
 
@@ -149,8 +169,9 @@ export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Meas
     const [x, y] = pair.map(({ readings }) => readings[id])
     return !x || !y || compareReadings(measure, x, y, thresholds.shown) !== 'same'
   })
+  const decided = unequal.filter((pair) => !isLeadUnproven(pair, measure, id))
   const won = [-1, 1].map((sign) =>
-    unequal.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
+    decided.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
   )
   const all = pairs.map(([x]) => x)
   const areOddsKnown = !hasAssumedTiming(b) && won.every((some) => hasOdds(some, all))

@@ -164,6 +164,29 @@ describe('the verdict', () => {
     expect(verdict(run)).toBe('These runs do not use controller.quorum.auto.join.enable, so that is not tested.')
   })
 
+  /** The leader goes offline. In one case, writes never resume, and each variant's run ends soon after its delivery timeout. */
+  const OFFLINE_LEADER =
+    'c1.e.two-of-two.1&title=My+cluster&until=auto&nodes=6&replicas=3&zones=3&zoneLatency=2&firstBroker=1&f1=black-hole,1,10000&v1.name=Today&v2.name=Proposal&v2.request.timeout.ms=10000&v2.delivery.timeout.ms=30000&v2.broker.session.timeout.ms=2000&preset=new&v1.min.insync.replicas=.8233dd23'
+
+  test('does not favor the variant whose run ends first', () => {
+    const today = withValues(decode(OFFLINE_LEADER).scenario, 0, { 'request.timeout.ms': 8000 })
+    const run = withTable(proposedFor(today, { 'delivery.timeout.ms': 30_000 }), PAIR)
+    expect(normalizeSpaces(run.analysis.verdict)).toBe(
+      'The shorter delivery timeout has no clear effect in this failure. In 1 of 50 runs, the simulation ends too early to tell which variant is better.',
+    )
+    expect(headline(run)).toMatch(/records today\. The same problem occurs in 1 of 50 runs with the proposal$/)
+  })
+
+  test.each([
+    [2000, [expect.stringMatching(/^Proposal: .* can fence a healthy broker between two heartbeats\.$/)]],
+    [3999, [expect.stringMatching(/^Proposal: .* can fence a broker that misses a single heartbeat\.$/)]],
+    [4000, []],
+  ])('comes with a warning if a broker session of %i ms does not cover two heartbeats', (session, expected) => {
+    const run = proposedFor(decode(OFFLINE_LEADER).scenario, { 'broker.session.timeout.ms': session })
+    const warnings = textsOf(notesOf(run, PAIR).filter(({ level }) => level === 'warning'))
+    expect(warnings.filter((text) => text.includes('heartbeat'))).toEqual(expected)
+  })
+
   test('is not written for an example', () => {
     expect(withTable(runScenario(presetOf('two-dead-of-three').scenario)).analysis.verdict).toBeUndefined()
   })

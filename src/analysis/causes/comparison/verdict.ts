@@ -24,7 +24,7 @@ import { chooseMainMeasure, columnNameOf, endAlike, formatMeasureAmount, isBad }
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../../results/notes/untested.ts'
 import type { Run } from '../../results/run.ts'
-import { pairsOf } from '../samples.ts'
+import { isLeadUnproven, pairsOf, type Sample } from '../samples.ts'
 import type { VariantTest } from '../variantTest.ts'
 import { areResultsEqual, type CasePair, findRealEffects, type RealEffect, UNEQUAL } from './effects.ts'
 import { findIdleChanges, type IdleChanges } from './idleChanges.ts'
@@ -45,6 +45,8 @@ type Comparison = {
   readonly changes: readonly VariantChange[]
   /** The readings of both variants in each case. The first is the drawn run. */
   readonly cases: readonly CasePair[]
+  /** The number of cases in which a run ends too early to compare one of its counts. */
+  readonly openCount: number
   readonly runs: ProposalRuns
   readonly hasRace: boolean
 }
@@ -69,8 +71,10 @@ export function* judgeComparison(
   const proposalSamples = samplePairs.map(([, sample]) => sample)
   const runs = new ProposalRuns(proposal, proposalSamples, changes.length)
   const hasRace = samplePairs.flat().some(({ isOfRace }) => isOfRace)
-  const comparison: Comparison = { run, pair, changes, cases, runs, hasRace }
-  const effects = findRealEffects(run.scenario, cases)
+  const openCount = samplePairs.filter((samples) => listOpenCounts(run, samples).length > 0).length
+  const comparison: Comparison = { run, pair, changes, cases, openCount, runs, hasRace }
+  const provenCases = samplePairs.map((samples) => withOpenCountsTied(run, samples))
+  const effects = findRealEffects(run.scenario, provenCases)
 
   const sentences: string[] = []
   if (effects.length > 0) sentences.push(...(yield* describeEffects(comparison, effects, today)))
@@ -80,6 +84,22 @@ export function* judgeComparison(
   const mainEffect = effects.find(({ id }) => id === chooseMainMeasure(run))
   const confirmsHeadline = mainEffect?.direction === findDrawnDirection(comparison)
   return { text: sentences.join(' '), confirmedMeasure: confirmsHeadline ? mainEffect.id : undefined }
+}
+
+/** Returns the ids of the counts that two runs of the same case cannot be compared on. */
+function listOpenCounts({ scenario }: Run, samples: readonly [Sample, Sample]): string[] {
+  const { measures } = labOf(scenario)
+  return Object.keys(measures).filter((id) => isLeadUnproven(samples, measures[id], id))
+}
+
+/** Returns the readings of a case with each open count as a tie. Both get the higher one, which the shorter run may still reach. */
+function withOpenCountsTied(run: Run, samples: readonly [Sample, Sample]): CasePair {
+  const [before, after] = samples.map(({ readings }) => ({ ...readings }))
+  for (const id of listOpenCounts(run, samples)) {
+    if ((before[id]?.value ?? 0) < (after[id]?.value ?? 0)) before[id] = after[id]
+    else after[id] = before[id]
+  }
+  return [before, after]
 }
 
 /** Returns why the runs cannot show that a change does nothing, or undefined if they can. */
@@ -92,13 +112,18 @@ function describeMissingTest({ run, pair, cases }: Comparison): string | undefin
 }
 
 function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
-  const { run, changes, cases } = comparison
+  const { run, changes, cases, openCount } = comparison
   const missingTest = describeMissingTest(comparison)
   if (missingTest) return [missingTest]
   const idle = { changes, areExactlyIdle: areResultsEqual(run.scenario, cases) }
   const statement = stateIdle(comparison, idle)
   if (idle.areExactlyIdle) return [statement, ...(yield* describeSpareTime(comparison, idle))]
   if (cases.length === 1) return [statement]
+  if (openCount > 0)
+    return [
+      statement,
+      `In ${describeShare(comparison, openCount)}, the simulation ends too early to tell which variant is better.`,
+    ]
   return [statement, `In ${describeRuns(comparison, cases.length)}, the results differ only by chance.`]
 }
 
@@ -107,14 +132,14 @@ function* describeEffects(
   effects: readonly RealEffect[],
   today: VariantTest,
 ): Experiment<string[]> {
-  const { run, changes, cases, runs } = comparison
+  const { run, changes, cases, openCount, runs } = comparison
   const mainId = chooseMainMeasure(run)
   const drawnDirection = findDrawnDirection(comparison)
   const mainEffect = effects.find(({ id }) => id === mainId)
   const confirmsHeadline = mainEffect?.direction === drawnDirection
   const sentences: string[] = []
   if (!confirmsHeadline && cases.length > 1) {
-    if (!mainEffect && drawnDirection !== 'same')
+    if (!mainEffect && drawnDirection !== 'same' && openCount === 0)
       sentences.push(`The difference in “${columnNameOf(run, mainId)}” is due to chance.`)
     sentences.push(stateEffect(comparison, mainEffect ?? effects[0]))
   }
