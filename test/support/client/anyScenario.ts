@@ -165,6 +165,8 @@ const settingValue = (key: string) => {
   const row = settingInAnyRelease(key)
   // Use only values that are valid in every release that has the setting.
   if (row?.words) return fc.constantFrom(row.words[row.words.length - 1] ?? '')
+  // No Java release has this switch of librdkafka.
+  if (key === 'socket.keepalive.enable') return fc.constantFrom('true', 'false')
   // X2: it must cover linger.ms + request.timeout.ms, whatever they are.
   if (key === 'delivery.timeout.ms') return fc.constant(2 ** 31 - 1)
   return fc
