@@ -143,7 +143,7 @@ export const quorumPresets: readonly Preset[] = [
   }),
   quorumPreset({
     id: 'two-request-timeouts',
-    link: 'two-timeouts',
+    link: 'retry-late',
     title: 'A lost Fetch response blocks the connection',
     question: 'With a request timeout of 1 s, how long must the fetch timeout be to survive one lost Fetch response?',
     picture: { measure: 'elections', timers: ['fetch', 'request'] },
