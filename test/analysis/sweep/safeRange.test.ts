@@ -300,14 +300,14 @@ test('a range also holds for a fault after the first UpdateRaftVoter, and leads 
   const { safe, suggested, headline } = fromFile('pause-between-voter-updates', {
     requirements: ['elections = 0 with fault 1'],
   })
-  expect([safe[0].from, suggested]).toEqual([2601, 4000])
-  expect(headline).toMatch(/^Keep the fetch timeout at 2\.7\ss or more/)
+  expect([safe[0].from, suggested]).toEqual([2702, 4000])
+  expect(headline).toMatch(/^Keep the fetch timeout at 2\.8\ss or more/)
 })
 
 test('a slow election in a few runs leaves no safe value, and the answer has the limit of each requirement', () => {
   const report = fromFile('pause-between-voter-updates')
   expect(report.safe).toEqual([])
-  expect(JSON.stringify(report)).toMatch(/holds from 2601 ms.*holds up to 2593 ms/)
+  expect(JSON.stringify(report)).toMatch(/holds from 2702 ms.*holds up to 2593 ms/)
 })
 
 test('luck creates no second range, and values that fail rarely have their rate', () => {
