@@ -86,7 +86,7 @@ test('What to set is closed in an example, and its trials start when it is opene
   expect(useAnalysis.getState().analysis.advice).toBeUndefined()
   fireEvent.click(whatToSet())
   await tested()
-  expect(screen.getByRole('listitem', { name: /Fetch timeout 5/ })).toBeVisible()
+  expect(screen.getByRole('listitem', { name: /Fetch timeout 8/ })).toBeVisible()
 })
 
 test('the advice is tested at once in a scenario that is no example', async () => {
@@ -100,7 +100,7 @@ async function click(action: string): Promise<void> {
   fireEvent.click(whatToSet())
   await tested()
   fireEvent.click(
-    within(screen.getByRole('listitem', { name: /Fetch timeout 5/ })).getByRole('button', { name: action }),
+    within(screen.getByRole('listitem', { name: /Fetch timeout 8/ })).getByRole('button', { name: action }),
   )
 }
 
@@ -118,7 +118,7 @@ test('a cost opens as a run', async () => {
   await click('Drawback:')
   await waitFor(() => expect(shown().scenario.world.faults).toMatchObject([{ kind: 'stop' }]))
   const [before, after] = shown().readings.map(({ leaderless }) => leaderless.value)
-  expect(after - before).toBe(4000)
+  expect(after - before).toBe(7000)
 })
 
 test('exports have the range over seeds', async () => {

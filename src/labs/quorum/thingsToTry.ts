@@ -52,9 +52,9 @@ export const thingsToTry: ThingsToTry = {
   ],
   'kip-1236-lost-messages': [
     {
-      action: 'Use a fetch timeout of 3000 ms',
-      apply: set(FETCH, 3000),
-      outcome: 'The follower repeats its lost Fetch after the request timeout, before its fetch timer expires.',
+      action: 'Use a fetch timeout of 6000 ms',
+      apply: set(FETCH, 6000),
+      outcome: 'The follower repeats its lost Fetch after one or two request timeouts, before its fetch timer expires.',
       expected: ['v2.timeouts = 0'],
     },
   ],

@@ -45,9 +45,7 @@ test('no result holds or fails', () => {
   for (const requirement of ['outage <= 60 s', 'outage <= 1 s'])
     expect(verify(failover(500), { requirements: [requirement] }).status).toBe('not tested')
   const { headline, failures } = review(system)
-  expect(headline).toBe(
-    'Orders was not tested, because the KRaft quorum cannot keep a leader. The review leaves out 6 failures',
-  )
+  expect(headline).toBe('The system was not tested, because the KRaft quorum cannot keep a leader')
   expect(failures.map(({ status }) => status)).toEqual(['not tested', 'not tested'])
 })
 
