@@ -30,9 +30,7 @@ test('connections that open at the same time count once, and a request in flight
   assert('scenario' in read)
   const run = runOf(read.scenario)
   expectPartsToAddUp(run)
-  expect(toPlainText(detailsOf(run, 0)[0])).toContain(
-    'Metadata wait: 280 ms for the handshakes + 140 ms for a response.',
-  )
+  expect(toPlainText(detailsOf(run, 0)[0])).toContain('Metadata wait: 280 ms for the network + 140 ms for a response.')
 })
 
 test('the details have the parts of a wait', () =>

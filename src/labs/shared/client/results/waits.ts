@@ -79,7 +79,7 @@ function divideAttempt(
     // The time before the SYN that got through was spent on retransmissions.
     return [
       { label: 'a SYN retry', from, to: synAt, event: synEvent, rule: ruleOf(trace, synEvent) },
-      { label: 'the handshakes', from: synAt, to: readyAt, event: readyEvent, rule: ruleByNumber(LATENCY) },
+      { label: 'the network', from: synAt, to: readyAt, event: readyEvent, rule: ruleByNumber(LATENCY) },
     ]
   }
   if (attempt.end === 'open') return divideUnfinishedAttempt(trace, attempt, extent, setupRule)
