@@ -81,7 +81,9 @@ export function withLeadingFields(
   barWidth: number,
 ): readonly BarField[] {
   const hasField = ({ input }: ShownInput): boolean => usualFields.some((field) => field.input.id === input.id)
-  const leading = [...compared, ...deciding.filter((shown) => !hasField(shown))]
+  // A phone, whose `barWidth` is 0, has only one slider beside the latency. The user may just have moved it, so it stays.
+  const added = barWidth > 0 ? deciding.filter((shown) => !hasField(shown)) : []
+  const leading = [...compared, ...added]
   if (leading.length === 0) return usualFields
   const remaining = usualFields.filter((field) => leading.every(({ input }) => input.id !== field.input.id))
   const fields = [...leading.flatMap((shown) => createFields(shown, scenario, drawnVariants)), ...remaining]
