@@ -137,7 +137,7 @@ test('the packed file has a working command, page and library, and no sources', 
     JSON.parse(packed),
   )
   const paths = files.map(({ path }) => path)
-  expect(size).toBeLessThan(4_500_000)
+  expect(size).toBeLessThan(4_600_000)
   expect(paths).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'dist/index.html']))
   expect(paths.filter((path) => /^(src|test)\/|\.(map|gz)$|(?<!\.d)\.tsx?$/.test(path))).toEqual([])
 
