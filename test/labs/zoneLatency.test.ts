@@ -110,6 +110,19 @@ describe('a failover', () => {
     expect(compareWithExact({ until: 25_000, world, variants: [{ kafka: '4.4', config }] }, 3).differences).toEqual([])
   })
 
+  test('a reduced run counts the time in which a commit waits for that of another consumer', () => {
+    const workload = { partitions: 3, zones: 3, zoneLatency: 5, rate: 600, consumers: 3, timePerRecord: 0.5 }
+    const world = { nodes: 3, workload, faults: [{ at: 2000, kind: 'stop zone', zone: 'A' }] }
+    const config = {
+      'enable.auto.commit': false,
+      'max.poll.records': 10,
+      'session.timeout.ms': 6000,
+      'heartbeat.interval.ms': 2000,
+    }
+    const { values } = compareWithExact({ until: 25_000, world, variants: [{ kafka: '4.4', config }] }, 1)
+    expect(Math.abs(values.readGap.reduced[0] - values.readGap.exact[0])).toBeLessThan(1000)
+  })
+
   test('is not tested if its controllers are too far apart for their fetch timeout', () => {
     const config = { 'controller.quorum.fetch.timeout.ms': 700 }
     const premiseAt = (zoneLatency) =>

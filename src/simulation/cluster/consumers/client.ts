@@ -18,7 +18,7 @@ import {
 } from '../../group/consumer/process.ts'
 import { hasRecords } from '../../group/consumer/records.ts'
 import type { GroupRequest } from '../../group/messages.ts'
-import { latencyBetween } from '../../network/zones.ts'
+import { hasZoneLatency, latencyBetween } from '../../network/zones.ts'
 import { DELIVERED } from '../trace/consumerEvents.ts'
 import { FETCHED } from '../trace/consumerRules.ts'
 import type { ClusterGroupContext } from './context.ts'
@@ -30,6 +30,9 @@ import { ConsumerNetworkClient, ProcessAlarm } from './network.ts'
 import { coordinatorNode } from './requests.ts'
 
 const LONGEST_MERGED_POLL_MS = 250
+
+/** Between zones, a commit that takes this long is always simulated. That costs at most 100 polls a second. */
+const SLOW_COMMIT_MS = 10
 /** ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS. */
 const CLOSE_TIMEOUT_MS = 30_000
 
@@ -94,7 +97,12 @@ export class ConsumerClient implements ClusterClient, Caller {
     const { world, cluster, now } = this.group
     if (!world.reduction) return 1
     const { maxPollRecords, maxPollInterval } = world.config
-    const each = maxPollRecords * world.timePerRecord + (this.self.commitsSync ? this.commitTime() : 0)
+    const commitTime = this.self.commitsSync ? this.commitTime() : 0
+    // A follower has one Fetch at a time. If another consumer's commit has just taken it, this commit waits for two
+    // round trips instead of one. For a consumer in the coordinator's zone, that doubles the time that `commitTime` gives.
+    const isCommitTimeUncertain = commitTime >= SLOW_COMMIT_MS && hasZoneLatency(cluster.context.input.network)
+    if (isCommitTimeUncertain) return 1
+    const each = maxPollRecords * world.timePerRecord + commitTime
     const step = Math.min(
       cluster.sends.stepAt(this.self.owned[0] ?? 0, now),
       LONGEST_MERGED_POLL_MS,
