@@ -24,6 +24,7 @@ import { inputOf, setInput } from '../../../src/base/scenario/inputs/inputs.ts'
 import { mainInputsOf } from '../../../src/base/scenario/inputs/mainInputs.ts'
 import { labOf, partOf } from '../../../src/base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../../src/base/scenario/scenario.ts'
+import { worldOf } from '../../../src/base/scenario/variantWorld.ts'
 import { PROCESS } from '../../../src/simulation/cluster/trace/events.ts'
 import { exampleIds } from '../../support/examples.ts'
 import { sampledInputs, sampledRuns } from '../../support/sample.ts'
@@ -92,7 +93,11 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
       const canRename = groups.length > 1 || namedInputs[id]?.includes(each)
       return groups.map((variants) => ({ id: each, range: input.range, variants, canRename }))
     })
-    const faults = scenario.world.faults.map((_, n) => ({ id: `fault.${n + 1}.length`, range: [100, 200_000] }))
+    const faults = scenario.world.faults.map((_, n) => {
+      // The variants differ in a fault that only some have, and its length can make a name such as "no restart" false.
+      const canRename = scenario.variants.some((_, variant) => !worldOf(scenario, variant).faults[n].on)
+      return { id: `fault.${n + 1}.length`, range: [100, 200_000], canRename }
+    })
     const all = [...sliders, ...faults]
     if (all.length === 0) return
     const anyEdit = fc.tuple(fc.constantFrom(...all), fc.nat(100)).map(([slider, percent]) => {
