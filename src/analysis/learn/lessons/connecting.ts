@@ -84,7 +84,7 @@ export const connecting: Lesson = {
       scene: healthy,
       at: 'metadata',
       messages: ['Metadata'],
-      text: 'The metadata arrives after {metadata}. That is the healthy case.',
+      text: 'The metadata arrives after {metadata}, which is three round trips to the broker. That is the healthy case.',
       shows: ['send() returned'],
     },
     {
