@@ -1,7 +1,7 @@
 // Breaks the lines of a help text, so that they fit the terminal.
 
 import { columnsOf } from '../../base/core/text/columns.ts'
-import { wrapIndented } from '../../base/core/text/terminal.ts'
+import { wrapIndented, wrapLines } from '../../base/core/text/terminal.ts'
 
 /** Matches a row of a table, such as `  --seed N    the random seed`, and captures the name with its padding, and the rest. */
 const ROW = /^( +\S.*? {2,})(\S.*)$/
@@ -24,9 +24,22 @@ function fitLine(line: string, columns: number): string[] {
   if (columnsOf(line) <= columns) return [line]
   const indent = line.slice(0, line.search(/\S/))
   if (!EXAMPLE.test(line)) return wrapIndented(line, columns, indent)
-  // A backslash lets the reader paste the example into a shell.
-  const lines = wrapIndented(line, columns - CONTINUATION.length, indent, indent.length + 2)
-  return [lines.join(`${CONTINUATION}\n`)]
+  return [fitExample(line, columns, indent)]
+}
+
+/** A backslash at the end of each line lets the reader paste the example into a shell. */
+function fitExample(example: string, columns: number, indent: string): string {
+  const laterIndent = `${indent}  `
+  const [first, ...pieces] = wrapLines(example, columns - CONTINUATION.length - laterIndent.length)
+  let text = indent + first
+  let rest = example.slice(text.length)
+  for (const piece of pieces) {
+    // Within a long argument, a space or an indent would make two arguments of it.
+    const isWithinArgument = !rest.startsWith(' ')
+    text += isWithinArgument ? `\\\n${piece}` : `${CONTINUATION}\n${laterIndent}${piece}`
+    rest = rest.trimStart().slice(piece.length)
+  }
+  return text
 }
 
 function fitRow(name: string, description: string, columns: number): string[] {
