@@ -247,7 +247,8 @@ export async function fullReport(
 function listRemarks({ section, config }: Subject, frame: Frame): SectionRemark[] {
   if (isGuessed(section) || unreadNotes(frame).length > 0) return []
   const configAsRead = isForLibrdkafka(frame.context, section) ? librdkafkaConfigOf(section, config, []) : config
-  const remarks = allOf('doctor').map((doctor) => doctor.remark?.(section, configAsRead))
+  const writers = allOf('doctor').flatMap((doctor) => doctor.remarks ?? [])
+  const remarks = writers.map((writeRemark) => writeRemark(section, configAsRead))
   return remarks.filter((remark) => remark !== undefined)
 }
 

@@ -185,15 +185,15 @@ export type FileReview = {
 }
 
 /**
- * A risk that comes with the defaults or with a setup for development. It is no mistake of the file, so it is not a
- * finding, and changes no verdict or exit code. `scenario` is an example of it.
+ * A risk that comes with the defaults, a setup for development, or a misleading name. It is no mistake of the file, so it
+ * is not a finding, and changes no verdict or exit code. `scenario` is an example of it.
  */
 export type SectionRemark = { readonly says: string; readonly scenario?: Scenario | undefined }
 
 export type LabDoctor = {
   readonly checks: readonly Check[]
-  /** Undefined if the lab has no remark about the section. */
-  remark?(section: Section, config: Configuration): SectionRemark | undefined
+  /** Each returns undefined if its remark does not apply to the section. */
+  readonly remarks?: readonly ((section: Section, config: Configuration) => SectionRemark | undefined)[]
   /** Empty if the lab is not about the component. */
   smokeTests(config: Configuration): readonly SmokeTest[]
   /** The fault that hurts this component most. Undefined if the lab is not about the component. */

@@ -56,6 +56,16 @@ test.each([
   expect(section.severity).toBe('fine')
 })
 
+test.each([
+  [['message.timeout.ms=300000', 'request.timeout.ms=5000'], true],
+  [['message.timeout.ms=300000', 'request.timeout.ms=5000', 'socket.timeout.ms=20000'], false],
+  [['message.timeout.ms=300000'], false],
+  [['delivery.timeout.ms=300000', 'request.timeout.ms=5000', 'max.block.ms=5000'], false],
+])('only librdkafka’s request.timeout.ms alone gets a pointer to socket.timeout.ms: %j', async (lines, isPointed) => {
+  const { text } = await check('producer.properties', ['bootstrap.servers=a:9092,b:9092', ...lines])
+  expect(text.includes('only tells the leader')).toBe(isPointed)
+})
+
 test('a user of KafkaJS learns what can still be checked', () => {
   const { notes } = readInput("const { Kafka } = require('kafkajs')\nnew Kafka({})", { name: 'kafka.js' })
   expect(notes[0].says).toContain('the files of your brokers and topics')

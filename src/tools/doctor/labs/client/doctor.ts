@@ -11,7 +11,7 @@ import { remarkOnSingleServer } from './singleServer.ts'
 export const doctor: LabDoctor = {
   checks: [handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks, shortSetupCheck],
   smokeTests: () => [],
-  remark: remarkOnSingleServer,
+  remarks: [remarkOnSingleServer],
   baseline: (config) =>
     config.component === 'producer' && !config.librdkafka && hasSecondServer(config)
       ? unreachableBootstrapServer(config)

@@ -28,6 +28,6 @@ export const doctor: LabDoctor = {
     ...shortTimeoutChecks,
   ].map(inGroup),
   smokeTests,
-  remark: remarkOnSkippedRecord,
+  remarks: [remarkOnSkippedRecord],
   baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),
 }

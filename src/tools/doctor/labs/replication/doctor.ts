@@ -20,6 +20,6 @@ export const doctor: LabDoctor = {
     ),
   ],
   smokeTests,
-  remark: remarkOnSingleReplica,
+  remarks: [remarkOnSingleReplica],
   baseline: (config) => (storesPartitions(config) && hasBrokersForRun(config) ? lastReplicaLosesLog() : undefined),
 }

@@ -3,6 +3,7 @@
 import type { LabDoctor } from '../../check.ts'
 import { hasOneBroker } from '../../cluster.ts'
 import { unitCheckWith } from '../../units.ts'
+import { remarkOnAckTimeout } from './ackTimeout.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { remarkOnIdempotence } from './defaultIdempotence.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
@@ -26,7 +27,7 @@ export const doctor: LabDoctor = {
     adminCallCheck,
   ],
   smokeTests,
-  remark: remarkOnIdempotence,
+  remarks: [remarkOnIdempotence, remarkOnAckTimeout],
   baseline(config) {
     if (config.component === 'producer') return hasOneBroker(config) ? connectionReset(config) : failoverSetup(config)
     return config.component === 'admin' ? adminSetup(config) : undefined
