@@ -141,7 +141,10 @@ fullBudgetTest('a review names the risk, and fails only if the user requires it'
   const statusesOf = ({ failures }) => failures.map(({ status }) => status)
   const usual = reviewWith('lost = 0')
   expect(statusesOf(usual.variants[0])).toEqual(['holds', 'holds'])
-  expect(headlineNotesOf(usual)).toEqual([expect.stringContaining('can skip a record')])
+  expect(headlineNotesOf(usual)).toEqual([
+    expect.stringContaining('producer is not idempotent by default'),
+    expect.stringContaining('can skip a record'),
+  ])
   const [strict] = reviewWith('skipped = 0').variants
   expect([strict, strict.changes].map(statusesOf)).toEqual([
     ['holds', 'fails'],
