@@ -7,6 +7,7 @@ import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { roundestBetween } from '../../../src/drawing/timeline/grips/actions.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { drawPicture, pictureFor } from '../../support/drawnPicture.ts'
 
 const example = (id: string) => pictureFor(presetOf(id).scenario)
@@ -34,6 +35,11 @@ test('each timer says how it ends, or that the release lacks it', () =>
       'Limit of 127 s not reached: the setup timeout came first',
     ],
   ]))
+
+test('the wait of a healthy client is not divided into its messages', () => {
+  const scenario = parse({ lab: 'client', world: { latency: 50 }, variants: [{ kafka: '4.4' }] })
+  expect(captionsOf(pictureFor(scenario))[0][0]).toBe('300 ms, spent on network round trips')
+})
 
 test('after a freeze in KIP-19’s example, each lane says what happens or why nothing does', () => {
   const { scenario } = presetOf('unanswered-request')
