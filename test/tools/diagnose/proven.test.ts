@@ -110,7 +110,12 @@ function expectOnlyProven(text) {
   const opening = `${proven} ${diagnosis.provenNote ?? ''}`
   expectNoCause(opening)
   expect(opening).not.toMatch(/secret|example\.|192\.0|orders|invoices|undefined|NaN/)
-  expect(toText(diagnosis, '').split('\n')[0]).toBe(proven)
+  // A long opening is wrapped.
+  expect(
+    toText(diagnosis, '')
+      .slice(0, proven.length + 1)
+      .replaceAll('\n', ' '),
+  ).toBe(`${proven} `)
   expect(toMarkdown(diagnosis, '').split('\n')[0]).toBe(`## ${escapeMarkdown(proven)}`)
   expect(Object.entries(JSON.parse(toJson(diagnosis, '')))[0]).toEqual(['proven', proven])
 }
