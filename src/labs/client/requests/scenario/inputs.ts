@@ -3,6 +3,8 @@
 // `call.2.at` is the time of the second call, and its label is "flush() at" if that call is the only flush().
 
 import { capitalize, ordinalWord } from '../../../../base/core/text/grammar.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { RecordField } from '../../../../base/scenario/fields/records.ts'
 import { objectInputs, workloadInputs } from '../../../../base/scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
@@ -54,13 +56,19 @@ function labelWithCall({ id, label, timeoutOf: limitedMethod }: Input, scenario:
   const isProducer = findProducerWorkload(scenario) !== undefined
   if (isProducer && calls.length === 1) return label
 
-  const method = `${calls[callIndex].what}()`
+  const method = nameMethod(scenario, calls[callIndex])
   if (id.endsWith('.at')) {
     const noun = isOneRecordPerSend(calls, callIndex) ? 'record' : method
     return `${capitalize(withOrdinal(noun, calls, callIndex))} at`
   }
   if (isProducer && limitedMethod !== undefined) return `${label} of ${limitedMethod}`
   return `${label} of ${withOrdinal(method, calls, callIndex)}`
+}
+
+/** Returns `send()`, or `produce()` if all variants have librdkafka, which calls it that. */
+function nameMethod({ variants }: Scenario, { what }: Call): string {
+  const isOfLibrdkafka = variants.every((variant) => usesLibrdkafka(variant, 'producer'))
+  return what === 'send' && isOfLibrdkafka ? termsOf(variants[0]).send : `${what}()`
 }
 
 /** Returns whether this call is a send(), and each send() has a single record. */
