@@ -7,6 +7,7 @@ import { scenarioOfChoice } from '../../../src/analysis/choose/listedSystem.ts'
 import { applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
+import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
 import { describeZone } from '../../../src/analysis/sweep/sides/answer/zones.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
@@ -37,7 +38,10 @@ test.each(sampledSlowInputs(questions))(
     if (!help) return
     const input = inputOf(system, timeout)
     const changed = applyValueChanges(input.set(answer.variant.scenario, [0], at), 0, help.settings)
-    expect(verify({ ...changed, bothSides: { timeout, delay, limit: Math.ceil(help.wait) } }).status).toBe('holds')
+    // `verify` makes other runs than the search. The sentence leaves room for those, by rounding the longest wait up.
+    const limit = normalizeSpaces(formatLongestWait(help.wait, delay / 2))
+    expect(textsOf(answer).join(' ')).toContain(limit)
+    expect(verify({ ...changed, bothSides: { timeout, delay, limit } }).status).toBe('holds')
   },
 )
 
