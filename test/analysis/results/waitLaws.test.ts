@@ -25,6 +25,15 @@ conditionalLaws('the parts add up, and their settings move the wait', { cases: 1
     checkParts(scenario, variant, measures, applies)
 })
 
+/**
+ * A librdkafka consumer stops reading one session timeout after it loses its coordinator, and the next coordinator waits
+ * one more for it. The setting then moves both ends of the wait alike, so only the part can follow it.
+ */
+const startsWithSameTimeout = ({ world, variants }, variant, part) =>
+  part.input === 'session.timeout.ms' &&
+  variants[variant].clients?.consumers === 'librdkafka' &&
+  world.faults.some(({ kind }) => kind === 'move coordinator')
+
 function checkParts(scenario, variant, measures, applies) {
   for (const [id, { value, parts, atLeast }] of Object.entries(measures)) {
     if (!parts) continue
@@ -38,6 +47,11 @@ function checkParts(scenario, variant, measures, applies) {
       if (/^(?!until|in ).*(?<!setup) timeout$/.test(part.label)) {
         applies('whole timeout')
         expect(part.ms, `a whole ${part.label}`).toBeGreaterThanOrEqual(0.95 * input.get(scenario, variant))
+      }
+      if (startsWithSameTimeout(scenario, variant, part)) {
+        const longer = input.set(scenario, [variant], input.get(scenario, variant) + 1000)
+        const sameParts = run(longer).variants[variant].measures[id].parts.filter((each) => each.input === part.input)
+        if (sameParts.some(({ ms }) => ms === part.ms + 1000)) continue
       }
       // The factors are odd, so that a periodic timer does not end at the same instant by accident.
       const moves = [2.3, 0.43, 0.71, 1.37]
