@@ -17,7 +17,7 @@
 // does not fit there. A part can also have a `topic`, which is the setting that it states.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatList, ordinalWord } from '../../../base/core/text/grammar.ts'
 import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import { compareVersions } from '../../../base/kafka/versions.ts'
@@ -59,6 +59,9 @@ type ShortName = {
 /** A headline names a release before this one even if all variants have it. */
 const OLDEST_USUAL_RELEASE = '3.0'
 
+/** Two quoted names with more characters fill more than a line of a terminal. */
+const MAX_QUOTED_LENGTH = 100
+
 /** Returns the names and phrases for the one or two compared variants. */
 export function nameCompared(scenario: Scenario, compared: Compared): ComparedNames {
   const indexes = compared.filter((variant) => variant !== undefined)
@@ -75,8 +78,9 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   )
   const areNamesComplete = hasProposal || stateAllDifferences(scenario, names, differencesToState)
 
-  const variants = names.map((name) => {
-    const usualPhrase = areNamesComplete ? writePhrase(name) : `in ${quoteName(name)}`
+  const references = referToVariants(names)
+  const variants = names.map((name, position) => {
+    const usualPhrase = areNamesComplete ? writePhrase(name) : `in ${references[position]}`
     const phrase = findProposalPhrase(scenario, name.index) ?? usualPhrase
     return {
       index: name.index,
@@ -88,7 +92,14 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   if (areNamesComplete) return { differences: undefined, context, variants }
 
   const list = formatList(differences.map(({ text }) => text))
-  return { differences: `${quoteName(names[0])} and ${quoteName(names[1])} differ in ${list}.`, context, variants }
+  return { differences: `${capitalize(formatList(references))} differ in ${list}.`, context, variants }
+}
+
+/** Returns the names in quotation marks. If they are too long for a sentence, it returns `the first variant` and so on. */
+function referToVariants(names: readonly ShortName[]): string[] {
+  const quotedNames = names.map(quoteName)
+  if (quotedNames.join('').length <= MAX_QUOTED_LENGTH) return quotedNames
+  return names.map(({ index }) => `the ${ordinalWord(index + 1)} variant`)
 }
 
 /** Returns what precedes a sentence about one of several variants: `Kafka 2.6: `. */
