@@ -40,6 +40,13 @@ for (const [link, name, value, width, height] of sampledInputs([
     await expect(recipient).toHaveURL(new RegExp(`#${link}$`))
     await recipient.goto(page.url().replace('#', '?embed#'))
     await expect(headline(recipient)).toHaveText(await headline(page).textContent())
-    await expect.poll(() => textsOf(recipient, '.timeline-name')).toEqual(await textsOf(page, '.timeline-name'))
+    const sentLanes = await textsOf(page, '.timeline-name')
+    // An embed has no controls above the picture, so it has room for lanes that a low window leaves out.
+    const isLow = height < 800
+    const embeddedLanes = async () => {
+      const lanes = await textsOf(recipient, '.timeline-name')
+      return isLow ? lanes.filter((lane) => sentLanes.includes(lane)) : lanes
+    }
+    await expect.poll(embeddedLanes).toEqual(sentLanes)
     await recipient.close()
   })
