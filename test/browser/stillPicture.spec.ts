@@ -26,10 +26,14 @@ const LANES = 'li.timeline-name > span'
 const picture = async (page) => [...(await ticks(page)), ...(await placesOf(page, LANES))]
 const withoutTop = (place: string) => place.replace(/ -?\d+$/, '')
 
-async function measureGapBelowAnswer(page) {
-  const [answer, timelines] = [await boxOf(page.locator('.answer-box')), await boxOf(page.locator('.timelines'))]
-  return Math.round(timelines.top - answer.bottom)
-}
+/** Reads both edges in one frame, because the line of a drawback can arrive at any time. */
+const measureGapBelowAnswer = (page) =>
+  page.evaluate(() => {
+    const [answer, timelines] = ['.answer-box', '.timelines'].map((selector) =>
+      document.querySelector(selector).getBoundingClientRect(),
+    )
+    return Math.round(timelines.top - answer.bottom)
+  })
 
 /** On a phone, the other runs of the first variant and the line of a drawback can push the second result down this far. */
 const PHONE_SCROLL = 64
@@ -79,6 +83,20 @@ for (const [link, width, height] of sampledInputs(screens))
     await openLab(page, new URL(await copyFromShare(page, 'Copy link')).hash.slice(1))
     await expect.poll(texts).toEqual(sent)
   })
+
+test('the line of a drawback does not cost the recipient of a link any lane', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openLab(page, 'c1.frozen.1')
+  await enter(page, 'Request timeout', '29 s')
+  const lanesWithDrawback = async () => {
+    await page.locator('.answer .other-side').waitFor()
+    await settled(page)
+    return page.locator(LANES).allTextContents()
+  }
+  const sent = await lanesWithDrawback()
+  await openLab(page, new URL(await copyFromShare(page, 'Copy link')).hash.slice(1))
+  expect(await lanesWithDrawback()).toEqual(sent)
+})
 
 test('a fix shows the earlier result, and the recipient of its link can reset it', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')
