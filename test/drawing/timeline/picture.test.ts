@@ -41,6 +41,12 @@ test('the wait of a healthy client is not divided into its messages', () => {
   expect(captionsOf(pictureFor(scenario))[0][0]).toBe('300 ms, spent on network round trips')
 })
 
+test.each([600, 1000, 2000, 5000])('a freeze of %i ms is not blamed on round trips', (until) => {
+  const faults = [0, 1, 2].map((node) => ({ kind: 'pause', node, at: 0, until }))
+  const scenario = parse({ lab: 'client', world: { latency: 100, faults }, variants: [{ kafka: '4.4' }] })
+  expect(captionsOf(pictureFor(scenario))[0][0]).not.toContain('round trips')
+})
+
 test('after a freeze in KIP-19’s example, each lane says what happens or why nothing does', () => {
   const { scenario } = presetOf('unanswered-request')
   const faults = scenario.world.faults.map((fault) => ({ ...fault, kind: 'pause' }))

@@ -13,6 +13,7 @@ import { formatResultDuration, roundResultDuration } from '../../../base/core/te
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type Timer, termOf, termWithArticle, timerWithKey } from '../../../base/core/timers.ts'
 import { LATENCY, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { endingPartOf } from '../waits/endingPart.ts'
@@ -67,9 +68,11 @@ export function describeWaitCauses(
   if (wait.lengthMs < MIN_NOTABLE_MS && !isFilledByTimer) return { details: [] }
   // One share stands for the whole wait only if both show the same time after rounding.
   if (hasDominantShare(wait) && addsUpToWait([largest], wait)) return describeOnlyShare(largest, context)
-  // Nothing has gone wrong in such a wait, so it does not matter which messages took how long.
+  // In a healthy system, it does not matter which messages took how long. With a fault, a part with this rule can also be
+  // the wait for a frozen broker.
+  const isHealthy = worldOf(run.scenario, variant).faults.every(({ on }) => !on)
   const isOnlyLatency = parts.every(({ rule }) => rule === ruleByNumber(LATENCY))
-  if (isOnlyLatency) return { details: [', spent on network round trips'] }
+  if (isHealthy && isOnlyLatency) return { details: [', spent on network round trips'] }
 
   // `atLeast` says that the run ends before the wait does, so no timeout has ended it.
   const isStillWaiting = run.readings[variant][measureId]?.atLeast
