@@ -64,6 +64,17 @@ test('1.7.0: each address opens its revision, the timeout of one variant, or all
   await expect(page.getByRole('main')).toContainText('librdkafka')
 })
 
+test('1.8.0: each address opens its picture, with its sentence and its pinned question', async ({ page }) => {
+  const { surface } = packagedReleases.find(({ name }) => name.startsWith('1.8.0'))
+  await holdTrials({ page })
+  for (const address of surface.page.addresses) {
+    await openLab(page, address.slice(1))
+    await expect(page.locator('.timeline').first()).toBeVisible()
+    if (address.includes('preset=new')) await expect(page.getByRole('region', { name: 'System' })).toBeVisible()
+    if (address.includes('pinned=yes')) await expect(page.locator('h1')).toContainText('metadata')
+  }
+})
+
 for (const { name, folder, surface } of packagedReleases) {
   for (const call of surface.calls.filter(needsBuiltPage))
     test(`${name}: ${call.args.join(' ')}`, async () => {

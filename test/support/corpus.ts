@@ -37,6 +37,7 @@ export const packagedReleases = [
   '1.5.0-e98eadd6',
   '1.6.0-18011d79',
   '1.7.0-f280ff20',
+  '1.8.0-7ac30e29',
 ]
   .map(releaseOf)
   .map((release) => ({
