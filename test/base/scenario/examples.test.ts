@@ -92,8 +92,7 @@ test.each(ids)('%s has the same sliders at 1024 px as at 1440 px', (id) => {
 test.each(cardIds)('%s compares 2 variants that differ in one thing', (id) => {
   const { scenario, compare = [...scenario.variants.keys()] } = presetOf(id)
   expect(compare).toHaveLength(2)
-  // A setting that only one release has is part of the difference between the releases.
-  const differences = pairDifferencesOf(scenario, ...compare).filter(({ isOfRelease }) => !isOfRelease)
+  const differences = pairDifferencesOf(scenario, ...compare)
   expect(differences.map(({ text }) => text)).toHaveLength(1)
 })
 

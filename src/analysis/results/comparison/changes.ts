@@ -1,18 +1,13 @@
 // Lists the changes that turn one variant into another, as the user has made them. Another release is one change, although
 // it brings other defaults and other behavior.
 
-import { memoize } from '../../../base/core/memoize.ts'
-import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
-import { clientInput } from '../../../base/scenario/inputs/clients.ts'
+import { clientInputIds } from '../../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
-import { changedInputsOf, inputsOf, releaseInput } from '../../../base/scenario/inputs/inputs.ts'
-import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
-import { componentOf } from '../../../base/scenario/labs.ts'
+import { inputsOf, releaseInput } from '../../../base/scenario/inputs/inputs.ts'
+import type { VariantDifference, VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import { listVariantDifferences } from '../../../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario, SwitchName, Variant } from '../../../base/scenario/scenario.ts'
-import { changedSwitches, switchValue } from '../../../base/scenario/switches.ts'
-import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
-import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 
 export type VariantChange =
   /** A release, a client, a setting or a value of the world, such as the latency. */
@@ -22,62 +17,34 @@ export type VariantChange =
   /** A setting that the simulation of this variant does not read. `id` is its key. */
   | { readonly kind: 'unused'; readonly id: string }
 
-const getCache = memoize((_: Scenario) => new Map<string, VariantChange[]>())
-
 /** Returns what the second variant of a pair has instead of the first. */
 export function changesBetween(scenario: Scenario, pair: VariantPair): VariantChange[] {
-  const cache = getCache(scenario)
-  const changes = cache.get(pair.join()) ?? findChanges(scenario, pair)
-  cache.set(pair.join(), changes)
-  return changes
-}
-
-function findChanges(scenario: Scenario, pair: VariantPair): VariantChange[] {
-  const [today, proposal] = pair.map((index) => scenario.variants[index])
-  const software = [releaseInput, ...clientRolesOf(scenario).map(clientInput)]
-  const otherSoftware = software.filter((input) => hasOtherValue(scenario, pair, input))
-  const otherValues = findEditedInputs(scenario, pair).filter((input) => hasOtherValue(scenario, pair, input))
-  const changes = [...otherSoftware, ...otherValues].map(
-    (input): VariantChange => ({ kind: 'input', id: input.id, input }),
+  const differences = listVariantDifferences(scenario, pair).filter((difference) =>
+    isChange(scenario, pair, difference),
   )
-
-  for (const name of new Set([...changedSwitches(today), ...changedSwitches(proposal)])) {
-    // The mode of a cluster is both an input and a switch.
-    const isListed = changes.some(({ id }) => id === name)
-    if (!isListed && switchValue(today, name) !== switchValue(proposal, name))
-      changes.push({ kind: 'switch', id: name })
-  }
-  const doFaultsDiffer = scenario.world.faults.some(
-    (fault, index) => isFaultEnabledIn(today, index, fault) !== isFaultEnabledIn(proposal, index, fault),
-  )
-  if (doFaultsDiffer) changes.push({ kind: 'faults', id: 'faults' })
+  // Two inputs can stand for one key, as both session timeouts do with group.protocol=consumer.
+  const keys = differences.map(({ id, input }) => input?.keyIn?.(scenario, pair[1]) ?? id)
+  const changes = differences.filter((_, position) => keys.indexOf(keys[position]) === position).map(toChange)
 
   // Another release or client lacks some of today's settings, which is part of that change.
-  const unusedKeys = otherSoftware.length > 0 ? [] : findUnusedKeys(scenario, pair)
-  for (const key of unusedKeys) changes.push({ kind: 'unused', id: key })
-  return changes
+  const softwareIds: string[] = [releaseInput.id, ...Object.values(clientInputIds)]
+  if (changes.some(({ id }) => softwareIds.includes(id))) return changes
+  return [...changes, ...findUnusedKeys(scenario, pair).map((id): VariantChange => ({ kind: 'unused', id }))]
 }
 
-function hasOtherValue(scenario: Scenario, [today, proposal]: VariantPair, input: Input): boolean {
-  const value = input.get(scenario, proposal)
-  return value !== undefined && value !== input.get(scenario, today)
+/** A setting that only the proposal has is a change too. */
+function isChange(
+  scenario: Scenario,
+  [today, proposal]: VariantPair,
+  { input, hasOtherValue }: VariantDifference,
+): boolean {
+  if (hasOtherValue || !input) return hasOtherValue
+  return input.get(scenario, today) === undefined && input.get(scenario, proposal) !== undefined
 }
 
-/** Returns the values of the world that are not at their default, and the settings that the variants set differently. */
-function findEditedInputs(scenario: Scenario, pair: VariantPair): Input[] {
-  const component = componentOf(scenario.world.workload)
-  function isSetDifferently(input: Input): boolean {
-    const [todayValue, proposedValue] = pair.map(
-      (index) => scenario.variants[index].config[component]?.[input.keyIn?.(scenario, index) ?? input.id],
-    )
-    return todayValue !== proposedValue
-  }
-  const ofWorld = changedInputsOf(scenario).filter(({ id }) => !settingKeys.includes(id))
-  const settings = inputsOf(scenario).filter((input) => settingKeys.includes(input.id) && isSetDifferently(input))
-
-  // Two inputs can stand for one key, as both session timeouts do with group.protocol=consumer.
-  const keys = settings.map((input) => input.keyIn?.(scenario, pair[1]))
-  return [...ofWorld, ...settings.filter((_, position) => keys.indexOf(keys[position]) === position)]
+function toChange({ id, input }: VariantDifference): VariantChange {
+  if (input) return { kind: 'input', id, input }
+  return id === 'faults' ? { kind: 'faults', id } : { kind: 'switch', id: id as SwitchName }
 }
 
 /** Returns the keys that the variants set differently, and that no input stands for. */

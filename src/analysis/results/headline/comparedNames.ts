@@ -71,11 +71,8 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   const addsRelease = !hasProposal && mustAddRelease(names)
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
 
-  // Two kinds of differences need no place in the names: a setting that only one of the releases has (`isOfRelease`),
-  // and the release itself, if the phrase adds it.
-  const differencesToState = differences.filter(
-    ({ id, isOfRelease }) => !isOfRelease && !(addsRelease && id === 'kafka'),
-  )
+  // The release needs no place in the names if the phrase adds it.
+  const differencesToState = differences.filter(({ id }) => !(addsRelease && id === 'kafka'))
   const areNamesComplete = hasProposal || stateAllDifferences(scenario, names, differencesToState)
 
   const references = referToVariants(names)

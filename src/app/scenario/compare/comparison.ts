@@ -86,7 +86,7 @@ export function listRows(scenario: Scenario, pair: VariantPair, keptIds: readonl
   const keptRows: VariantDifference[] = []
   for (const id of keptIds) {
     const input = inputOf(scenario, id)
-    const row = differences.find((difference) => difference.id === id) ?? (input && toDifference(input, pair))
+    const row = differences.find((difference) => difference.id === id) ?? (input && toDifference(input, scenario, pair))
     if (row) keptRows.push(row)
   }
   return [...keptRows, ...differences.filter(({ id }) => !keptIds.includes(id))]

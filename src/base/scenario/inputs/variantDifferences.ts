@@ -2,6 +2,7 @@
 //
 // A default that comes with another release, client or kernel is a part of that, and no difference of its own.
 
+import { memoize } from '../../core/memoize.ts'
 import { formatList } from '../../core/text/grammar.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import { formerNames } from '../../kafka/settings/settings.ts'
@@ -25,18 +26,33 @@ export type VariantPair = readonly [today: number, proposal: number]
 export type VariantDifference = {
   readonly id: string
   readonly label: string
+  /** False if only one variant sets a value that the other has anyway, or if a variant lacks the setting. */
+  readonly hasOtherValue: boolean
   /** Returns the scenario in which the second variant has the value of the first. */
   remove(scenario: Scenario): Scenario
 } & ({ readonly input: Input } | { readonly input?: undefined; readonly texts: readonly string[] })
 
+const getCache = memoize((_: Scenario) => new Map<string, VariantDifference[]>())
+
 /** Returns the differences in this order: the release, the clients, the inputs, the switches and the faults. */
 export function listVariantDifferences(scenario: Scenario, pair: VariantPair): VariantDifference[] {
+  const cache = getCache(scenario)
+  const differences = cache.get(pair.join()) ?? findDifferences(scenario, pair)
+  cache.set(pair.join(), differences)
+  return differences
+}
+
+function findDifferences(scenario: Scenario, pair: VariantPair): VariantDifference[] {
   const choices = [releaseInput, ...clientRolesOf(scenario).map(clientInput)]
   // A renamed setting is listed under its present name.
   const presentIds = changedInputsOf(scenario).filter(({ id }) => !Object.values(formerNames).includes(id))
   const inputs = [...choices, ...presentIds].filter((input) => differsIn(input, scenario, pair))
   const switches = listSwitchDifferences(scenario, pair).filter(({ id }) => inputs.every((input) => input.id !== id))
-  return [...inputs.map((input) => toDifference(input, pair)), ...switches, ...listFaultDifferences(scenario, pair)]
+  return [
+    ...inputs.map((input) => toDifference(input, scenario, pair)),
+    ...switches,
+    ...listFaultDifferences(scenario, pair),
+  ]
 }
 
 function differsIn(input: Input, scenario: Scenario, pair: VariantPair): boolean {
@@ -58,7 +74,9 @@ function isSet(input: Input, scenario: Scenario, variant: number): boolean {
 }
 
 /** Returns the difference in an input, even if both variants have the same value at the moment. */
-export function toDifference(input: Input, [first, second]: VariantPair): VariantDifference {
+export function toDifference(input: Input, drawn: Scenario, [first, second]: VariantPair): VariantDifference {
+  const values = [input.get(drawn, first), input.get(drawn, second)]
+  const hasOtherValue = values[0] !== values[1] && !values.includes(undefined)
   const remove = (scenario: Scenario): Scenario => {
     const value = input.get(scenario, first)
     if (!settingKeys.includes(input.id)) return input.set(scenario, [second], value)
@@ -67,7 +85,7 @@ export function toDifference(input: Input, [first, second]: VariantPair): Varian
       return settingInput(scenario, input.id, { isLiteral: true }).set(scenario, [second], value)
     return setSetting(scenario, second, input.keyIn?.(scenario, second) ?? input.id, undefined)
   }
-  return { id: input.id, label: input.label, input, remove }
+  return { id: input.id, label: input.label, hasOtherValue, input, remove }
 }
 
 function listSwitchDifferences({ variants }: Scenario, [first, second]: VariantPair): VariantDifference[] {
@@ -79,6 +97,7 @@ function listSwitchDifferences({ variants }: Scenario, [first, second]: VariantP
     differences.push({
       id: name,
       label: switchNamed(name).label,
+      hasOtherValue: true,
       texts: values.map(formatSwitchValue),
       remove: (scenario) => setSwitch(scenario, second, name, variants[first].knobs?.[name]),
     })
@@ -98,5 +117,5 @@ function listFaultDifferences(scenario: Scenario, pair: VariantPair): VariantDif
   })
   const remove = (before: Scenario): Scenario =>
     indexes.reduce((edited, index) => setFaultOverride(edited, pair[1], index, ofFirst[index].on), before)
-  return [{ id: 'faults', label: 'Faults', texts, remove }]
+  return [{ id: 'faults', label: 'Faults', hasOtherValue: true, texts, remove }]
 }
