@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs'
 import { testTable } from '../src/analysis/causes/testTable.ts'
-import { comparedOf } from '../src/analysis/results/measures.ts'
+import { comparedOf } from '../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../src/analysis/results/runScenario.ts'
 import { assert } from '../src/base/core/assert.ts'
 import { fromValue } from '../src/base/scenario/file.ts'

@@ -1,7 +1,7 @@
 // An edit cannot hide its result: the axis grows to hold it, or else Fit is offered.
 
 import { beforeAll, expect, test, vi } from 'vitest'
-import { chooseMainMeasure } from '../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../src/analysis/results/mainMeasure.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyIn } from '../../src/analysis/results/story/story.ts'
 import { countedAt } from '../../src/analysis/results/waits/extent.ts'

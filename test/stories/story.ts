@@ -1,7 +1,7 @@
 // Writes a run as a story: for each variant its digest, measures and analysis, and the events around its result. A story
 // has ids and numbers but no sentences, so it changes only with a result.
 
-import { chooseMainMeasure, comparedOf } from '../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { notableEvents } from '../../src/analysis/results/story/notableEvents.ts'
 import { NONE } from '../../src/base/core/trace/eventKinds.ts'

@@ -1,6 +1,6 @@
 // Builds the picture of a scenario as the page does, and draws it without a browser.
 
-import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import { pictureOf } from '../../src/analysis/results/picture/picture.ts'
 import { questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'

@@ -1,7 +1,7 @@
 // The laws of one picture, such as that of a claim or of a step. Calls with the same scenario object share its run.
 
 import { expect } from 'vitest'
-import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import { extraTimersOf } from '../../src/analysis/results/picture/extraTimers.ts'
 import { questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
 import { shownTab } from '../../src/analysis/results/picture/shownTab.ts'

@@ -17,14 +17,8 @@ import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { inCase, type ShownCase } from '../results/analysis.ts'
 import type { DrawnRun } from '../results/explanations/table.ts'
 import type { LabModel } from '../results/labModel.ts'
-import {
-  chooseMainMeasure,
-  gradeDifference,
-  isBad,
-  isProblem,
-  measuresBySeverity,
-  rankSeverity,
-} from '../results/measures.ts'
+import { chooseMainMeasure } from '../results/mainMeasure.ts'
+import { gradeDifference, isBad, isProblem, measuresBySeverity, rankSeverity } from '../results/measures.ts'
 import { isStopped, type Run } from '../results/run.ts'
 import { listExplainedMeasures } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'

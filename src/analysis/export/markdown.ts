@@ -4,7 +4,7 @@ import { joinRichText, type RichText, toPlainText } from '../../base/core/text/r
 import type { Advice } from '../results/analysis.ts'
 import { changePrefix } from '../results/headline/earlierFigure.ts'
 import { headTitleOf, shownReleaseOf } from '../results/headline/heads.ts'
-import { chooseMainMeasure } from '../results/measures.ts'
+import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isCaveat, isMethod, textsOf } from '../results/notes/note.ts'
 import { isStopped } from '../results/run.ts'
 import { tableOf } from '../results/table.ts'

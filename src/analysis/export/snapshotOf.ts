@@ -6,7 +6,7 @@
 
 import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOf } from '../../base/core/trace/trace.ts'
-import { comparedOf } from '../results/measures.ts'
+import { comparedOf } from '../results/mainMeasure.ts'
 import { questionOnOpening } from '../results/picture/comparisonQuestion.ts'
 import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'

@@ -1,5 +1,4 @@
-// A lab reads many measures in each variant, but a result has room for only one measure and two variants. This file
-// ranks readings by how serious they are, chooses that measure and those variants, and formats readings.
+// A lab reads many measures in each variant. This file ranks readings by how serious they are, and formats them.
 //
 // For example, if a frozen broker stops writes for 31 s in one variant and also makes records fail in another, the failed
 // records are the more serious measure. An amount is a reading's value as text: `31 s`, `2 elections`. A figure is the
@@ -9,17 +8,12 @@ import { type Measure, type Reading, severities } from '../../base/core/measure.
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../base/core/text/number.ts'
-import type { RunEndReason } from '../../base/core/trace/trace.ts'
 import { joinWords, type ResultWords } from '../../base/core/wording.ts'
-import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from './compare.ts'
 import { neverEnds, writeFigure } from './headline/readingWords.ts'
-import { chooseResultTone } from './headline/resultTone.ts'
-import type { Compared, ShortResult } from './result.ts'
-import { isStopped, type Run } from './run.ts'
-import { formatStop } from './text/instants.ts'
+import type { Run } from './run.ts'
 
 /** The part of a run that is enough to state its results. `question` has the measure that the page's picture is about. */
 export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
@@ -28,9 +22,9 @@ export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
 
 /** The rank of a measure that does not apply to a variant, and so has no reading. */
 const NO_RANK = -1
-const ORDINARY_RANK = severities.indexOf('ordinary')
+export const ORDINARY_RANK = severities.indexOf('ordinary')
 const PROBLEM_RANK = severities.indexOf('problem')
-const FAILURE_RANK = severities.indexOf('failure')
+export const FAILURE_RANK = severities.indexOf('failure')
 
 /** Returns the position of a reading's severity in: none, ordinary, problem, failure. */
 export const rankSeverity = (reading: Reading | undefined): number =>
@@ -87,84 +81,6 @@ export function gradeDifference(a: Reading | undefined, b: Reading | undefined):
 /** Returns whether two waits end in the same way, for example with the same exception. */
 export const endAlike = (a: Reading, b: Reading): boolean =>
   a.outcome === b.outcome && Boolean(a.fails) === Boolean(b.fails)
-
-// Choosing the main measure and the compared variants
-
-/**
- * Returns the id of the main measure, which all variants are compared on: the user's choice, else that of the run's
- * question, else that of the preset, else the most serious one.
- */
-export function chooseMainMeasure(results: Results): string {
-  const { scenario, readings, question } = results
-  const rankedIds = measuresBySeverity(results)
-  if (scenario.measure !== undefined && rankedIds.includes(scenario.measure)) return scenario.measure
-  if (question && rankedIds.includes(question.measure)) return question.measure
-
-  const [mostSeriousId] = rankedIds
-  const preset = sourcePresetOf(scenario)
-  if (preset?.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
-  if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
-
-  // The user has edited the preset. Its measure gives way to the most serious one in three cases. The edit changes the
-  // situation, which is the nodes, the workload and the faults (`keepsPremise`). Or the measure no longer occurs. Or
-  // another measure is now a failure while this one is not, and the preset does not expect a failure.
-  if (!keepsPremise(preset, scenario)) return mostSeriousId
-  const rankWorst = (id: string): number =>
-    Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
-  const hasUnexpectedFailure = !preset.expectsFailure && rankWorst(mostSeriousId) === FAILURE_RANK
-  const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
-  return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
-}
-
-/** Returns whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
-export const isChosenMeasure = ({ scenario, question }: Results, id: string): boolean =>
-  id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
-
-/** Returns the variants that a link or file compares: those of its view, or else the default. */
-export function comparedOf(results: Results): Compared {
-  // `overlay` names two variants that are drawn on top of each other.
-  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
-  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
-}
-
-/** Returns the two variants that differ most, on the main measure if they can. An unchanged preset keeps its own pair. */
-export function chooseCompared(results: Results): Compared {
-  const { scenario, readings } = results
-  if (readings.length === 1) return [0]
-  if (readings.length <= 2) return [0, 1]
-  const preset = sourcePresetOf(scenario)
-  if (preset?.compare && !scenario.measure && !differsFromPreset(preset.scenario, scenario)) return preset.compare
-
-  const mainId = chooseMainMeasure(results)
-  const measureIds = measuresBySeverity(results)
-  /** Returns the reasons to compare a pair, the most important first. */
-  function scorePair([first, second]: readonly [number, number]): number[] {
-    const a = readings[first]
-    const b = readings[second]
-    const mainDifference = gradeDifference(a[mainId], b[mainId])
-    const isPresetPair = first === preset?.compare?.[0] && second === preset.compare[1]
-    const presetBonus = isPresetPair && mainDifference !== NOT_DIFFERENT ? 1 : 0
-    const largestDifference = Math.max(...measureIds.map((id) => gradeDifference(a[id], b[id])))
-    const mainDistance = Math.abs((a[mainId]?.value ?? 0) - (b[mainId]?.value ?? 0))
-    return [mainDifference, presetBonus, largestDifference, mainDistance]
-  }
-
-  let bestPair: readonly [number, number] = [0, 1]
-  for (let second = 2; second < readings.length; second++) {
-    for (let first = 0; first < second; first++) {
-      if (hasHigherScores(scorePair([first, second]), scorePair(bestPair))) bestPair = [first, second]
-    }
-  }
-  return bestPair
-}
-
-/** Returns whether the first score that differs is higher. */
-function hasHigherScores(scores: readonly number[], otherScores: readonly number[]): boolean {
-  for (const [index, score] of scores.entries()) {
-    if (score !== otherScores[index]) return score > otherScores[index]
-  }
-  return false
-}
 
 // Formatting readings
 
@@ -234,26 +150,3 @@ export function writeFigureWords(results: Results, id: string, variant: number):
 /** Returns that figure as plain text. */
 export const formatMeasureFigure = (results: Results, id: string, variant: number): string =>
   joinWords(writeFigureWords(results, id, variant))
-
-const stopReasons: { readonly [reason in RunEndReason]: string } = {
-  until: '',
-  rows: 'event limit reached',
-  'events an instant': 'event limit reached',
-  steps: 'step limit reached',
-  thrown: 'poll() threw an exception',
-}
-
-/** Returns the result of each variant: the figure of the main measure, and that of the most serious other one. */
-export function shortResultsOf(run: Run): readonly ShortResult[] {
-  const mainId = chooseMainMeasure(run)
-  return run.traces.map((trace, variant) => {
-    if (isStopped(run, variant)) {
-      return { figure: `stopped at ${formatStop(trace)}`, outcome: stopReasons[trace.ended], tone: 'plain' }
-    }
-    const mainFigure = formatMeasureFigure(run, mainId, variant)
-    const otherIds = measuresBySeverity(run, [variant]).filter((id) => id !== mainId)
-    const otherFigures = otherIds.map((id) => formatMeasureFigure(run, id, variant))
-    const outcome = otherFigures.find((figure) => figure !== '' && figure !== mainFigure) ?? ''
-    return { figure: mainFigure || 'does not apply', outcome, tone: chooseResultTone(run, mainId, variant) }
-  })
-}

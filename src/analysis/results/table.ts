@@ -13,14 +13,12 @@ import type { Spread } from './analysis.ts'
 import { chooseResultTone } from './headline/resultTone.ts'
 import { topicsOf } from './headline/topics.ts'
 import { variantNamesOf } from './headline/variantNames.ts'
+import { chooseMainMeasure, comparedOf, isChosenMeasure } from './mainMeasure.ts'
 import {
-  chooseMainMeasure,
   columnNameOf,
-  comparedOf,
   formatCounted,
   formatMeasureAmount,
   isBad,
-  isChosenMeasure,
   isInMillis,
   isProblem,
   measuresBySeverity,

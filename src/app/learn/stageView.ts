@@ -6,7 +6,7 @@
 // run does. All instants (`at`) are in ms.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
-import { chooseMainMeasure } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { type Lane, tones } from '../../base/core/lanes/lane.ts'

@@ -14,7 +14,7 @@
 
 import { Fragment, type ReactNode, type RefObject, useMemo, useRef } from 'react'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { comparedOf } from '../../analysis/results/measures.ts'
+import { comparedOf } from '../../analysis/results/mainMeasure.ts'
 import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
 import {
   type TimelineChoice,

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react'
-import { comparedOf } from '../../analysis/results/measures.ts'
+import { comparedOf } from '../../analysis/results/mainMeasure.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import type { StoredRun } from '../state/state.ts'
 import { type FitOffer, fitOfferOf } from './fitOffer.ts'

@@ -2,7 +2,8 @@
 // the results of 2 variants can differ by any factor.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure, formatMeasureAmount } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
+import { formatMeasureAmount } from '../../analysis/results/measures.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { fittedRangeOf, resultRangeOf } from '../../analysis/results/resultRange.ts'
 import type { Run } from '../../analysis/results/run.ts'

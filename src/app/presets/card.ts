@@ -1,5 +1,6 @@
 import { headlineVariantsOf } from '../../analysis/results/headline/worstVariant.ts'
-import { chooseMainMeasure, columnNameOf, comparedOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../analysis/results/mainMeasure.ts'
+import { columnNameOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { cellOf } from '../../analysis/results/table.ts'
 // What the card of an example shows. cards.json has this for each example, so that the gallery needs no runs.

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { tableOf } from '../../analysis/results/table.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'

@@ -2,7 +2,8 @@
 
 import { wordingIdOf } from '../../analysis/results/headline/readingWords.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure, formatMeasureFigure } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
+import { formatMeasureFigure } from '../../analysis/results/measures.ts'
 import { sameEvents, wasFaultEncountered } from '../../analysis/results/notes/faultEffect.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'

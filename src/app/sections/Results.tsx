@@ -1,5 +1,6 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
+import { formatMeasured } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
 import { describeFailedWait, type Measure, type Reading } from '../../base/core/measure.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'

@@ -1,6 +1,6 @@
 // An edit can push the outcome past the end of a run with a fixed length. The run is then made longer.
 
-import { chooseMainMeasure } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { endsInStream, endsTooEarly } from '../../analysis/results/notes/runLength.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { isSettled } from '../../base/runs/outcome.ts'

@@ -1,5 +1,6 @@
 import { changePrefix } from '../../analysis/results/headline/earlierFigure.ts'
-import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
+import { formatMeasured } from '../../analysis/results/measures.ts'
 import { cellOf } from '../../analysis/results/table.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { useAnalysis } from '../state/analysis.ts'

@@ -3,7 +3,7 @@
 import { analysisOf } from '../../analysis/causes/analyze.ts'
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { comparedOf } from '../../analysis/results/measures.ts'
+import { comparedOf } from '../../analysis/results/mainMeasure.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { stepsOf } from '../../analysis/results/runScenario.ts'
 import { formatStop } from '../../analysis/results/text/instants.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { namedPartsOf } from '../../../src/analysis/results/waits/measuredParts.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { testTable } from '../../../src/analysis/causes/testTable.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { transcriptLines } from '../../../src/analysis/results/text/transcript.ts'
 import { PLAIN_SCREEN } from '../../../src/base/core/text/terminal.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { answerOf } from '../../../src/analysis/results/explanations/presetAnswer.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isEqual } from '../../../src/base/core/isEqual.ts'
 import { allPresets, firstPresetOf, presetOf } from '../../../src/base/scenario/findPreset.ts'

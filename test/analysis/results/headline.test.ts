@@ -3,7 +3,7 @@
 import { assert, describe, expect, test } from 'vitest'
 import { nameCompared } from '../../../src/analysis/results/headline/comparedNames.ts'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isOfHeadline, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'

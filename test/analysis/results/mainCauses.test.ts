@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chooseCompared } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared } from '../../../src/analysis/results/mainMeasure.ts'
 import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
 import { listExplainedMeasures } from '../../../src/analysis/results/table.ts'
 import { findKeyEvent, initialEvent } from '../../../src/analysis/results/view.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
 import { FAULT, HEALED } from '../../../src/base/core/trace/eventKinds.ts'
 import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { describeNoFailure, otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
-import { chooseMainMeasure, isProblem } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
+import { isProblem } from '../../../src/analysis/results/measures.ts'
 import { isTested } from '../../../src/analysis/results/notes/untested.ts'
 import { countThatFits } from '../../../src/app/picture/headLine.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'

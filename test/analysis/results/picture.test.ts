@@ -1,7 +1,7 @@
 // What the first view of the timeline shows.
 
 import { expect, test } from 'vitest'
-import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { faultLaneOf, ownFaultLaneOf } from '../../../src/analysis/results/picture/faultLane.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { initialRange } from '../../../src/analysis/results/view.ts'

@@ -6,7 +6,7 @@ import { headlineOf, headlineText } from '../../../src/analysis/results/headline
 import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
 import { statedMeasures } from '../../../src/analysis/results/headline/topics.ts'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { extraTimerOf, questionAfterEdit, questionOf } from '../../../src/analysis/results/picture/pictureQuestion.ts'

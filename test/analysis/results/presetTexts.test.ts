@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'

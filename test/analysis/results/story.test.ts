@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { chooseCompared, isExactIn } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared } from '../../../src/analysis/results/mainMeasure.ts'
+import { isExactIn } from '../../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyMomentOf } from '../../../src/analysis/results/shownMachine.ts'
 import { maxStepsIn, storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'

@@ -1,7 +1,7 @@
 // What a preset shows before the user chooses.
 
 import { expect, test } from 'vitest'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { initialEvent, initialRange, showsRealRun } from '../../../src/analysis/results/view.ts'
 import { timeOf } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'

@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest'
 import { analysisOf } from '../../../src/analysis/causes/analyze.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario, runTrialsHere } from '../../../src/analysis/results/runScenario.ts'
 import { trialOf } from '../../../src/analysis/trials/tester.ts'
 import { createJobHost } from '../../../src/analysis/workers/jobHost.ts'

@@ -2,7 +2,8 @@
 
 import { assert, describe, expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
-import { chooseMainMeasure, comparedOf, isBad } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
+import { isBad } from '../../../src/analysis/results/measures.ts'
 import type { Compared } from '../../../src/analysis/results/result.ts'
 import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { pairDifferencesOf } from '../../../src/analysis/results/headline/pairDifferences.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { cardResultOf } from '../../../src/app/presets/card.ts'

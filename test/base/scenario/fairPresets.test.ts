@@ -2,7 +2,7 @@
 // and fails the test when it is no longer needed.
 
 import { describe, expect, test } from 'vitest'
-import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { settingValue } from '../../../src/analysis/results/settingValue.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { allPresets, firstPresetOf, isLive, presetOf } from '../../../src/base/scenario/findPreset.ts'

@@ -1,7 +1,7 @@
 // Checks the latest revisions of the presets that have several. The lessons of each lab check the earlier ones.
 
 import { expect, test } from 'vitest'
-import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { presetOf, sourcePresetOf, withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { machineStepOf } from '../../../src/analysis/present/machineStep.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { contrastMomentOf } from '../../../src/analysis/results/story/contrastMoment.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { eventsOfKind, subjectAt, subjectOf, timeOf } from '../../../src/base/core/trace/trace.ts'

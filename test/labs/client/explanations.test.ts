@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
-import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { editedPreset } from '../../support/run.ts'

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
 import type { Compared } from '../../../src/analysis/results/result.ts'
+import { shortResultsOf } from '../../../src/analysis/results/shortResults.ts'
 import { setVariantWorld } from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { lab } from '../../../src/labs/client/lab.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
+import { shortResultsOf } from '../../../src/analysis/results/shortResults.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { setWorld } from '../../../src/base/scenario/edit/edit.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { answerOf } from '../../../src/analysis/results/explanations/presetAnswer.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { reasonOf } from '../../../src/analysis/export/reason.ts'
-import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { actionIn } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
+import { shortResultsOf } from '../../../src/analysis/results/shortResults.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'

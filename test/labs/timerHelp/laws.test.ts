@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareReadings, thresholds } from '../../../src/analysis/results/compare.ts'
-import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { withoutPrefix } from '../../../src/base/kafka/settings/consumerKeys.ts'
 import { librdkafkaKeyOf } from '../../../src/base/kafka/settings/librdkafkaKeys.ts'

@@ -5,7 +5,8 @@
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { chooseMainMeasure, isBad, type Results } from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { isBad, type Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 

@@ -4,8 +4,8 @@
 
 import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
 import {
-  chooseMainMeasure,
   formatMeasureAmount,
   formatMeasureFigure,
   isProblem,

@@ -12,13 +12,12 @@
 import { type Reading, severities } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { compareReadings, thresholds } from '../compare.ts'
+import { chooseMainMeasure, isChosenMeasure } from '../mainMeasure.ts'
 import {
-  chooseMainMeasure,
   DIFFERENT_IN_KIND,
   endAlike,
   formatMeasureAmount,
   gradeDifference,
-  isChosenMeasure,
   measuresBySeverity,
   NOT_DIFFERENT,
   type Results,

@@ -8,15 +8,8 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { hasAutomaticName } from '../../../base/scenario/variantClients.ts'
 import { compareReadings, thresholds } from '../compare.ts'
-import {
-  chooseMainMeasure,
-  gradeDifference,
-  isBad,
-  measuresBySeverity,
-  NOT_DIFFERENT,
-  type Results,
-  rankSeverity,
-} from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { gradeDifference, isBad, measuresBySeverity, NOT_DIFFERENT, type Results, rankSeverity } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { nameCompared } from './comparedNames.ts'
 

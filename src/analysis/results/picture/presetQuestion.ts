@@ -9,7 +9,8 @@ import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
-import { chooseMainMeasure, isBad } from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { isBad } from '../measures.ts'
 import type { Run } from '../run.ts'
 
 /** Returns the question of the preset that a run comes from, or undefined if it has none that still fits. */

@@ -2,7 +2,8 @@
 // after 929 s, and the rest of the run has only attempts to reconnect. Playback ends there.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { chooseMainMeasure, isBad } from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { isBad } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { isStepBased } from '../text/instantText.ts'

@@ -8,7 +8,8 @@ import { code, type RichText, toPlainText } from '../../../base/core/text/richTe
 import { labOf } from '../../../base/scenario/labs.ts'
 import { type DecidingInput, nameOf } from '../analysis.ts'
 import { realKeyOf } from '../applied.ts'
-import { chooseMainMeasure, columnNameOf, isProblem } from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { columnNameOf, isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
 
 export type ProblemCause = {

@@ -7,14 +7,8 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
-import {
-  chooseMainMeasure,
-  columnNameOf,
-  endAlike,
-  formatMeasureAmount,
-  formatMeasured,
-  gradeDifference,
-} from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { columnNameOf, endAlike, formatMeasureAmount, formatMeasured, gradeDifference } from '../measures.ts'
 import { isStopped, type Run } from '../run.ts'
 import { columnIdsOf } from '../table.ts'
 import { extentOf } from '../waits/extent.ts'

@@ -4,7 +4,7 @@
 // only if another kind of fault has made the result too small to see. For example, the axis for offline brokers is 300 s
 // long. The user then kills the brokers instead, which costs only 312 ms.
 
-import { chooseMainMeasure } from '../../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../analysis/results/mainMeasure.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { resultRangeOf } from '../../../analysis/results/resultRange.ts'
 import { storyIn } from '../../../analysis/results/story/story.ts'

@@ -1,6 +1,6 @@
 import { testTable } from '../../../analysis/causes/testTable.ts'
 import { variantName } from '../../../analysis/results/headline/variantNames.ts'
-import { comparedOf } from '../../../analysis/results/measures.ts'
+import { comparedOf } from '../../../analysis/results/mainMeasure.ts'
 import { isStopped, type Run } from '../../../analysis/results/run.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { substitutionNotesOf } from '../../../base/kafka/versions.ts'

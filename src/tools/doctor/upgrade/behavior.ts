@@ -2,7 +2,8 @@
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
 import { headlineOf, headlineText } from '../../../analysis/results/headline/headline.ts'
-import { chooseMainMeasure, gradeDifference } from '../../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../analysis/results/mainMeasure.ts'
+import { gradeDifference } from '../../../analysis/results/measures.ts'
 import { hasComponent } from '../../../base/kafka/verdicts/definitions.ts'
 import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { testTable } from '../../../../src/analysis/causes/testTable.ts'
-import { comparedOf } from '../../../../src/analysis/results/measures.ts'
+import { comparedOf } from '../../../../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../../../../src/analysis/results/runScenario.ts'
 import { resultWithConsumers } from '../../../../src/entry/cli/confirm/consumers.ts'
 import { processedTwice } from '../../../../src/entry/cli/confirm/groups.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { chooseCompared } from '../../../../src/analysis/results/measures.ts'
+import { chooseCompared } from '../../../../src/analysis/results/mainMeasure.ts'
 import { describeDifference } from '../../../../src/analysis/results/text/details.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { setSetting, setWorld } from '../../../../src/base/scenario/edit/edit.ts'

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { shortResultsOf } from '../../../../src/analysis/results/measures.ts'
 import type { Compared } from '../../../../src/analysis/results/result.ts'
 import { runScenario } from '../../../../src/analysis/results/runScenario.ts'
+import { shortResultsOf } from '../../../../src/analysis/results/shortResults.ts'
 import { setSetting, setWorld } from '../../../../src/base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../../src/base/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'

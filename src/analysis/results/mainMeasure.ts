@@ -1,0 +1,89 @@
+// A headline and a picture have room for only one measure and two variants. This file chooses them.
+
+import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import type { Results } from './measures.ts'
+import {
+  FAILURE_RANK,
+  gradeDifference,
+  measuresBySeverity,
+  NOT_DIFFERENT,
+  ORDINARY_RANK,
+  rankSeverity,
+} from './measures.ts'
+import type { Compared } from './result.ts'
+
+/**
+ * Returns the id of the main measure, which all variants are compared on: the user's choice, else that of the run's
+ * question, else that of the preset, else the most serious one.
+ */
+export function chooseMainMeasure(results: Results): string {
+  const { scenario, readings, question } = results
+  const rankedIds = measuresBySeverity(results)
+  if (scenario.measure !== undefined && rankedIds.includes(scenario.measure)) return scenario.measure
+  if (question && rankedIds.includes(question.measure)) return question.measure
+
+  const [mostSeriousId] = rankedIds
+  const preset = sourcePresetOf(scenario)
+  if (preset?.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
+  if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
+
+  // The user has edited the preset. Its measure gives way to the most serious one in three cases. The edit changes the
+  // situation, which is the nodes, the workload and the faults (`keepsPremise`). Or the measure no longer occurs. Or
+  // another measure is now a failure while this one is not, and the preset does not expect a failure.
+  if (!keepsPremise(preset, scenario)) return mostSeriousId
+  const rankWorst = (id: string): number =>
+    Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
+  const hasUnexpectedFailure = !preset.expectsFailure && rankWorst(mostSeriousId) === FAILURE_RANK
+  const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
+  return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
+}
+
+/** Returns whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
+export const isChosenMeasure = ({ scenario, question }: Results, id: string): boolean =>
+  id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
+
+/** Returns the variants that a link or file compares: those of its view, or else the default. */
+export function comparedOf(results: Results): Compared {
+  // `overlay` names two variants that are drawn on top of each other.
+  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
+  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
+}
+
+/** Returns the two variants that differ most, on the main measure if they can. An unchanged preset keeps its own pair. */
+export function chooseCompared(results: Results): Compared {
+  const { scenario, readings } = results
+  if (readings.length === 1) return [0]
+  if (readings.length <= 2) return [0, 1]
+  const preset = sourcePresetOf(scenario)
+  if (preset?.compare && !scenario.measure && !differsFromPreset(preset.scenario, scenario)) return preset.compare
+
+  const mainId = chooseMainMeasure(results)
+  const measureIds = measuresBySeverity(results)
+  /** Returns the reasons to compare a pair, the most important first. */
+  function scorePair([first, second]: readonly [number, number]): number[] {
+    const a = readings[first]
+    const b = readings[second]
+    const mainDifference = gradeDifference(a[mainId], b[mainId])
+    const isPresetPair = first === preset?.compare?.[0] && second === preset.compare[1]
+    const presetBonus = isPresetPair && mainDifference !== NOT_DIFFERENT ? 1 : 0
+    const largestDifference = Math.max(...measureIds.map((id) => gradeDifference(a[id], b[id])))
+    const mainDistance = Math.abs((a[mainId]?.value ?? 0) - (b[mainId]?.value ?? 0))
+    return [mainDifference, presetBonus, largestDifference, mainDistance]
+  }
+
+  let bestPair: readonly [number, number] = [0, 1]
+  for (let second = 2; second < readings.length; second++) {
+    for (let first = 0; first < second; first++) {
+      if (hasHigherScores(scorePair([first, second]), scorePair(bestPair))) bestPair = [first, second]
+    }
+  }
+  return bestPair
+}
+
+/** Returns whether the first score that differs is higher. */
+function hasHigherScores(scores: readonly number[], otherScores: readonly number[]): boolean {
+  for (const [index, score] of scores.entries()) {
+    if (score !== otherScores[index]) return score > otherScores[index]
+  }
+  return false
+}
