@@ -32,7 +32,7 @@ export async function benchCurves(open) {
   const rows = {}
   for (const link of new Set(links)) {
     const page = await open(link)
-    await page.locator('.answer-table[aria-busy=true]').waitFor({ state: 'detached', timeout: 120_000 })
+    await page.locator('.answer:not([data-tested])').waitFor({ state: 'detached', timeout: 120_000 })
     // An example with a requirement opens with its safe range.
     if ((await page.locator('.sweep').count()) === 0) rows[link] = await page.evaluate(timeCurve)
     await page.close()

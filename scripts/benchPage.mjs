@@ -141,12 +141,12 @@ async function timeAnswer(lab) {
   click('header button', 'Examples')
   await until('.lab-name')
   click('.lab-name', lab)
-  const start = await until('.answer-table[aria-busy=true]')
-  const table = await until('.answer-table[data-complete]')
+  const start = await until('.answer:not([data-tested])')
+  const table = await until('.answer[data-tested]')
   // An example tests its advice only when What to set is open.
   document.getElementById('tab-advice').click()
   await until('.what-to-set')
-  return [table - start, (await until('.answer-table[aria-busy=false]')) - start]
+  return [table - start, (await until('.answer[data-tested]')) - start]
 }
 
 /** The first preset of each lab, in a new tab that has shown only another lab. Medians of 3. */
@@ -156,7 +156,7 @@ async function benchAnswers(open) {
     const rounds = []
     while (rounds.length < 3) {
       const page = await open(lab === 'Replication' ? '' : 'c1.k1555-1.1')
-      await page.locator('.answer-table[aria-busy=false]').waitFor()
+      await page.locator('.answer[data-tested]').waitFor()
       rounds.push(await page.evaluate(timeAnswer, lab))
       await page.close()
     }
@@ -215,7 +215,7 @@ await withBuiltPage(async (open) => {
   const played = {}
   for (const [name, link] of clusters) {
     const page = await open(link)
-    await page.locator('.answer-table[aria-busy=false]').waitFor()
+    await page.locator('.answer[data-tested]').waitFor()
     await page.getByRole('button', { name: 'Play' }).click()
     const times = await page.evaluate(frameTimes, PLAY_MS)
     played[name] = {

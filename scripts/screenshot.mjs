@@ -38,10 +38,15 @@ async function findSafeLatency(page) {
   await click(page, 'Find the safe range')
 }
 
+/** A system from New whose leader is isolated for 60 s, with the proposal acks=1. */
+const ISOLATED_LEADER =
+  'c1.e.broker-dies.1&title=My+cluster&partitions=3&rate=5&firstBroker=1&f1=isolate,1,10000-70000&variants=2&v1.kafka=3.8&v1.name=Today&v2.kafka=3.8&v2.name=Proposal&v2.acks=1&v2.enable.idempotence=false&preset=new&question=outage,broker-session,request&v1.min.insync.replicas=.851ae79b'
+
 /** Each picture has its name, its link, the element that shows that it is complete, and what to do first. */
 const pictures = [
-  ['first-screen', '', '.answer-table[aria-busy=false]'],
-  ['share', '', '.answer-table[aria-busy=false]', openShareMenu],
+  ['first-screen', '', '.answer[data-tested]'],
+  ['compare', ISOLATED_LEADER, '.answer[data-tested]'],
+  ['share', '', '.answer[data-tested]', openShareMenu],
   ['learn', 'learn', '.timer-help dl'],
   ['both-sides', 'c1.my-crash.2', '.sweep[aria-busy=false]', chooseSessionTimeout],
   ['sweep', 'thousand-at-200', '.sweep[aria-busy=false]', findSafeLatency],

@@ -16,7 +16,7 @@ export type LabPage = {
   readonly Checks?: ComponentType
   /** Takes the place of the faults in the drawer, in a lab that has none. */
   readonly Schedule?: ComponentType
-  /** What "Results in detail" adds for each variant. It may be lazy. */
+  /** What "Other measures" adds for each variant. It may be lazy. */
   readonly VariantDetail?: ComponentType<{ readonly run: Run; readonly variant: number }>
   /** The lab's sections below the timeline. They are closed at first. */
   readonly sections: readonly PageSection[]

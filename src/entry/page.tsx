@@ -10,9 +10,10 @@ import { LoadError } from '../app/controls/ErrorBoundary.tsx'
 import { Computing } from '../app/frame/Computing.tsx'
 import { liveParts } from '../app/live/WithLive.tsx'
 import { presentScreen } from '../app/present/presentScreen.ts'
+import { resultsPanel } from '../app/results/ResultsTab.tsx'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
-import { usePanels } from '../app/state/panels.ts'
+import { chooseFirstTab, usePanels } from '../app/state/panels.ts'
 import { prepareRuns } from '../app/state/pictureRuns.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, releaseWorker, runCurrentScenario, startWorker } from '../app/state/run.ts'
@@ -72,7 +73,8 @@ async function firstScreen(): Promise<ReactNode> {
   }
   const { view, draft } = appState()
   const picture = view.chosen.tab === 'sweep' ? prepareSweep(draft.scenario) : runPictures.load()
-  await Promise.all([font, waitForFirstResult(), picture])
+  const hasResults = !embed && view.chosen.tab !== 'sweep' && chooseFirstTab(draft.scenario) === 'results'
+  await Promise.all([font, waitForFirstResult(), picture, hasResults && resultsPanel.load()])
   if (hidesFuture(appState())) await liveParts.load()
   if (usePanels.getState().isPresenting) await Promise.allSettled([presentScreen.load()])
   return embed ? <embed.default /> : <App />

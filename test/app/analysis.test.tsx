@@ -15,7 +15,7 @@ import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { analyzeRuns, useAnalysis } from '../../src/app/state/analysis.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
-import { ViewOptions } from '../../src/app/timeline/ViewOptions.tsx'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
 import { toSvg } from '../../src/drawing/image/svg.ts'
 import { Heads } from '../support/Heads.tsx'
@@ -46,35 +46,39 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const table = () => document.querySelector('.answer-table')
-const tested = () => waitForWorker(() => expect(table()).toHaveAttribute('aria-busy', 'false'))
+const tested = () => waitForWorker(() => expect(document.querySelector('.answer')).toHaveAttribute('data-tested'))
+const causes = () =>
+  tableOf(currentSnapshot())
+    .rows.flatMap(({ causeSentences }) => causeSentences.map(toPlainText))
+    .join(' ')
 
-test('the cause of a wait is shown after the test, also after an edit', async () => {
+async function openResults() {
+  fireEvent.click(screen.getByRole('tab', { name: 'Results' }))
+  return within(await screen.findByRole('table', { name: 'Outcomes' }))
+}
+
+test('the cause of a wait is known after the test, also after an edit', async () => {
   open('mute-broker', presetScenario('mute-broker', 2))
-  expect(table()).not.toHaveTextContent('delivery.timeout.ms')
+  expect(causes()).not.toContain('delivery.timeout.ms')
   await tested()
-  expect(table()).toHaveTextContent(/this release has no timeout for the wait.*delivery.timeout.ms \(120 s\)/)
+  expect(causes()).toMatch(/this release has no timeout for the wait.*delivery.timeout.ms \(120 s\)/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
-  expect(table()).not.toHaveTextContent('delivery.timeout.ms')
+  expect(causes()).not.toContain('delivery.timeout.ms')
   await tested()
-  expect(table()).toHaveTextContent('delivery.timeout.ms (60 s)')
+  expect(causes()).toContain('delivery.timeout.ms (60 s)')
 })
 
-test('the worst run opens with a click', async () => {
-  open('leader-cut-off')
+test('the last bar of the histogram draws one of the worst runs, and the scenario stays', async () => {
+  open('killed-or-frozen')
   await tested()
-  const worst = Math.max(
-    ...useAnalysis
-      .getState()
-      .analysis.answers.slice(0, 2)
-      .map(({ spreads }) => spreads.leaderless.max),
-  )
-  const timeAfterFault = () => currentScenario().until - currentScenario().world.faults[0].at
-  const before = timeAfterFault()
-  fireEvent.click(screen.getByText('How this was simulated'))
-  fireEvent.click(await screen.findByText('Show the worst run'))
-  expect(timeAfterFault() - before).toBe(0)
-  expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
+  const before = currentScenario()
+  const { median, max } = useAnalysis.getState().analysis.answers[0].spreads.outage
+  const [runs] = await (await openResults()).findAllByRole('group', { name: /^Runs of/ })
+  fireEvent.click(within(runs).getAllByRole('button').at(-1))
+  await waitFor(() => expect(shown().chosenCase).toBeDefined())
+  expect(shown().readings[0].outage.value).toBeGreaterThan(median)
+  expect(shown().readings[0].outage.value).toBeLessThanOrEqual(max)
+  expect(currentScenario()).toBe(before)
 })
 
 const whatToSet = () => screen.getByRole('tab', { name: 'What to set' })
@@ -128,12 +132,11 @@ test('exports have the range over seeds', async () => {
   const { range } = tableOf(snapshot).rows[snapshot.compared[0]].cells[0]
   expect(range).toMatch(/^\d\.\d to \d\.\d s$/)
   const plain = (text: string) => text.replace(/<br\/?>|<[^>]+>|\s+/g, ' ').replace(/ +/g, ' ')
-  for (const text of [toMarkdownCard(snapshot), toSvg(snapshot).text, toMermaid(snapshot)])
+  for (const text of [transcript(snapshot), toMarkdownCard(snapshot), toSvg(snapshot).text, toMermaid(snapshot)])
     expect(plain(text)).toContain(plain(range))
-  // Only the table rounds a result that depends on chance.
+  // Only the tables round a result that depends on chance.
   const { min, max } = snapshot.analysis.answers[snapshot.compared[0]].spreads.leaderless
-  for (const text of [transcript(snapshot), [...toJson(snapshot, {})].join('')])
-    expect(plain(text)).toContain(`${min} to ${max} ms`)
+  expect(plain([...toJson(snapshot, {})].join(''))).toContain(`${min} to ${max} ms`)
   expect([...toCsv(snapshot, {})][0]).toContain('cause,cause_inputs,runs,min,median,max,chance_decides')
 })
 
@@ -154,13 +157,15 @@ test('the arrow keys move along the figures of a variant', () => {
   expect(second).toHaveFocus()
 })
 
-test('a measure that is chosen for the headline gets a column', () => {
+test('any other measure gets a row when it is chosen, and the scenario stays', async () => {
   open('killed-or-frozen')
-  render(<ViewOptions run={shown()} close={() => undefined} />)
-  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Broker sessions that expire' })
-  fireEvent.change(screen.getByLabelText('Headline'), { target: { value } })
-  expect(currentScenario().measure).toBe(value)
-  expect(screen.getByRole('columnheader', { name: 'Expired sessions' })).toBeInTheDocument()
+  const table = await openResults()
+  fireEvent.click(screen.getByRole('button', { name: 'Other measures' }))
+  fireEvent.click(table.getByRole('button', { name: 'Expired sessions' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Fewer measures' }))
+  expect(table.getByRole('button', { name: 'Expired sessions' })).toHaveAttribute('aria-pressed', 'true')
+  expect(shown().question).toMatchObject({ measure: 'expired', isPinned: true })
+  expect(currentScenario().measure).toBeUndefined()
 })
 
 test('playback stops the trials, and they go on after it', async () => {
@@ -177,6 +182,6 @@ test('playback stops the trials, and they go on after it', async () => {
   expect([signal.aborted, runTrials.mock.calls.length]).toEqual([true, 1])
   act(() => changeView({ playing: false }))
   await tested()
-  expect(table()).toHaveTextContent('delivery.timeout.ms (120 s)')
+  expect(causes()).toContain('delivery.timeout.ms (120 s)')
   runTrials.mockRestore()
 })

@@ -40,7 +40,8 @@ test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 6 
   expect(headline()).toHaveTextContent(/28,5\d\d records/)
   expect(shown().readings[0].removals.value).toBeGreaterThan(0)
   expect(testedReason(shown())).toMatch(/\b480\b.*\b15\b/)
-  expect(screen.getByRole('table')).toHaveTextContent(/\d in \d+ (s|min)/)
+  await userEvent.keyboard('{Escape}')
+  expect(await screen.findByRole('table', { name: 'Outcomes' })).toHaveTextContent(/\d in \d+ (s|min)/)
 })
 
 test('a link that ends too early says what a longer run shows, and opens it', async () => {

@@ -78,7 +78,7 @@ test.each([
   ['what each release promises', 'What each release promises'],
   ['running timers', 'Cluster'],
   ['state machine', 'State machine'],
-  ['random seeds', 'Results in detail'],
+  ['random seeds', 'Results'],
   ['the counterexample search', 'What each release promises'],
   ['what is modeled', 'What is modeled'],
 ])('"%s" finds its section first, once, from every lab', (query, section) => {

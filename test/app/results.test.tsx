@@ -1,12 +1,14 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { describeDifference } from '../../src/analysis/results/text/details.ts'
+import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
 import { RichTextView } from '../../src/app/controls/RichTextView.tsx'
 import { Header } from '../../src/app/frame/Header.tsx'
 import { Notices } from '../../src/app/frame/Notices.tsx'
 import { Answer } from '../../src/app/results/Answer.tsx'
+import { ResultsPanel } from '../../src/app/results/table/ResultsPanel.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
-import Results from '../../src/app/sections/Results.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
@@ -30,14 +32,13 @@ afterEach(() => vi.useRealTimers())
 const user = () => userEvent.setup({ advanceTimers: vi.advanceTimersByTime })
 
 const headline = () => screen.getByRole('heading', { level: 1 })
-const article = (name: string) => screen.getByRole('article', { name })
+const difference = () => normalizeSpaces(describeDifference(shown(), 0, 1))
 const causes = () => within(screen.getByRole('list', { name: 'Causes' })).getAllByRole('listitem')
 
-test('the headline highlights both results, and the table names no cause without a test', () => {
+test('the headline highlights both results', () => {
   render(<Answer />)
   expect(headline()).toHaveTextContent(/^The client waits 131 s .*Kafka 2\.6, and 20 s with Kafka 2\.7$/)
   expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
-  expect(screen.getAllByRole('row').at(-1)).toHaveTextContent(/Kafka 2\.7\s*20 s\s*20 s\s*2\s*–?$/)
 })
 
 test('an edit updates the headline and marks the title', () => {
@@ -53,39 +54,35 @@ test('an edit updates the headline and marks the title', () => {
   expect(document.querySelector('.situation')).toHaveTextContent('1 change · Reset')
 })
 
-test('the detailed result of a variant has its time and what the caller saw', () => {
-  render(<Results />)
-  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*131 s kernel timeout/)
-  expect(screen.getByRole('table')).toHaveTextContent('60,000 ms, then the Future fails')
-  expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
+test('the table has the time of each variant and what the caller saw, at first from the drawn run', () => {
+  render(<ResultsPanel />)
+  expect(screen.getByRole('table', { name: 'Outcomes' })).toHaveAttribute('aria-busy', 'true')
+  expect(screen.getByRole('row', { name: /^Metadata wait/ })).toHaveTextContent(/131 s\s*20 s$/)
+  expect(screen.getByRole('row', { name: /^send/ })).toHaveTextContent(/fails after 60 s\s*20 s$/)
 })
 
-test('the difference has an exact size', () => {
-  render(<Results />)
-  expect(article('Difference')).toHaveTextContent('Kafka 2.7 compared with Kafka 2.6: 110,805 ms less')
-})
+test('the difference has an exact size', () => expect(difference()).toBe('110,805 ms less'))
 
 test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
-  render(<Results />)
-  act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(article('Kafka 2.6')).toHaveTextContent('Kafka 2.6: at least 25 s')
-  expect(article('Difference')).toHaveTextContent('at least 4698 ms less')
-  act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(article('Difference')).toHaveTextContent('still going on in both when the run ends')
+  edit((scenario) => setUntil(scenario, 25_000))
+  expect(difference()).toBe('at least 4698 ms less')
+  edit((scenario) => setUntil(scenario, 5000))
+  expect(difference()).toBe('still going on in both when the run ends')
 })
 
-test('the headline and the difference follow the chosen pair', () => {
+test('the headline and the table follow the chosen pair', () => {
   render(
     <>
       <Answer />
-      <Results />
+      <ResultsPanel />
     </>,
   )
   act(() => edit((scenario) => addVariant(scenario, '3.9')))
   expect(headline()).toHaveTextContent('Kafka 2.6')
   act(() => compareVariants(1, 2))
-  expect(article('Difference')).toHaveTextContent('Kafka 3.9 compared with Kafka 2.7')
-  for (const part of [headline(), article('Difference')]) expect(part).not.toHaveTextContent('Kafka 2.6')
+  const table = screen.getByRole('table', { name: 'Outcomes' })
+  expect(table).toHaveTextContent(/Kafka 2\.7\s*Kafka 3\.9/)
+  for (const part of [headline(), table]) expect(part).not.toHaveTextContent('Kafka 2.6')
 })
 
 test('a number and its unit stay on one line', () => {

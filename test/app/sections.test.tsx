@@ -17,8 +17,7 @@ function chooseFromMenu(title: string): void {
 
 test.each([
   ['client', 'Explanation and things to try'],
-  ['client', 'Results in detail'],
-  ['requests', 'Results in detail'],
+
   ['quorum', 'Margins and elections'],
 
   ['replication', 'Real brokers'],

@@ -46,11 +46,11 @@ test('only Why shares the column with the state machine', async () => {
 })
 
 test('the arrow keys move through the tabs and wrap around', async () => {
-  await open('Why')
+  await open('Results')
   await userEvent.keyboard('{ArrowLeft}')
   expect(current()).toHaveTextContent('Events')
   await userEvent.keyboard('{ArrowRight}')
-  expect(screen.getByRole('tabpanel')).toHaveAccessibleName('Why')
+  expect(screen.getByRole('tabpanel')).toHaveAccessibleName('Results')
   expect(current()).toHaveFocus()
 })
 

@@ -5,7 +5,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { enter, loadForms, settingField } from '../support/form.tsx'
-import { shown } from '../support/page.ts'
+import { currentScenario, shown } from '../support/page.ts'
 import { click, field, figures, openPage, openSettings, reload, type } from '../support/wholePage.tsx'
 
 beforeAll(loadForms)
@@ -57,8 +57,7 @@ describe('Connections', () => {
     await click(/more causes/)
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
-    await click('Results in detail')
-    await click(/^10\ss$/, within(await screen.findByRole('article', { name: 'Kafka 4.4' })))
+    await userEvent.click(document.querySelectorAll('.result-figure')[1])
     expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
   })
 
@@ -69,7 +68,7 @@ describe('Connections', () => {
     expect(figures()[0]).toMatch(/^\d+ ms$/)
     for (const count of [3, 4]) {
       await click('Add a variant', form)
-      expect(figures()).toHaveLength(count)
+      expect(currentScenario().variants).toHaveLength(count)
     }
     expect(form.queryByRole('button', { name: 'Add a variant' })).toBeNull()
   })
@@ -92,20 +91,20 @@ describe('Requests', () => {
     const form = await openForm()
     enter(settingField('delivery.timeout.ms', 2), '20000')
     expect(form.getAllByRole('alert')[0]).toHaveTextContent('Kafka rejects')
-    expect(figures()[2]).toContain('120 s')
+    expect(figures().at(-1)).toContain('120 s')
     enter(settingField('delivery.timeout.ms', 2), '40000')
-    expect(figures()[2]).toContain('40 s')
+    expect(figures().at(-1)).toContain('40 s')
   })
 
   test('a behavior switch changes the result and is stored in the link', async () => {
     await click('Behavior of variant 3', await openForm())
     await choose('Batch expiry, variant 3', 'none')
-    expect(figures()[2]).toContain('never ends')
+    expect(figures().at(-1)).toContain('never ends')
     await linkHas('v3.knob.producer.batchExpiry=none')
     await reload()
-    expect(figures()[2]).toContain('never ends')
+    expect(figures().at(-1)).toContain('never ends')
     await click(/^Reset: Batch expiry/, await openSettings())
-    expect(figures()[2]).toContain('120 s')
+    expect(figures().at(-1)).toContain('120 s')
   })
 })
 

@@ -58,9 +58,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await inBothThemes(page, () => expectAccessible(page, '.side'))
   await page.getByRole('button', { name: 'Done' }).click()
   await page.getByRole('tab', { name: 'Events' }).click()
-  for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
-
-  await expect(page.getByRole('article', { name: NEW, exact: true })).toContainText('10 s setup timeout')
+  await openSection(page, 'Explanation')
   await inBothThemes(page, () => expectAccessible(page, '.input-bar', '.side', '.sections'))
 })
 

@@ -2,7 +2,7 @@
 
 import { expect, type Locator, type Page } from '@playwright/test'
 import { sampledInputs } from '../support/sample.ts'
-import { holdTrials, openLab, openSettings, openViewMenu, pictured, releaseTrials } from './lab.ts'
+import { holdTrials, openLab, openSettings, pictured, releaseTrials } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 /** Sections and forms load on demand, so an error can come later than the click. */
@@ -36,8 +36,10 @@ for (const link of sampledInputs([
       await page.getByRole('button', { name: 'Add a fault' }).first().click()
       await chooseEach(page.getByRole('combobox', { name: 'Fault', exact: true }))
     }
-    await chooseEach((await openViewMenu(page)).getByRole('combobox', { name: 'Headline' }))
     await page.keyboard.press('Escape')
+    await page.getByRole('tab', { name: 'Results' }).click()
+    await page.getByRole('button', { name: 'Other measures' }).click()
+    for (const row of await page.locator('.outcome button').all()) await row.click()
 
     const dialog = await openSettings(page)
     await settle(page)

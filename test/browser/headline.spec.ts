@@ -1,7 +1,7 @@
-// What the headline adds after an edit: harm in another measure, and other seeds that disagree.
+// What the headline and its note say after an edit: harm in another measure, and other seeds that disagree.
 
 import { expect, type Page } from '@playwright/test'
-import { framesLater, headline, holdTrials, openLab, pictured, tested } from './lab.ts'
+import { framesLater, headline, holdTrials, openLab, outcomes, pictured, tested } from './lab.ts'
 import { boxOf } from './measure.ts'
 import { test } from './sharedTab.ts'
 
@@ -14,17 +14,16 @@ async function setValue(page: Page, name: string, value: string): Promise<void> 
   await pictured(page)
 }
 
-test('the words about new harm draw its measure, also by keyboard', async ({ page }) => {
+test('an all-clear is followed by new harm, whose row draws it', async ({ page }) => {
   await openLab(page, 'c1.short-fetch.1')
   await setValue(page, 'Latency', '1 s')
   await expect(headline(page)).toHaveText(/holds no\selections, but the quorum never has a leader again$/)
-  await headline(page).getByRole('button').focus()
-  await page.keyboard.press('Enter')
+  await (await outcomes(page)).getByRole('button', { name: 'No working leader' }).press('Enter')
   await expect(headline(page)).toHaveText(/^In both variants, the quorum never has a leader again/)
 })
 
 for (const width of [1440, 1024, 390])
-  test(`nothing moves at ${width} px when other seeds disagree, and their share opens such a run`, async ({ page }) => {
+  test(`nothing moves at ${width} px when other seeds disagree, and the note draws such a run`, async ({ page }) => {
     await openLab(page, 'c1.return.2')
     await setValue(page, 'Fetch timeout', '10 s')
     await page.setViewportSize({ width, height: 900 })
@@ -32,11 +31,11 @@ for (const width of [1440, 1024, 390])
     await framesLater(page)
     const before = await boxOf(headline(page))
     await tested(page)
-    await expect(headline(page)).toHaveText(/, but in some\sruns the quorum holds/)
+    await expect(page.locator('.note-line')).toHaveText(/^In some\sruns, the quorum holds/)
     await expect(headline(page).locator('.tone-good')).toHaveCount(0)
     const after = await boxOf(headline(page))
     expect(after.top).toBeCloseTo(before.top, 0)
     expect(after.bottom).toBeCloseTo(before.bottom, 0)
-    await headline(page).getByRole('button').click()
-    await expect(headline(page)).toHaveText(/^The quorum holds 1\sunnecessary election/)
+    await page.locator('.note-line').getByRole('button').first().click()
+    await expect(headline(page)).toHaveText(/^In this run, the quorum holds 1\sunnecessary election/)
   })

@@ -7,9 +7,9 @@ import {
   NEW,
   OLD,
   openLab,
-  openSection,
   openSettings,
   openViewMenu,
+  outcomes,
   pictured,
   SETUP,
   setting,
@@ -134,7 +134,7 @@ test('a key works as soon as the page or a presentation appears', async ({ page 
   await expect(page.locator('.step-buttons')).toContainText('2 of')
 })
 
-test('the first Tab reaches the skip link, Enter follows a link in the results, and arrow keys move a slider', async ({
+test('the first Tab reaches the skip link, Enter chooses a row of the results, and arrow keys move a slider', async ({
   page,
 }) => {
   await openLab(page)
@@ -143,10 +143,8 @@ test('the first Tab reaches the skip link, Enter follows a link in the results, 
   await expect(page.locator('main')).toBeFocused()
   await page.keyboard.press('Tab')
   await expect(page.locator('.answer').getByRole('button').first()).toBeFocused()
-  const results = await openSection(page, 'Results in detail')
-  await results.getByRole('button', { name: '262 s' }).first().press('Enter')
-  await expect(page.locator(clock)).toContainText('131')
-
+  await (await outcomes(page)).getByRole('button', { name: 'send()' }).press('Enter')
+  await expect(page.locator(clock)).toContainText('60')
   await openSettings(page)
   const slider = await settingSlider(page, SETUP)
   await slider.focus()

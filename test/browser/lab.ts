@@ -68,12 +68,18 @@ export async function holdTrials({ page }: { page: Page }): Promise<void> {
 
 export const releaseTrials = (page: Page) => page.evaluate(() => globalThis.releaseTrials?.())
 
-/** Waits until the result is tested, and returns its table. */
-export async function tested(page: Page): Promise<Locator> {
+/** Waits until the result is tested. */
+export async function tested(page: Page): Promise<void> {
   await releaseTrials(page)
-  const table = page.locator('.answer-table[aria-busy=false]')
-  await table.waitFor({ state: 'attached' })
-  return table
+  await page.locator('.answer[data-tested]').waitFor({ state: 'attached' })
+}
+
+/** Opens the tab Results unless it is in view, and returns its table of outcomes once the result is tested. */
+export async function outcomes(page: Page): Promise<Locator> {
+  const tab = page.getByRole('tab', { name: 'Results' })
+  if (await tab.isVisible()) await tab.click()
+  await tested(page)
+  return page.getByRole('table', { name: 'Outcomes' })
 }
 
 /** Waits until the lanes stay where they are. A long cause can take more lines, and the spacing follows 2 frames later. */
@@ -106,11 +112,8 @@ export async function showEachNode(page: Page): Promise<void> {
   await page.keyboard.press('Escape')
 }
 
-/** The value of the headline's measure in a variant. */
-export const figure = (page: Page, variant: string) =>
-  page
-    .locator('.answer-table tr', { has: page.getByText(capitalize(variant), { exact: true }) })
-    .locator('.main > :first-child')
+/** The value of the headline's measure in a drawn variant. */
+export const figure = (page: Page, variant: string) => result(page, variant).locator('.result-figure')
 
 export const openExamples = (page: Page) => page.getByRole('button', { name: 'Examples', exact: true }).click()
 

@@ -89,7 +89,7 @@ test('two tabs have independent scenarios', async ({ page, context }) => {
   await openLab(other, 'c1.leader.1')
   await setupTimeout(page).fill('4000')
   await pictured(page)
-  await expect(figure(other, 'KIP-601 draft')).toBeVisible()
+  await expect(figure(other, 'Kafka 3.9')).toHaveText('10 s')
   await expect(other).toHaveURL(/#c1\.leader\.1$/)
 })
 

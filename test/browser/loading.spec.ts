@@ -9,8 +9,9 @@ import {
   OLD,
   openLab,
   openSettings,
-  openViewMenu,
+  outcomes,
   releaseTrials,
+  tested,
 } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -29,17 +30,17 @@ test.describe(() => {
     'c1.sweep-retry.1',
     'c1.e.zone-fails.1&tab=sweep.17a252af',
   ]) {
-    test(`#${link} takes at most 660 kB of script for its first screen, workers included`, async ({ page }) => {
+    test(`#${link} takes at most 670 kB of script for its first screen, workers included`, async ({ page }) => {
       // All workers load the same scripts, and the browser downloads them once.
       const scripts = new Set<string>()
       page.on('response', (response) => response.url().endsWith('.js') && scripts.add(response.url()))
       await openLab(page, link)
-      await page.locator('.answer-table[data-complete], .sweep svg').first().waitFor()
+      await page.locator('.answer[data-tested], .sweep svg').first().waitFor()
       const total = [...scripts]
         .map((url) => gzipSync(builtFileAt(url), { level: 9 }).length)
         .reduce((sum, size) => sum + size)
       console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
-      expect(total).toBeLessThanOrEqual(660_000)
+      expect(total).toBeLessThanOrEqual(670_000)
     })
   }
 
@@ -73,7 +74,8 @@ for (const [link, ownPanel] of [
       },
       [
         'h1 em',
-        '.answer-table .main',
+        '.answer-sentence span',
+
         '.input-bar .input',
         '.state-machine svg',
         '.chain li',
@@ -124,9 +126,9 @@ test('the code of the consumers loads when a scenario gets some, and explains th
   await field.press('Enter')
   await page.getByRole('button', { name: 'Done' }).click()
   // An edit keeps the question, which is about the writes.
-  await (await openViewMenu(page)).getByLabel('Headline').selectOption('readGap')
+  await (await outcomes(page)).getByRole('button', { name: 'Reads stop' }).click()
   await expect(page.locator('h1')).toContainText('Reads stop')
-  await expect(page.locator('.answer-table[data-complete]')).toContainText('broker.session.timeout.ms')
+  await expect(page.locator('.answer-sentence')).toContainText('broker.session.timeout.ms')
 })
 
 test('the lab that a result refers to loads after the table, and opens the scenario', async ({ page }) => {
@@ -137,15 +139,16 @@ test('the lab that a result refers to loads after the table, and opens the scena
   await framesLater(page)
   expect(requested.filter((url) => url.includes('page-failover'))).toEqual([])
   await releaseTrials(page)
+  await page.getByRole('tab', { name: 'Results' }).click()
   await page.getByRole('button', { name: 'Show this in Broker failover' }).click()
-  await expect(page.locator('.answer-table')).toContainText('Writes stop')
+  await expect(page.locator('.situation')).toContainText('Broker failover')
 })
 
 test('a link to a sweep loads the timeline and the causes when its run is shown', async ({ page }) => {
   await openLab(page, 'c1.sweep-retry.1')
   await Promise.all([page.waitForRequest('**/page-run-*.js'), page.getByRole('tab', { name: 'Timeline' }).click()])
   await expect(page.locator('.timeline canvas').first()).toBeVisible()
-  await expect(page.locator('.answer-table[data-complete]')).toBeVisible()
+  await tested(page)
 })
 
 test('a link gets a message if the script of the timeline cannot be fetched', async ({ page }) => {

@@ -61,14 +61,10 @@ export const overlappingTextsOf = (page: Page): Promise<string[]> =>
     )
     // Lanes scroll behind the opaque bars at the bottom of the window.
     const barOf = ({ node }) => node.parentElement.closest('.timelines-footer, .phone-bar')
-    // Once the other runs have arrived, their opaque name covers that of the empty lane.
-    const covers = (a, b) => a.node.parentElement.closest('.other-runs-name') && b.text === 'Other runs'
     // The box of a line is higher than its letters. A text that ends in an ellipsis has 2 boxes.
     const overlap = (a, b) =>
       a.node !== b.node &&
       barOf(a) === barOf(b) &&
-      !covers(a, b) &&
-      !covers(b, a) &&
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 5
     return texts.flatMap((a, n) => texts.slice(n + 1).flatMap((b) => (overlap(a, b) ? [`${a.text} | ${b.text}`] : [])))

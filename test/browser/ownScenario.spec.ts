@@ -10,6 +10,7 @@ import {
   openExamples,
   openLab,
   openSettings,
+  outcomes,
 } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -50,9 +51,10 @@ test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 1
   await type(page, 'Lasts', '800 ms')
   await page.getByRole('button', { name: /^Freeze it/ }).click()
   await expect(page.locator('.fault-label')).toHaveText(/n1 freezes at 2\ss for 800\sms/)
-  await expect(headline(page)).toHaveText(/^The fetch timeout has a margin of 600\sms/)
+  await expect(headline(page)).toHaveText(/^The quorum keeps its leader, which is unavailable for 800\sms/)
   await expect(page.locator('.answer-sentence')).toContainText(/n1 is back before the fetch timeout/)
-  await expect(page.locator('.answer-table')).toContainText(/600\sms/)
+  await page.getByRole('button', { name: 'Other measures' }).click()
+  await expect((await outcomes(page)).getByRole('row', { name: /margin/i })).toContainText(/6\d\d\sms/)
   await expect(page.locator('.run-note')).toHaveCount(0)
 })
 

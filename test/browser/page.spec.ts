@@ -8,8 +8,8 @@ import {
   NEW,
   OLD,
   openLab,
-  openSection,
   openSettings,
+  outcomes,
   pictured,
   pixels,
   SETUP,
@@ -22,17 +22,14 @@ import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
-test('the first screen shows the results, and the sections show their difference and range', {
+test('the first screen shows the results, and the table has their range', {
   tag: '@sample',
 }, async ({ page }) => {
   await openLab(page)
   await expect(figure(page, OLD)).toHaveText('262 s')
   await expect(figure(page, NEW)).toHaveText('10 s')
-  await tested(page)
-  await openSection(page, 'Results in detail')
-  const gap = page.getByRole('article', { name: 'Difference' })
-  await expect(gap).toContainText(/252,054\sms less/)
-  await expect(page.locator('.answer-table .main small')).toHaveText([/131\ss to/, /8\.2 to 24\ss/])
+  const wait = (await outcomes(page)).getByRole('row', { name: /^Metadata wait/ })
+  await expect(wait.locator('small')).toHaveText([/^6\sms to over 300\ss/, /^6\sms to 24\ss/])
 })
 
 test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {

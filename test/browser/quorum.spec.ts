@@ -36,7 +36,7 @@ test.beforeEach(async ({ page }) => {
 
 test('a compared variant has a lane for each node', async ({ page }) => {
   const names = page.locator('.timeline-group').nth(1).locator('.timeline-name:not([data-kind=timer])')
-  await expect(names).toHaveText([/^Elections/, /^Other runs/, /^Roles/, /^n1/, /^n2/, /^n3/])
+  await expect(names).toHaveText([/^Elections/, /^Roles/, /^n1/, /^n2/, /^n3/])
 })
 
 test('a double click on the bar of a healthy node adds a fault of that node', async ({ page }) => {

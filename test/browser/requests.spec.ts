@@ -9,7 +9,6 @@ import {
   inBothThemes,
   openLab,
   openMoreLanes,
-  openSection,
   openSettings,
   pictured,
   tested,
@@ -24,7 +23,8 @@ const NO_RESPONSE = 'c1.mute.1'
 
 async function openResults(page: Page): Promise<void> {
   await openLab(page, NO_RESPONSE)
-  await openSection(page, 'Results in detail')
+  await page.getByRole('tab', { name: 'Results' }).click()
+  await page.getByRole('button', { name: 'Other measures' }).click()
 }
 
 const sizes = [
@@ -46,10 +46,12 @@ for (const [name, viewport] of sampledInputs(sizes.toReversed())) {
           0,
         )
         const low = await page.evaluate(() =>
-          [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
-            const { height } = button.getBoundingClientRect()
-            return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
-          }),
+          [...document.querySelectorAll(':is(.sections, .outcome) button:not(p button), .tabs button')].flatMap(
+            (button) => {
+              const { height } = button.getBoundingClientRect()
+              return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
+            },
+          ),
         )
         expect(low).toEqual([])
       })
@@ -59,7 +61,7 @@ for (const [name, viewport] of sampledInputs(sizes.toReversed())) {
 
 test('the results, the fields of a call and the switches are accessible', async ({ page }) => {
   await openResults(page)
-  await expectAccessible(page, '.sections')
+  await expectAccessible(page, '.results')
   const form = await openSettings(page)
   await form.getByRole('button', { name: /^at 0 s: send/ }).click()
   await expectAccessible(page, '.drawer')

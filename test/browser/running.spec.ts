@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
-import { expectAccessible, headline, holdTrials, openLab, pictured } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, outcomes, pictured } from './lab.ts'
 import { linkTo } from './link.ts'
 import { test } from './sharedTab.ts'
 
@@ -53,7 +53,7 @@ test('4 skips after the producer is broken, the kernel gives up', async ({ page 
   await expect(headline(page)).toContainText(/has waited|Records fail with/)
   await page.getByRole('tab', { name: 'Timeline' }).click()
   await expect(headline(page)).not.toContainText(/has waited|Records fail with/)
-  await expect(page.getByRole('table', { name: 'Answer' })).toBeAttached()
+  await expect(await outcomes(page)).toBeVisible()
 })
 
 test('on a phone, Skip reaches a timeout after the end of the run', async ({ page }) => {

@@ -51,8 +51,10 @@ for (const link of [...partitionGroups.examples, 'kafka-1555']) {
 
 test('the drawback of an edit is whole and on its own line, and a drag does not move the picture', async ({ page }) => {
   await page.setViewportSize(LAPTOPS[1])
-  const edit = 'c1.e.offline.1&v2.socket.connection.setup.timeout.ms=3000&range=0,300000'
-  await openLab(page, `${edit}&was=offline.1.9edfea5c.r58-zyojocj9e4uf`)
+  // The first example forces an order, and the note about that comes before a drawback.
+  await openLab(page, 'c1.frozen.1')
+  await page.getByRole('textbox', { name: 'Request timeout' }).fill('5 s')
+  await page.keyboard.press('Enter')
   const drawback = page.locator('.other-side')
   await expect(drawback).toContainText(/^Drawback: .*\./, { timeout: 60_000 })
   for (const width of [390, 1024, 1280]) {

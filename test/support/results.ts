@@ -5,13 +5,15 @@ import { analysisOf } from '../../src/analysis/causes/analyze.ts'
 import { testTable } from '../../src/analysis/causes/testTable.ts'
 import { reasonOf } from '../../src/analysis/export/reason.ts'
 import { reportOf } from '../../src/analysis/export/report.ts'
-import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
+import { shortResultsOf } from '../../src/analysis/results/headline/shortResults.ts'
 import { chooseCompared, comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
+import { SECOND_RESULT, textsOf } from '../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { type Compared, textOfLink } from '../../src/analysis/results/result.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
-import { shortResultsOf } from '../../src/analysis/results/shortResults.ts'
 import { detailsOf } from '../../src/analysis/results/text/details.ts'
 import { initialEvent } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
@@ -47,12 +49,16 @@ export function testedReportOf(scenario: Scenario) {
   return reportOf(withTable(run, comparedOf(run)))
 }
 
-/** The headline of a scenario with its second result, and its reason, as plain text. */
+/** The notes about the other measures of the drawn run. */
+export const otherResultsOf = (run: Run, compared: Compared): string[] =>
+  textsOf(notesOf(run, compared).filter(({ id }) => id === 'harm' || id === SECOND_RESULT))
+
+/** The headline of a scenario with its other results, and its reason, as plain text. */
 export function headlineTextsOf(scenario: Scenario, compared?: Compared, eventLimit?: number) {
   const run = runScenario(scenario, { eventLimit })
   const pair = compared ?? chooseCompared(run)
   return {
-    sentence: [headlineText(headlineOf(run, pair)), ...[secondResultOf(run, pair)?.slice(0, -1) ?? []].flat()].join(
+    sentence: [headlineText(headlineOf(run, pair)), ...otherResultsOf(run, pair).map((text) => text.slice(0, -1))].join(
       '. ',
     ),
     get reason() {

@@ -55,9 +55,7 @@ export const headline = () => document.querySelector('h1')
 
 /** The value of the headline's measure in each variant. */
 export const figures = () =>
-  [...document.querySelectorAll('.answer-table .main > :first-child')].map(({ textContent }) =>
-    textContent.replace(/\s/g, ' '),
-  )
+  [...document.querySelectorAll('.result-figure')].map(({ textContent }) => textContent.replace(/\s/g, ' '))
 
 /** Opens the drawer and all its groups, and returns its queries. */
 export async function openSettings() {

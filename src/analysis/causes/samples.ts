@@ -1,31 +1,23 @@
 // Repeats a variant in other cases, to show what is chance.
 
-import type { Measure, Measures, Reading, Readings } from '../../base/core/measure.ts'
-import type { Experiment, Measurement } from '../../base/runs/trial.ts'
+import type { Measure, Measures, Reading } from '../../base/core/measure.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Spread, VariantAnswer } from '../results/analysis.ts'
+import type { RepeatedRun, Spread, VariantAnswer } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
 import { rankSeverity } from '../results/measures.ts'
+import { hasAssumedTiming, hasOdds, isLeadUnproven } from '../results/outcomes/tableRuns.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'
 import { median, readingGain } from './gain.ts'
 
 /** A run of a variant. The first sample of a list is the run that is shown. */
-export type Sample = Case & {
-  readonly index: number
-  readonly readings: Readings
-  /** How its run ends. The shown run lacks this, because all of its variants end together. */
-  readonly end?: Pick<Measurement, 'until' | 'isSettled'>
-  /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
-  readonly hasHostTiming?: boolean
-  /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
-  readonly isOfRace?: boolean
-  /** Whether its seed decides a draw whose odds we do not know (`Verification.hasAssumedOdds`). */
-  readonly hasAssumedOdds?: boolean
-  /** Whether it has jitter although the scenario has none. */
-  readonly addsJitter?: boolean
-  arrange(scenario: Scenario): Scenario
-}
+export type Sample = Case &
+  RepeatedRun & {
+    /** Whether it has jitter although the scenario has none. */
+    readonly addsJitter?: boolean
+    arrange(scenario: Scenario): Scenario
+  }
 
 /** A sample before it has run. */
 export type PlannedSample = Omit<Sample, 'readings'>
@@ -40,16 +32,15 @@ export const toTrialInSample = ({ arrange, seed, delay }: PlannedSample, scenari
   delay,
 })
 
-/** Adds the next cases, until `count` are tried. `adapt` changes each of them before it runs. */
+/** Adds those of `wanted` that follow the known samples. `adapt` changes each of them before it runs. */
 export function* addSamples(
   cases: Cases,
   tester: Tester,
   known: readonly Sample[],
-  count: number,
+  wanted: readonly Case[],
   adapt: (planned: PlannedSample) => PlannedSample = (same) => same,
 ): Experiment<readonly Sample[]> {
-  const added = cases
-    .first(count)
+  const added = wanted
     .map((each, index) => ({
       ...each,
       index,
@@ -58,7 +49,7 @@ export function* addSamples(
       addsJitter: cases.addsJitter,
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
     }))
-    .slice(known[known.length - 1].index + 1, count)
+    .slice(known[known.length - 1].index + 1)
     .map(adapt)
   const results = yield* tester.measure(added.map((each) => toTrialInSample(each, cases.scenario)))
   const samples = [...known]
@@ -69,27 +60,6 @@ export function* addSamples(
   }
   return samples
 }
-
-/** The timing of the hosts decides an outcome if its share differs by this much between the cases with and without it. */
-const HOST_EFFECT = 0.25
-
-/**
- * Whether the share of `some` in all `samples` says how likely they are. It does not if the timing of the hosts decides
- * it, because the number of cases with each such timing is arbitrary. The same goes for the delays of `select()` in a race.
- */
-export function hasOdds(some: readonly Sample[], samples: readonly Sample[]): boolean {
-  if (hasAssumedTiming(samples)) return false
-  const [apart, allApart] = [some, samples].map((list) => list.filter(({ hasHostTiming }) => hasHostTiming).length)
-  if (allApart === 0) return true
-  return Math.abs(apart / allApart - (some.length - apart) / (samples.length - allApart)) < HOST_EFFECT
-}
-
-const hasAssumedTiming = (samples: readonly Sample[]): boolean =>
-  samples.some(({ isOfRace, hasAssumedOdds }) => isOfRace || hasAssumedOdds)
-
-/** `12 of 50 runs`, or `some runs` if the odds are not known. */
-export const describeShare = (some: readonly Sample[], samples: readonly Sample[]): string =>
-  hasOdds(some, samples) ? `${some.length} of ${samples.length} runs` : 'some runs'
 
 export function spreadOf(samples: readonly Sample[], id: string): Spread | undefined {
   const values = samples.flatMap(({ readings }) => readings[id]?.value ?? [])
@@ -146,18 +116,6 @@ export function worstOf(samples: readonly Sample[], measures: Measures, main: st
   return runs.reduce((worst, each) =>
     readingGain(measures[id], worst.readings[id], each.readings[id]) < 0 ? each : worst,
   )
-}
-
-/**
- * Returns whether a count may be lower in one of two runs only because that run ends first, before its outcome is known.
- * For example, writes never resume in either variant. One run has 156 failed records when it ends after 59 s, and the
- * other has 606 after 139 s.
- */
-export function isLeadUnproven(pair: readonly [Sample, Sample], measure: Measure, id: string): boolean {
-  const [shorter, longer] = pair.toSorted((a, b) => (a.end?.until ?? 0) - (b.end?.until ?? 0))
-  const isCutOffFirst = shorter.end?.isSettled === false && shorter.end.until !== longer.end?.until
-  if (measure.unit !== 'count' || !isCutOffFirst) return false
-  return (shorter.readings[id]?.value ?? 0) < (longer.readings[id]?.value ?? 0)
 }
 
 /** In how many runs with the same seed each of 2 variants does better. */

@@ -11,8 +11,9 @@ import type { Sometimes } from '../results/analysis.ts'
 import { compareReadings, isFailure, thresholds } from '../results/compare.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isBad, isProblem } from '../results/measures.ts'
+import { describeShare, hasOdds } from '../results/outcomes/tableRuns.ts'
 import type { Run } from '../results/run.ts'
-import { describeShare, hasOdds, type Sample } from './samples.ts'
+import type { Sample } from './samples.ts'
 
 /** A problem that only some samples have. */
 type PartialProblem = {

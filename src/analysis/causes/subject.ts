@@ -17,9 +17,8 @@ import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { inCase, type ShownCase } from '../results/analysis.ts'
 import type { DrawnRun } from '../results/explanations/table.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { gradeDifference, isBad, isProblem, measuresBySeverity, rankSeverity } from '../results/measures.ts'
-import { isStopped, type Run } from '../results/run.ts'
+import type { Run } from '../results/run.ts'
 import { listExplainedMeasures } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
@@ -51,7 +50,7 @@ export type CauseSubject = {
 }
 
 /** What all subjects of a variant have in common. */
-type BaseRun = Pick<CauseSubject, 'index' | 'scenario' | 'base' | 'length' | 'cost'> & {
+export type BaseRun = Pick<CauseSubject, 'index' | 'scenario' | 'base' | 'length' | 'cost'> & {
   /** The readings of the run on the screen. */
   readonly shown: Measurement
   /** `base` can be from a longer run than that. */
@@ -68,17 +67,15 @@ const MINOR_WAIT_FACTOR = 20
 /** A shorter wait is noise by itself, because a single retry backoff takes this long. */
 const MINOR_WAIT_MS = 100
 
-/** Returns a subject for the id of each measure that gets a cause. Undefined if the run reaches a limit before its outcome is known. */
-export function* subjectsOf(run: Run, index: number): Experiment<Map<string, CauseSubject> | undefined> {
-  if (isStopped(run, index)) return undefined
-  const baseRun = yield* prepareBaseRun(run, index)
-  return new Map(listExplainedMeasures(run, index).map((id) => [id, buildSubject(run, baseRun, id)]))
+/** Returns a subject for the id of each measure that gets a cause. */
+export function subjectsOf(run: Run, baseRun: BaseRun): Map<string, CauseSubject> {
+  return new Map(listExplainedMeasures(run, baseRun.index).map((id) => [id, buildSubject(run, baseRun, id)]))
 }
 
 /**
  * Returns the run to compare trials with. It repeats the shown run if the trials differ from it in length or in detail.
  */
-function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
+export function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
   const alone = variantAlone(run.scenario, index)
   // A fault after the end of the run has no part in the problems that the run shows.
   const hasProblem = Object.values(run.readings[index]).some(isBad)
@@ -187,7 +184,7 @@ function chooseLength(run: Run, index: number): Length {
 
   // Runs that never settle are compared over the same time. The exception is a wait that is still going on (`atLeast`),
   // because a change may need longer to end it.
-  const isStillWaiting = readings[index][chooseMainMeasure(run)]?.atLeast === true
+  const isStillWaiting = Object.values(readings[index]).some((reading) => reading?.atLeast)
   return { until, extend: isStillWaiting && longer.events[index] <= SMALL_LONGER_RUN_EVENTS }
 }
 

@@ -2,6 +2,7 @@
 
 import { code, type RichText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
@@ -9,16 +10,18 @@ import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import { findOwnComparison } from '../results/comparison/ownComparison.ts'
 import { topicsOf } from '../results/headline/topics.ts'
 import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
-import { findMainOdds } from '../results/notes/oddsNote.ts'
+import { markOf } from '../results/outcomes/marks.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 import { Tester } from '../trials/tester.ts'
-import { badShareOf, describeChanceIn, describeRoleOfChance } from './chance.ts'
+import { describeChanceIn, describeRoleOfChance } from './chance.ts'
 import { judgeComparison } from './comparison/verdict.ts'
 import { explainGap, type GapDifference, judgeGap, type VariantGap } from './gap.ts'
 import { RACE_TEXT } from './race.ts'
 import { hasSameClients, releaseNoteOf } from './releases.ts'
+import type { SampledRun } from './sampleRun.ts'
+import { sampleRun } from './sampleRun.ts'
 import { spreadsOf } from './samples.ts'
 import { findOccasionalProblem } from './sometimes.ts'
 import { VariantTest } from './variantTest.ts'
@@ -32,20 +35,30 @@ const OTHER_SHARE = 0.25
 /** `variants` has the test of each variant, or undefined if it could not be tested. */
 export type TestedTable = { readonly table: Analysis; readonly variants: readonly (VariantTest | undefined)[] }
 
-/** Analyzes all variants of a run for the answer's table. `onPart` gets the causes before the ranges are ready, and those before the verdict. */
-export function* testTable(
+/** Analyzes all variants of a run. */
+export function* testTable(run: Run, compared: Compared): Experiment<TestedTable> {
+  return yield* testSampledRun(run, compared, yield* sampleRun(run))
+}
+
+/** Analyzes a run whose samples are known. `onPart` gets the causes before the rest is ready, and that before the verdict. */
+export function* testSampledRun(
   run: Run,
   compared: Compared,
+  { tableRuns, variants: sampledVariants }: SampledRun,
   onPart?: (analysis: Analysis) => void,
 ): Experiment<TestedTable> {
   const { model, until } = run
   const variants = headlineVariantsOf(run, compared)
   const indexes = variants.map(({ index }) => index)
   const shareOf = (index: number): number => (indexes.includes(index) ? 1 / indexes.length : OTHER_SHARE)
-  const tests = yield* together(run.traces.map((_, index) => VariantTest.begin(run, index, shareOf(index))))
-  onPart?.({ answers: tests.map((test) => ({ explanations: test?.explanations() ?? {}, spreads: {}, notes: [] })) })
 
-  yield* together(tests.flatMap((test) => (test ? [test.addSeeds()] : [])))
+  const tests = sampledVariants.map((sampled, index) => sampled && new VariantTest(run, sampled, shareOf(index)))
+  yield* together(tests.filter((test) => test !== undefined).map((test) => test.findCauses()))
+  onPart?.({
+    tableRuns,
+    answers: tests.map((test) => ({ explanations: test?.explanations() ?? {}, spreads: {}, notes: [] })),
+  })
+
   const sides = indexes.flatMap((index) => tests[index] ?? [])
   yield* together(
     sides.flatMap((side) => {
@@ -58,11 +71,12 @@ export function* testTable(
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
   const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
   const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
-  const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap, findMainOdds(answers, variants))
+  const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap)
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const hasRace = sides.some(({ samples }) => samples.some(({ isOfRace }) => isOfRace))
   const race = hasRace ? RACE_TEXT : undefined
   const table = {
+    tableRuns,
     answers,
     difference: gap && describeChanceIn(gap),
     tested: { ...rest, chance: [chance, race, scope].filter(Boolean).join(' '), race, scope },
@@ -71,11 +85,15 @@ export function* testTable(
   if (!pair) return { table, variants: tests }
 
   onPart?.(table)
-  const verdict = yield* judgeComparison(run, pair, tests)
-  // A gap counts as chance if a few seeds reverse it, and must not contradict a verdict that has weighed them all.
-  const isGapReal = gap?.holds === 'chance' && verdict?.confirmedMeasure === gap.measure
+  const isMarked = (id: string): boolean => markOf({ ...run, analysis: table }, id, pair) !== undefined
+  // The verdict is about the runs with the forced order. It must not deny a difference that the random order shows.
+  const isLeftToTable = tableRuns.hasRandomOrder && labOf(run.scenario).outcomes.some(({ id }) => isMarked(id))
+  const verdict = isLeftToTable ? '' : yield* judgeComparison(run, pair, tests)
+
+  // A gap counts as chance if a few seeds reverse it, and must not contradict the table, which has weighed them all.
+  const isGapReal = gap?.holds === 'chance' && isMarked(gap.measure)
   const difference = isGapReal ? undefined : table.difference
-  return { table: { ...table, difference, verdict: verdict?.text }, variants: tests }
+  return { table: { ...table, difference, verdict }, variants: tests }
 }
 
 function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<VariantGap> {
@@ -117,7 +135,7 @@ function variantAnswerOf(
     explanations,
     spreads: spreadsOf(samples),
     notes,
-    badShare: badShareOf(run, samples),
+
     sometimes: findOccasionalProblem(run, samples),
     nearMisses,
   }

@@ -1,84 +1,47 @@
-// The runs that test one variant, in the order in which their results are needed.
+// Finds the causes and the near misses of one variant, starting from its samples (sampleRun.ts).
 
-import { memoize } from '../../base/core/memoize.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
 import { statedMeasures } from '../results/headline/topics.ts'
-import type { ForcedChoice } from '../results/labModel.ts'
 import { comparedOf } from '../results/mainMeasure.ts'
 import { isBad, rankSeverity } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
-import { Cases, seedsFor } from '../trials/cases.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import { type CauseFinding, findCause } from './cause.ts'
 import { writeCauseExplanation } from './explanation.ts'
-import { detectRace, joinRace } from './race.ts'
 import { findFixedBehavior } from './releases.ts'
-import { addSamples, isWide, type PlannedSample, type Sample, worstOf } from './samples.ts'
-import {
-  type CauseSubject,
-  isMinorWait,
-  isSameWait,
-  missesRequirement,
-  shownLengthOf,
-  subjectInCase,
-  subjectsOf,
-} from './subject.ts'
+import type { SampledVariant } from './sampleRun.ts'
+import { isWide, type Sample, worstOf } from './samples.ts'
+import { type CauseSubject, isMinorWait, isSameWait, missesRequirement, subjectInCase, subjectsOf } from './subject.ts'
 
-/** The events that each part may take, if the variant is the only one. */
-const BUDGET = { seeds: 600_000, cause: 1_000_000, race: 50_000 }
-/** A large variant gets at least this many runs instead: for its ranges, for a main cause, for that of another problem, and for a race. */
-const LEAST_RUNS = { seeds: 11, cause: 40, sideCause: 8, race: 2 }
-
-/** The number of runs without a forced choice, if the budget allows them. Their counts then read as percentages. */
-const RELEASED_RUNS = 100
-
-/** The search for a cause chooses the seeds that confirm its results from this many. */
-const SEARCH_SEEDS = 12
+/** The events that the search for causes may take, if the variant is the only one. */
+const CAUSE_BUDGET = 1_000_000
+/** A large variant gets at least this many runs instead: for a main cause, and for that of another problem. */
+const LEAST_RUNS = { cause: 40, sideCause: 8 }
 const CONFIRMING_CASES = { usual: 6, large: 2 }
 
 export class VariantTest {
-  samples: readonly Sample[]
+  readonly samples: readonly Sample[]
   nearMisses: readonly NearMiss[] = []
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
   /** By the id of the measure that was searched. */
   private readonly findings = new Map<string, CauseFinding>()
   private ofOtherRuns: VariantAnswer['explanations'] = {}
-  private readonly cases: Cases
-  private hasRace = false
+  /** By the id of the measure in the table. */
+  private readonly subjects: ReadonlyMap<string, CauseSubject>
 
-  /** `subjects` are by the id of the measure in the table. */
-  private constructor(
+  /** The search for causes gets this share of the budget. */
+  constructor(
     private readonly run: Run,
-    private readonly subjects: ReadonlyMap<string, CauseSubject>,
+    private readonly sampled: SampledVariant,
     share: number,
   ) {
-    const { length, cost, base, index } = this.subject
-    // Other seeds get the length that the user would see with them.
-    const asShown = {
-      until: shownLengthOf(run, index),
-      extend: run.scenario.until === 'auto' && base.isSettled && !run.longer,
-    }
-    this.testers = {
-      seeds: new Tester(run.model, asShown, cost, Math.max(share * BUDGET.seeds, LEAST_RUNS.seeds * cost)),
-      cause: new Tester(run.model, length, cost, share * BUDGET.cause),
-    }
-    // A variant with a seed of its own gets the same other cases as the rest.
-    this.cases = new Cases(run.model, { ...this.subject.scenario, seed: run.scenario.seed })
-    this.samples = [{ ...this.cases.first(1)[0], index: 0, arrange: (same) => same, readings: run.readings[index] }]
-  }
-
-  /** Finds the causes, with this share of the budget. Undefined if the variant's run has no result. */
-  static *begin(run: Run, index: number, share: number): Experiment<VariantTest | undefined> {
-    const subjects = yield* subjectsOf(run, index)
-    if (!subjects) return undefined
-    const test = new VariantTest(run, subjects, share)
-    yield* test.addSeeds(SEARCH_SEEDS)
-    yield* test.findCauses()
-    yield* test.lookForRace()
-    return test
+    this.subjects = subjectsOf(run, sampled.baseRun)
+    this.samples = sampled.samples
+    const { length, cost } = this.subject
+    this.testers = { seeds: sampled.tester, cause: new Tester(run.model, length, cost, share * CAUSE_BUDGET) }
   }
 
   /** What is explained first: the measure that the variant's row leads with. */
@@ -90,56 +53,15 @@ export class VariantTest {
     return [...this.findings.values()].flatMap(({ keys }) => keys)
   }
 
-  *addSeeds(count: number = seedsFor(this.subject.cost)): Experiment<void> {
-    this.samples = yield* addSamples(
-      this.cases,
-      this.testers.seeds,
-      this.samples,
-      count,
-      this.hasRace ? joinRace : undefined,
-    )
-  }
-
-  /** Returns further runs, in which Kafka makes the choice that the scenario forces. They have a budget of their own. */
-  *sampleWithout(forced: ForcedChoice): Experiment<readonly Sample[]> {
-    const { cost } = this.subject
-    const count = RELEASED_RUNS * cost <= BUDGET.seeds ? RELEASED_RUNS : this.samples.length
-    const tester = this.createTester(Math.max(BUDGET.seeds, count * cost))
-    const release = memoize(forced.release)
-    const adapt = (planned: PlannedSample): PlannedSample => {
-      const released: PlannedSample = { ...planned, arrange: (scenario) => planned.arrange(release(scenario)) }
-      return this.hasRace ? joinRace(released) : released
-    }
-    // The shown run has the forced choice, so it is not one of them.
-    const [, ...samples] = yield* addSamples(this.cases, tester, [this.samples[0]], count + 1, adapt)
-    return samples
-  }
-
-  /** Returns a tester for runs like the samples, with a budget of its own in events. */
-  private createTester(budget: number): Tester {
-    const { model, length, cost } = this.testers.seeds
-    return new Tester(model, length, cost, budget)
-  }
-
-  /** If two deadlines race, the samples start again, with both delays of `select()`. */
-  private *lookForRace(): Experiment<void> {
-    const { samples, cases, subject } = this
-    const tester = this.createTester(Math.max(BUDGET.race, LEAST_RUNS.race * subject.cost))
-    this.hasRace = yield* detectRace(cases.scenario, samples, tester)
-    if (!this.hasRace) return
-    this.samples = samples.slice(0, 1)
-    this.testers.seeds.allowAtLeast(LEAST_RUNS.seeds)
-  }
-
   /** Starts from the run with the longest wait, since that has the smallest margin. */
   *findNearMisses(): Experiment<void> {
-    const { samples, cases, run, subject } = this
+    const { samples, sampled, run, subject } = this
     // A result that has already gone wrong is no near miss.
     if (!subject.isTime && isBad(subject.base.readings[subject.measure])) return
     const worst = worstOf(samples, labOf(run.scenario).measures, subject.measure)
     const tested = worst.index === 0 ? { ...worst, seed: subject.scenario.seed } : worst
     this.nearMisses = yield* nearMissesOf(
-      cases,
+      sampled.cases,
       tested,
       samples.map(({ readings }) => readings),
     )
@@ -174,8 +96,9 @@ export class VariantTest {
   }
 
   /** A wait is searched once, whatever measures it. The headline's results and missed requirements get the most trials. */
-  private *findCauses(): Experiment<void> {
-    const [own, ...others] = this.samples
+  *findCauses(): Experiment<void> {
+    const { firstSamples } = this.sampled
+    const [own, ...others] = firstSamples
     const stated = statedMeasures(this.run, comparedOf(this.run))
     for (const subject of this.subjects.values()) {
       const { measure } = subject
@@ -192,7 +115,7 @@ export class VariantTest {
       const leastRuns = isMain ? LEAST_RUNS.cause : LEAST_RUNS.sideCause
       const finding =
         (same && this.findings.get(same.measure)) ??
-        (yield* this.findCause(subject, isWide(this.samples, measure) ? alike : [], leastRuns))
+        (yield* this.findCause(subject, isWide(firstSamples, measure) ? alike : [], leastRuns))
       if (isMain || finding.cause.kind !== 'none') this.findings.set(measure, finding)
     }
   }

@@ -6,8 +6,10 @@ import { changePrefix } from '../results/headline/earlierFigure.ts'
 import { headTitleOf, shownReleaseOf } from '../results/headline/heads.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isCaveat, isMethod, textsOf } from '../results/notes/note.ts'
+import { rowNameOf } from '../results/outcomes/outcomeTable.ts'
+import { listTableVariants, outcomeTextOf } from '../results/outcomes/outcomeText.ts'
 import { isStopped } from '../results/run.ts'
-import { tableOf } from '../results/table.ts'
+import { cellOf, tableOf } from '../results/table.ts'
 import { waitSentenceOf, waitSummaryOf } from '../results/waits/waitSummary.ts'
 import { type Block, cardFooter, heading, type ListItem, paragraph, plainTable } from './document/blocks.ts'
 import { blocksToMarkdown, inlineTargets } from './document/markdown.ts'
@@ -18,11 +20,14 @@ import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
 export function toMarkdownCard(snapshot: Snapshot): string {
   const { url, date } = snapshot
   const summary = summaryOf(snapshot)
+  const table = outcomeTextOf(snapshot, snapshot.compared)
   const blocks = [
     heading(2, summary.headline),
     paragraph(summary.answer),
     paragraph(describeChanges(summary)),
-    plainTable(resultRowsOf(snapshot, summary)),
+    paragraph(`${table.caption}:`),
+    plainTable([...table.rows.map((row) => row.map((text) => [text])), ...listVariantRows(snapshot)]),
+    paragraph(table.sentences.join(' ')),
     paragraph(describeWaits(snapshot, summary.names)),
     paragraph(
       ...joinRichText(
@@ -48,19 +53,27 @@ export function toMarkdownCard(snapshot: Snapshot): string {
 const describeChanges = ({ changes }: Summary): string =>
   changes.length > 0 ? `Changed: ${changes.map(({ label, was, is }) => `${label} ${was} → ${is}`).join(' · ')}` : ''
 
-/** The answer's table, with the earlier figures, and with the releases unless the names have them. */
-function resultRowsOf(run: Snapshot, { table: [[corner, ...headings], ...rows] }: Summary): Summary['table'] {
-  const { columns } = tableOf(run)
-  const needsReleases = rows.some((_, variant) => headTitleOf(run, variant).release)
-  const releaseCells = (text: string): RichText[] => (needsReleases ? [[text]] : [])
-  return [
-    [corner, ...releaseCells('Release'), ...headings],
-    ...rows.map(([name, ...cells], variant) => [
-      name,
-      ...releaseCells(shownReleaseOf(run.scenario, variant)),
-      ...cells.map((cell, n) => (columns[n] ? [changePrefix(run.was, run, variant, columns[n].id), ...cell] : cell)),
-    ]),
+/** Returns the rows below the outcomes: the release, what the edits have done to the drawn run, and the causes. Empty rows are left out. */
+function listVariantRows(run: Snapshot): RichText[][] {
+  const variants = listTableVariants(run, run.compared)
+  const id = chooseMainMeasure(run)
+  const { rows } = tableOf(run)
+  const needsReleases = variants.some((variant) => headTitleOf(run, variant).release)
+
+  function describeEdit(variant: number): RichText {
+    const earlier = changePrefix(run.was, run, variant, id)
+    return earlier ? [earlier + cellOf(run, variant, id).value] : []
+  }
+  const writers: [name: string, write: (variant: number) => RichText][] = [
+    ['Release', (variant) => (needsReleases ? [shownReleaseOf(run.scenario, variant)] : [])],
+    [`${rowNameOf(run, id)}, before and after the changes`, describeEdit],
+    ['Decided by', (variant) => joinRichText(rows[variant].causeSentences, ' ')],
+    ['Notes', (variant) => joinRichText(rows[variant].notes, ' ')],
   ]
+  return writers
+    .map(([name, write]) => ({ name, cells: variants.map(write) }))
+    .filter(({ cells }) => cells.some((cell) => cell.length > 0))
+    .map(({ name, cells }) => [[name], ...cells.map((cell) => (cell.length > 0 ? cell : ['–']))])
 }
 
 /** The parts of each variant's wait in the headline's measure. Empty if nothing waits. */

@@ -24,8 +24,8 @@ import { problemCausesOf, stateCause } from '../results/text/decidedBy.ts'
 /** The sentences about a variant's main cause, and about its other causes and remarks. Each can be empty. */
 type CauseTexts = { readonly main: string; readonly rest: string }
 
-/** The ids of the notes that the text leaves out: those about other seeds, and about the length of the run. */
-const OMITTED_NOTE_IDS = ['odds', 'length']
+/** The ids of the notes that the text leaves out: those about other outcomes and runs, and those that ask for a fault or a longer run. */
+const OMITTED_NOTE_IDS = ['harm', 'odds', 'drawn', 'no fault', 'unproven', 'length']
 
 /** Returns the faults, what decides each problem, and the caveats. */
 export function reasonOf(run: Run, compared: Compared): string {
@@ -78,7 +78,6 @@ function describeCauses(run: Run, variant: number): CauseTexts {
   const answer = run.analysis?.answers[variant]
   const notes = answer?.notes ?? []
   const sentences = [...listOtherCauses(run, variant), ...notes].map((clause) => toPlainText(asSentence(clause)))
-  if (answer?.badShare) sentences.push(answer.badShare)
   const rest = sentences.join(' ')
   return { main, rest }
 }

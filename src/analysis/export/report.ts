@@ -9,25 +9,37 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Advice, type Analysis, inCase, type Spread, type VariantAnswer } from '../results/analysis.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
+import { shortResultsOf } from '../results/headline/shortResults.ts'
 import { variantName } from '../results/headline/variantNames.ts'
+import { withWorstVariant } from '../results/headline/worstVariant.ts'
 import { chooseMainMeasure, comparedOf } from '../results/mainMeasure.ts'
 import { isProblem } from '../results/measures.ts'
-import { isCaveatOrCoverage, isMethod, isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
+import { isCaveatOrCoverage, isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
-import { headlineOddsNotesOf } from '../results/notes/oddsNote.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { endsTooEarly, isOutcomeKnown } from '../results/notes/runLength.ts'
 import { describeIdleFault, untestedIn, withOpenCounts } from '../results/notes/untested.ts'
-import type { ShortResult, VariantResult } from '../results/result.ts'
+import type { OutcomeCell } from '../results/outcomes/outcomeTable.ts'
+import { outcomeTableOf } from '../results/outcomes/outcomeTable.ts'
+import { formatOutcomeCell, listTableVariants } from '../results/outcomes/outcomeText.ts'
+import type { Compared, ShortResult, VariantResult } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { shortResultsOf } from '../results/shortResults.ts'
 import { notableEvents } from '../results/story/notableEvents.ts'
 import { detailsOf } from '../results/text/details.ts'
 import { formatFigure, normalizeSpaces } from '../results/text/transcript.ts'
 import { namedPartsOf } from '../results/waits/measuredParts.ts'
 import { reasonOf } from './reason.ts'
 import { checkOf } from './resultCheck.ts'
-import type { EventReport, MeasureReports, ReportOptions, ResultReport, RunReport, VariantReport } from './types.ts'
+import type {
+  EventReport,
+  MeasureReports,
+  OutcomeCellReport,
+  OutcomesReport,
+  ReportOptions,
+  ResultReport,
+  RunReport,
+  VariantReport,
+} from './types.ts'
 import { version } from './version.ts'
 
 /** The report of a run. */
@@ -35,10 +47,10 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
   const { scenario, traces, model, longer } = run
   const details = run.analysis?.tested
   const compared = comparedOf(run)
-  const notes = [...headlineOddsNotesOf(run, compared), ...notesOf(run, compared)]
+  const notes = notesOf(run, compared)
   const select = (isWanted: (note: Note) => boolean): string[] => textsOf(notes.filter(isWanted)).map(normalizeSpaces)
   const caveats = select(isCaveatOrCoverage)
-  const odds = select((each) => each.id === 'odds' && isMethod(each))
+
   const headline = headlineOf(run, compared)
   const answer = writtenTextsOf(run, compared).join(' ')
   const headlineNotes = select(isOfHeadline)
@@ -54,11 +66,12 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
     reason: normalizeSpaces(reasonOf(run, compared)),
     ...(caveats.length > 0 && { caveats }),
     ...(details && {
-      chance: [normalizeSpaces(details.chance), ...odds].join(' ').trim(),
+      chance: normalizeSpaces(details.chance),
       chanceDecides: details.chanceDecides,
     }),
     ...(note && { note }),
     measure: chooseMainMeasure(run),
+    outcomes: outcomesReportOf(run, withWorstVariant(run, compared)),
     timeUnit: labOf(scenario).steps ? 'step' : 'ms',
     variants: traces.map((trace, index) => ({
       name: variantName(scenario, index),
@@ -82,6 +95,36 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       ...(events && { events: [...eventReportsOf(run, index)] }),
     })),
   }
+}
+
+function outcomesReportOf(run: Run, compared: Compared): OutcomesReport {
+  const variants = listTableVariants(run, compared)
+  const { runCount, rows, absence } = outcomeTableOf(run, variants)
+  return {
+    runs: runCount,
+    randomOrder: run.analysis?.tableRuns.hasRandomOrder ?? false,
+    comparedWith: variants[0],
+    rows: rows.map(({ id, name, cells }) => ({
+      measure: id,
+      name,
+      cells: cells.toSorted((a, b) => a.variant - b.variant).map(cellReportOf),
+    })),
+    absent: absence,
+  }
+}
+
+function cellReportOf(cell: OutcomeCell): OutcomeCellReport {
+  const report: { -readonly [Key in keyof OutcomeCellReport]: OutcomeCellReport[Key] } = {
+    text: normalizeSpaces(formatOutcomeCell(cell)),
+  }
+  const { distribution, mark } = cell
+  if (!distribution) return report
+  const values = distribution.runs.map(({ value }) => value)
+  report.min = Math.min(...values)
+  if (distribution.hasOdds) report.median = distribution.typical.value
+  report.max = Math.max(...values)
+  if (mark) report.effect = mark.direction
+  return report
 }
 
 function statusReportOf(

@@ -121,7 +121,10 @@ function chooseRange(run: ShownRun, compared: Compared): Range {
   const axisEndAt = Math.max(run.until, view.range?.[1] ?? 0)
   const wholeAxis = { from: 0, to: axisEndAt }
   // A view with hardly any options, as in a plain link, gets the range that the page would open with.
-  const range = leavesRangeOpen(view) ? initialRange(run, compared) : findStoredRange(run)
+  // So does one whose axis was chosen for another measure.
+  const storedMeasure = readQuestion(view)?.measure ?? run.question?.measure
+  const hasOutdatedAxis = storedMeasure !== run.question?.measure && view.from === undefined
+  const range = leavesRangeOpen(view) || hasOutdatedAxis ? initialRange(run, compared) : findStoredRange(run)
   if (!range) return wholeAxis
   return clipRange(range, axisEndAt) ?? wholeAxis
 }

@@ -24,9 +24,40 @@ export type RunReport<Scenario = unknown> = {
   readonly note?: string
   /** The id of the measure that the headline is about. */
   readonly measure: string
+  /** The table of results. Without an analysis, it has only this one run. */
+  readonly outcomes?: OutcomesReport
   /** The unit of `at` and `until` in the variants. */
   readonly timeUnit: 'ms' | 'step'
   readonly variants: readonly VariantReport[]
+}
+
+export type OutcomesReport = {
+  /** The number of runs of each variant. All variants have the same seeds and fault times. */
+  readonly runs: number
+  /** Whether the runs have Kafka's random order of brokers, in place of one that the scenario forces. */
+  readonly randomOrder: boolean
+  /** The index of the variant that `effect` compares with. */
+  readonly comparedWith: number
+  /** The outcomes that occur, the most serious first, and the report's `measure`. `cells` has one entry per variant. */
+  readonly rows: readonly {
+    readonly measure: string
+    readonly name: string
+    readonly cells: readonly OutcomeCellReport[]
+  }[]
+  /** A sentence about the outcomes that never occur. May be empty. */
+  readonly absent: string
+}
+
+/** The numbers are counts, or times in ms. They are 0 where the outcome does not occur, and absent if it does not apply. */
+export type OutcomeCellReport = {
+  /** The whole cell: `100, worse (56 to 101)`. Only this says whether a wait fails, or outlasts its run. */
+  readonly text: string
+  readonly min?: number
+  /** The value of the middle run. Absent if the odds of the runs are not known. */
+  readonly median?: number
+  readonly max?: number
+  /** Present if the difference is more than chance. */
+  readonly effect?: 'better' | 'worse'
 }
 
 export type VariantReport = {

@@ -1,9 +1,10 @@
 // What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
-import type { Reading } from '../../base/core/measure.ts'
+import type { Reading, Readings } from '../../base/core/measure.ts'
 import { code, type RichText } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
+import type { Measurement } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -98,8 +99,6 @@ export type VariantAnswer = {
   }
   /** Short clauses about the release, and about the setting in which the compared variants differ. */
   readonly notes: readonly RichText[]
-  /** A sentence that says how many runs end badly, if the run that is shown could mislead. */
-  readonly badShare?: string | undefined
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]
 }
@@ -139,8 +138,31 @@ export function inCase(before: Scenario, { seed, delay, arrange }: ShownCase): S
   return arrange(inputOf(scenario, 'seed')?.set(scenario, [...variants.keys()], seed) ?? scenario)
 }
 
+/** One variant in one case. */
+export type RepeatedRun = {
+  readonly index: number
+  readonly readings: Readings
+  /** How its run ends. The shown run lacks this, because all of its variants end together. */
+  readonly end?: Pick<Measurement, 'until' | 'isSettled'>
+  /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
+  readonly hasHostTiming?: boolean
+  /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
+  readonly isOfRace?: boolean
+  /** Whether its seed decides a draw whose odds we do not know (`Verification.hasAssumedOdds`). */
+  readonly hasAssumedOdds?: boolean
+}
+
+/** The runs behind the table of results. */
+export type TableRuns = {
+  /** For each variant, its runs in the order of their indexes. A variant whose run has no result has none. */
+  readonly variants: readonly (readonly (RepeatedRun & ShownCase)[])[]
+  /** The scenario forces an order, but these runs have Kafka's random one. So the drawn run is not among them. */
+  readonly hasRandomOrder: boolean
+}
+
 /** Its parts arrive in this order. Lists have one entry per variant. */
 export type Analysis = {
+  readonly tableRuns: TableRuns
   readonly answers: readonly VariantAnswer[]
   /** A sentence if chance takes part in the difference between the compared variants. */
   readonly difference?: string | undefined
@@ -155,8 +177,12 @@ export type Analysis = {
     readonly race?: string | undefined
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
-    /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
-    readonly worst: ShownCase | undefined
   }
   readonly advice?: readonly (readonly Advice[])[]
 }
+
+/** Returns the first part of an analysis, which has no causes yet. */
+export const withOnlyTable = (tableRuns: TableRuns): Analysis => ({
+  tableRuns,
+  answers: tableRuns.variants.map(() => ({ explanations: {}, spreads: {}, notes: [] })),
+})

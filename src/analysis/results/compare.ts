@@ -12,6 +12,8 @@ import type { Measure, Reading } from '../../base/core/measure.ts'
 export type Threshold = { readonly factor: number; readonly ms: number }
 
 export const thresholds = {
+  /** For two amounts that are known to read differently. */
+  any: { factor: 1, ms: 0 },
   /** For variants side by side. A difference of 5% of the larger figure shows in its 2 digits. */
   shown: { factor: 1 / 0.95, ms: 0 },
   /** For a case (one seed and timing of the faults) with and without a change. A change also shifts the timing a little. */
@@ -24,7 +26,9 @@ export const thresholds = {
   reduced: { factor: 1.25, ms: 0 },
   /** For runs with other seeds or fault times. These can differ by the interval of a heartbeat. */
   otherCase: { factor: 1.5, ms: 3000 },
-  /** For the drawn run and the median of all runs. A shorter difference is only a few round trips. */
+  /** For the drawn run of the user's own scenario and the median of all runs. A shorter difference is only a few round trips. */
+  untypical: { factor: 1.25, ms: 100 },
+  /** The same for an example, whose run was chosen to show something. */
   lucky: { factor: 2, ms: 100 },
   /** For a wait that is so much longer in other runs that it must have another cause. */
   otherCause: { factor: 10, ms: 5000 },

@@ -1,6 +1,8 @@
 // A headline and a picture have room for only one measure and two variants. This file chooses them.
 
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import type { VariantPair } from '../../base/scenario/inputs/variantDifferences.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Results } from './measures.ts'
 import {
   FAILURE_RANK,
@@ -10,21 +12,25 @@ import {
   ORDINARY_RANK,
   rankSeverity,
 } from './measures.ts'
+import { chooseLeadMeasure } from './outcomes/leadOutcome.ts'
 import type { Compared } from './result.ts'
 
 /**
- * Returns the id of the main measure, which all variants are compared on: the user's choice, else that of the run's
- * question, else that of the preset, else the most serious one.
+ * Returns the id of the main measure, which all variants are compared on: the row that the user has chosen, else the
+ * scenario's measure, else that of the run's question. Without those, an example has its own measure, and any other
+ * scenario leads with an outcome.
  */
 export function chooseMainMeasure(results: Results): string {
   const { scenario, readings, question } = results
   const rankedIds = measuresBySeverity(results)
-  if (scenario.measure !== undefined && rankedIds.includes(scenario.measure)) return scenario.measure
-  if (question && rankedIds.includes(question.measure)) return question.measure
+  const askedIds = question?.isPinned ? [question.measure, scenario.measure] : [scenario.measure, question?.measure]
+  const askedId = askedIds.find((id) => id !== undefined && rankedIds.includes(id))
+  if (askedId) return askedId
 
   const [mostSeriousId] = rankedIds
   const preset = sourcePresetOf(scenario)
-  if (preset?.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
+  if (!preset) return chooseLeadMeasure(results, findStoredPair(scenario) ?? [...readings.keys()]) ?? mostSeriousId
+  if (preset.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
 
   // The user has edited the preset. Its measure gives way to the most serious one in three cases. The edit changes the
@@ -38,15 +44,25 @@ export function chooseMainMeasure(results: Results): string {
   return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
 }
 
+/** Returns the results with another main measure. */
+export const askAbout = <Asked extends Results>(results: Asked, measure: string): Asked => ({
+  ...results,
+  question: { measure, timers: [], isPinned: true },
+})
+
 /** Returns whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
-export const isChosenMeasure = ({ scenario, question }: Results, id: string): boolean =>
-  id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
+export function isChosenMeasure({ scenario, question }: Results, id: string): boolean {
+  if (question?.isPinned) return id === question.measure
+  return id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
+}
 
 /** Returns the variants that a link or file compares: those of its view, or else the default. */
-export function comparedOf(results: Results): Compared {
+export const comparedOf = (results: Results): Compared => findStoredPair(results.scenario) ?? chooseCompared(results)
+
+function findStoredPair({ view }: Scenario): VariantPair | undefined {
   // `overlay` names two variants that are drawn on top of each other.
-  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
-  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
+  const pair = view?.overlay ?? view?.compared
+  return pair && [Math.min(...pair), Math.max(...pair)]
 }
 
 /** Returns the two variants that differ most, on the main measure if they can. An unchanged preset keeps its own pair. */

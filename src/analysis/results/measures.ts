@@ -119,14 +119,18 @@ export function formatMeasureAmount(results: Results, id: string, variant: numbe
   if (labOf(results.scenario).measures[id].unit === 'count') return prefix + formatCounted({ value, isRough }, noun)
 
   const showsMillis = isInMillis(results, id)
-  // `atLeast` says that the run ends before the wait does. Such a lower bound must not be rounded up, so the digits
-  // that are not shown are cut off first: 25,900 ms is `at least 25 s`.
-  const stepMs = atLeast && !showsMillis ? findShownPrecisionMs(value) : 1
-  return prefix + formatResultDuration(value - (value % stepMs), showsMillis)
+  // `atLeast` says that the run ends before the wait does.
+  return prefix + (atLeast ? formatLowerBound(value, showsMillis) : formatResultDuration(value, showsMillis))
+}
+
+/** Formats a time without rounding it up, so the digits that are not shown are cut off: 25,900 ms is `25 s`. */
+export function formatLowerBound(ms: number, showsMillis: boolean): string {
+  const stepMs = showsMillis ? 1 : findShownPrecisionMs(ms)
+  return formatResultDuration(ms - (ms % stepMs), showsMillis)
 }
 
 /** Returns what the last digit of a formatted time stands for: `850 ms`, `8.5 s`, `85 s`. */
-function findShownPrecisionMs(ms: number): number {
+export function findShownPrecisionMs(ms: number): number {
   if (ms < 1000) return 1
   return ms < 10_000 ? 100 : 1000
 }

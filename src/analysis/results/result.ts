@@ -3,7 +3,6 @@
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { DecidedBy, Rule } from '../../base/core/trace/rules.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
-import type { NoteAction } from './notes/note.ts'
 
 /**
  * The result of one variant in full. `headline` is `result.value` in exports, and part of result checks. It is in ms unless `unit` is set, or undefined if it was not
@@ -118,14 +117,6 @@ export type ShortResult = {
 export type Headline = {
   /** One sentence without its period. The objects are the highlighted results. */
   readonly sentence: readonly (string | { readonly text: string; readonly tone: ResultTone })[]
-  readonly linkedWords?: readonly HeadlineLink[]
-}
-
-/** Words of a headline that lead to another measure or another run: its pieces from the index `from` until before `to`. */
-export type HeadlineLink = {
-  readonly from: number
-  readonly to: number
-  readonly action: Extract<NoteAction, { kind: 'measure' | 'case' }>
 }
 
 /** A variant that a headline is about. `name` is how the headline refers to it. */

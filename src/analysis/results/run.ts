@@ -22,6 +22,8 @@ export type Run = Outcome & {
   readonly ownRuns?: readonly OwnRun[]
   /** The run before the user's edits. The headline adds the harm that it did not have. */
   readonly was?: Run | undefined
+  /** Present if the user has chosen to draw another case. `scenario` is then that case, and `ownRun` the user's scenario. */
+  readonly chosenCase?: { readonly index: number; readonly ownRun: Run } | undefined
   /** Absent if the cause was not tested. */
   readonly analysis?: Analysis | undefined
 }

@@ -172,7 +172,7 @@ const MAX_EXACT_MS = 10_000
 /** Returns `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. With `isOpen`, the largest value is a lower bound. */
 export function formatRange(
   { unit, isExact }: Pick<Measure, 'unit'> & { readonly isExact?: boolean },
-  { min, max, isOpen }: Spread & { readonly isOpen: boolean },
+  { min, max, isOpen }: Pick<Spread, 'min' | 'max'> & { readonly isOpen: boolean },
 ): string {
   function format(value: number): string {
     const needsUnit = unit === 'ms' && value > 0

@@ -169,7 +169,7 @@ function extendToInitialEvent(run: ShownRun, compared: Compared, range: Range): 
 }
 
 /** The keys of a stored view that say nothing about its range. `was` has the scenario before the user's edits. */
-const KEYS_WITHOUT_RANGE = ['question', 'moments', 'provisional', 'pinned', 'was']
+const KEYS_WITHOUT_RANGE = ['question', 'moments', 'provisional', 'pinned', 'drawnRun', 'was']
 
 /** Returns whether a link gets the initial range, because its view has only the Messages tab and keys without a range. */
 export function leavesRangeOpen({ tab = 'messages', ...otherOptions }: View = {}): boolean {

@@ -8,6 +8,7 @@ const skipTargets: readonly (readonly [name: string, go: () => void])[] = [
   ['the result', () => goToElement('result')],
   ['the inputs', () => goToElement('inputs', 'nearest')],
   ['the timeline', () => goToElement('timeline')],
+  ['Results', () => showTab('results')],
   ['Why', () => showTab('why')],
   ['Events', () => showTab('events')],
   ['the settings', openSettings],

@@ -1,6 +1,7 @@
 // The column beside the picture. It shows one of these tabs:
 //
-//   Why           what has led to the result, with a state machine below it
+//   Results       what the variants differ in, and the table of their outcomes
+//   Why            what has led to the result, with a state machine below it
 //   What to set   the advice
 //   Events        the list of all events
 //   Claims        the statements of the KIP or the ticket that the example is about, if the user has opened those
@@ -14,10 +15,12 @@ import { Tabs } from '../controls/Tabs.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { documentOf } from '../documents/DocumentLink.tsx'
 import { StateMachine } from '../machine/StateMachine.tsx'
+import { ResultsTab } from '../results/ResultsTab.tsx'
+import { useResultsBelowHeadline } from '../results/resultsPlace.ts'
 import { WhatToSet } from '../results/WhatToSet.tsx'
 import { Why } from '../results/Why.tsx'
 import { ChangeList } from '../scenario/inputs/Changes.tsx'
-import { type SideTab, usePanels } from '../state/panels.ts'
+import { chooseFirstTab, type SideTab, usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 import { useShowsSafeRange } from '../state/sweepTab.ts'
 import { useSelectedTimer } from '../state/view/selectedTimer.ts'
@@ -29,12 +32,13 @@ const timerColumn = new OnDemand(() => import('../timer/TimerColumn.tsx'))
 
 const titles: { readonly [tab in SideTab]: string } = {
   claims: 'Claims',
+  results: 'Results',
   why: 'Why',
   advice: 'What to set',
   events: 'Events',
 }
 
-const usualTabs = ['why', 'advice', 'events'] as const
+const usualTabs = ['results', 'why', 'advice', 'events'] as const
 
 export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const isSweep = useShowsSafeRange()
@@ -44,11 +48,13 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
 
   // A sweep has no events, and its result takes the place of Why.
   const hasOnlyWhy = isPrinting || isSweep
-  const tabs = listTabs(hasOnlyWhy, wantsClaims && documentNumber !== undefined)
+  const allTabs = listTabs(hasOnlyWhy, wantsClaims && documentNumber !== undefined)
+  const tabs = useResultsBelowHeadline() ? allTabs.filter((tab) => tab !== 'results') : allTabs
+  const firstTab = useAppState(({ draft }) => chooseFirstTab(draft.scenario))
   const currentTab = usePanels((panels) => {
     // The tab that a timer's help covers stays the current one.
     const wantedTab = panels.tab === 'timer' ? panels.timer?.replaces : panels.tab
-    return tabs.find((tab) => tab === wantedTab) ?? 'why'
+    return tabs.find((tab) => tab === (wantedTab ?? firstTab)) ?? 'why'
   })
 
   const timer = useSelectedTimer()
@@ -88,6 +94,7 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
           className="side-panel"
           hidden={showsTimerHelp}
         >
+          {content === 'results' && <ResultsTab />}
           {content === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
           {content === 'advice' && <WhatToSet />}
           {content === 'claims' && (

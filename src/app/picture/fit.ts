@@ -1,6 +1,6 @@
 // Chooses the spacing of the lanes. If they would leave much of the space empty, they grow, and so does their text.
 // If they do not fit, a laptop leaves out the least needed ones. A phone has both results first, and the rest scrolls.
-// A presentation, whose text is large, first does without the other runs, then without the timers of the variant that
+// A presentation, whose text is large, does without the timers of the variant that
 // it is not telling, or else without the lanes of state.
 
 import { type LaneNeeds, laneKeyOf, NEED } from '../../analysis/results/picture/laneNeeds.ts'
@@ -18,7 +18,7 @@ export type Fit = {
   /** The user has asked for those lanes anyway. */
   readonly showsLeftOut?: boolean
   readonly hidesState?: boolean
-  readonly hidesOtherRuns?: boolean
+
   /** The variant that a presentation is telling, if the others have only their result. */
   readonly told?: number
   /** The factor by which the lanes and their text are enlarged. By default, 1. */
@@ -85,12 +85,11 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
 
 /** Returns the lanes of a variant that a fit has room for. */
 export function lanesWithin(fit: Fit, group: LaneGroup, variant: number): LaneGroup {
-  const { leftOut = [], showsLeftOut, hidesState, hidesOtherRuns, told } = fit
+  const { leftOut = [], showsLeftOut, hidesState, told } = fit
   if (leftOut.length > 0 && !showsLeftOut)
     return withLanesWhere(group, (lane) => !leftOut.includes(laneKeyOf(lane, variant)))
   if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
-  if (!hidesState && !hidesOtherRuns) return group
-  return withLanesWhere(group, ({ id, kind }) => kind !== 'runs' && !(hidesState && id === 'state'))
+  return hidesState ? withLanesWhere(group, ({ id }) => id !== 'state') : group
 }
 
 function withLanesWhere(group: LaneGroup, isKept: (lane: Lane) => boolean): LaneGroup {
@@ -109,12 +108,10 @@ function presentedFitOf(lanes: TimelineLanes, room: Room, shownUntil: readonly n
     widestFitOf({ ...lanes, groups: lanes.groups.map((group, variant) => lanesWithin(fit, group, variant)) }, room)
   const whole = widestFitOf(lanes, room)
   if (whole !== SCROLLING) return whole
-  const withoutOtherRuns = widestWith({ ...SCROLLING, hidesOtherRuns: true })
-  if (withoutOtherRuns !== SCROLLING) return { ...withoutOtherRuns, hidesOtherRuns: true }
   const told = toldVariantOf(shownUntil)
   if (told !== undefined) {
-    const ofTold = widestWith({ ...SCROLLING, told, hidesOtherRuns: true })
-    if (ofTold !== SCROLLING) return { ...ofTold, told, hidesOtherRuns: true }
+    const ofTold = widestWith({ ...SCROLLING, told })
+    if (ofTold !== SCROLLING) return { ...ofTold, told }
   }
   const { spacing } = widestWith({ ...SCROLLING, hidesState: true })
   return FITS_WITHOUT_STATE[SPACINGS.indexOf(spacing)]
@@ -143,9 +140,12 @@ const READABLE: Fit = FITS[3]
 export function chooseLanesToLeaveOut(all: TimelineLanes, room: Room, findNeeds: () => LaneNeeds): LaneNeeds {
   const leftOut = new Map<string, number>()
   const fitsWith = (fit: Fit): boolean => heightOf(measuredLanesOf(all, [...leftOut.keys()]), fit) <= room.height
-  if (room.isNarrow || room.isPresented || fitsWith(LOWEST)) return leftOut
+  if (room.isNarrow || room.isPresented || fitsWith(READABLE)) return leftOut
+  // If all lanes can be squeezed in, only those that play no part make room for a better spacing.
+  const canSqueeze = fitsWith(LOWEST)
   const candidates = [...findNeeds()].reverse().sort(([, a], [, b]) => a - b)
   for (const [key, need] of candidates) {
+    if (canSqueeze && need !== NEED.playsNoPart) break
     if (need === NEED.stays || fitsWith(need === NEED.expires ? LOWEST : READABLE)) break
     leftOut.set(key, need)
   }

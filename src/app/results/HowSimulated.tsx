@@ -6,7 +6,6 @@ import { useAnalysis } from '../state/analysis.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
-import { showCase } from '../state/suggestedEdits.ts'
 import { NoteView } from './NoteView.tsx'
 
 type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly close: () => void }
@@ -15,34 +14,17 @@ type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly c
 export default function HowSimulated({ run, isEditable, close }: Props) {
   const analysis = useAnalysis((state) => state.analysis)
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const tested = analysis?.tested
-  // With a forced choice, the lane of other runs can have a worse run than this one.
-  const worst = run.model.forcedChoiceIn?.(run.scenario) ? undefined : tested?.worst
-  // That lane has the figures of the runs, so this list only says how much was tested.
-  const withoutFigures = analysis && tested && { ...analysis, tested: { ...tested, chance: tested.scope ?? '' } }
   return (
     <div className="how-simulated">
       <p>{withNonBreakingSpaces(run.model.describe(run.scenario).join(' '))}</p>
       <p>The picture shows one run. Each cause was found by changing one input at a time and running again.</p>
-      {notesOf({ ...run, analysis: withoutFigures }, compared)
+      {notesOf({ ...run, analysis }, compared)
         .filter(isMethod)
         .map((note) => (
           <p key={toPlainText(note.text)}>
             <NoteView {...{ run, note, isEditable }} />
           </p>
         ))}
-      {worst && isEditable && (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            close()
-            showCase(worst)
-          }}
-        >
-          Show the worst run
-        </button>
-      )}
       {isEditable && (
         <button
           type="button"

@@ -2,12 +2,15 @@
 // ends before the outcome is known, its note has the button "Show the longer run".
 
 import type { Note, NoteAction } from '../../analysis/results/notes/note.ts'
-import { setMeasure, setUntil } from '../../base/scenario/edit/edit.ts'
+import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
+import { chooseRow, showTableRun } from '../state/chooseRow.ts'
 import { edit } from '../state/edits.ts'
+import { showTab } from '../state/panels.ts'
+import { drawTableRun } from '../state/run.ts'
 import type { StoredRun } from '../state/state.ts'
-import { showCase } from '../state/suggestedEdits.ts'
 import { Referral } from './Referral.tsx'
+import { useShowsResults } from './resultsPlace.ts'
 
 type Props = {
   readonly run: StoredRun
@@ -30,10 +33,18 @@ function ActionButton({ run, action }: { readonly run: StoredRun; readonly actio
   switch (action.kind) {
     case 'case':
       return (
-        <button type="button" className="link" onClick={() => showCase(action.show)}>
+        <button type="button" className="link" onClick={() => showTableRun(action)}>
           {action.isUsual ? 'Show a usual run' : 'Show such a run'}
         </button>
       )
+    case 'own run':
+      return (
+        <button type="button" className="link" onClick={() => drawTableRun(0)}>
+          Show the original run
+        </button>
+      )
+    case 'table':
+      return <TableLink>See all runs</TableLink>
     case 'lab':
       // This leads to the lab that simulates what this one leaves out.
       return <Referral run={run} lab={action.lab} />
@@ -45,8 +56,8 @@ function ActionButton({ run, action }: { readonly run: StoredRun; readonly actio
       )
     case 'measure':
       return (
-        <button type="button" className="link" onClick={() => edit((scenario) => setMeasure(scenario, action.measure))}>
-          Show these records
+        <button type="button" className="link" onClick={() => chooseRow(action.measure)}>
+          Show this
         </button>
       )
   }
@@ -65,4 +76,14 @@ function chooseLongerLength({ longer }: StoredRun): number | 'auto' {
   if (!longer) return 'auto'
   const autoEndsEarlier = longer.outlastsAuto || longer.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)
   return autoEndsEarlier ? longer.until : 'auto'
+}
+
+/** Leads to the table of results, unless that is in view. */
+export function TableLink({ children }: { readonly children: string }) {
+  if (useShowsResults()) return null
+  return (
+    <button type="button" className="link" onClick={() => showTab('results')}>
+      {children}
+    </button>
+  )
 }

@@ -2,37 +2,34 @@
 // picture shows only one of them. So after the user has edited a timeout, this line tests the other side in the
 // background, and says what the edit costs or gains there. Its sentence starts with "Drawback:" or "Benefit:".
 
+import type { ReactNode } from 'react'
 import { useMemo } from 'react'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { describeOtherSide, findTimeoutEdits, type TimeoutEdit } from '../../analysis/sweep/sides/otherSide.ts'
 import { isComparable } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { useLabPart } from '../controls/useLabPart.ts'
 import { useExperiment } from '../frame/useExperiment.ts'
-import { type AppState, appState, isDrag, useAppState } from '../state/state.ts'
-import { baselineScenarioIn } from '../state/view/baseline.ts'
+import { type AppState, isDrag, useAppState } from '../state/state.ts'
 import { BothSidesLink } from '../sweep/BothSidesLink.tsx'
 import { openWithWayBack } from '../sweep/openRun.ts'
 
-export function OtherSide() {
+export function OtherSide({
+  timeoutEdit,
+  children,
+}: {
+  readonly timeoutEdit: TimeoutEdit
+  readonly children: ReactNode
+}) {
   const run = useAppState(selectUpToDateRun)
-  const baselineScenario = useAppState(baselineScenarioIn)
-  // The part of a lab that declares the sides of its timeouts is loaded on demand.
-  const areSidesLoaded = useLabPart(run?.scenario.lab, 'tradeOffs') !== undefined
-
-  const timeoutEdit = useMemo(() => {
-    if (!run || !baselineScenario || !areSidesLoaded) return undefined
-    return findLatestTimeoutEdit(appState(), run.scenario, baselineScenario)
-  }, [run, baselineScenario, areSidesLoaded])
-
   const startTest = useMemo(() => {
-    if (!run || !timeoutEdit) return undefined
+    if (!run) return undefined
     return () => describeOtherSide(run.model, timeoutEdit)
   }, [run, timeoutEdit])
   // This runs the trials in the workers, and starts over whenever it gets another function.
   const outcome = useExperiment(startTest)
 
-  if (!run || !timeoutEdit) return null
+  if (!run) return null
   const { result, error } = outcome
   const errorText = error && `The test for benefits and drawbacks failed: ${error}`
   // The line is there while the test runs, so that the picture moves together with the edit's result, and not later.
@@ -40,7 +37,9 @@ export function OtherSide() {
   const text = result ?? errorText ?? pendingText
   return (
     <small className="other-side">
-      <span>{withNonBreakingSpaces(text)}</span>{' '}
+      <span>
+        {withNonBreakingSpaces(text)} {children}
+      </span>{' '}
       <BothSidesLink
         scenario={run.scenario}
         timeout={timeoutEdit.sides.timeout}
@@ -52,7 +51,8 @@ export function OtherSide() {
 }
 
 /** Returns the run, unless the user is dragging or the run of their last edit has not arrived yet. */
-function selectUpToDateRun({ run, draft, gesture }: AppState): AppState['run'] {
+function selectUpToDateRun({ run: drawnRun, draft, gesture }: AppState): AppState['run'] {
+  const run = drawnRun && ownRunOf(drawnRun)
   const isUpToDate = run?.scenario === draft.scenario && !isDrag(gesture)
   return isUpToDate ? run : undefined
 }
@@ -61,7 +61,7 @@ function selectUpToDateRun({ run, draft, gesture }: AppState): AppState['run'] {
  * Returns the edit of a timeout, as a change from the baseline. If several were edited, it is the one that the user has
  * changed last, or else the first one. For example, after edits from 30 s to 20 s and then to 10 s, it is 30 s to 10 s.
  */
-function findLatestTimeoutEdit(
+export function findLatestTimeoutEdit(
   { past }: AppState,
   scenario: Scenario,
   baselineScenario: Scenario,

@@ -28,11 +28,10 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   const list = (label: string, variant: number, steps: readonly TimedStep[]) => (
     <Steps {...{ label, run, variant, steps, timeLength, paleFrom }} onEvent={(event) => onEvent(variant, event)} />
   )
-  const forced = run.model.forcedChoiceIn?.(run.scenario)
+
   const race = useAnalysis((state) => state.analysis?.tested?.race)
   return (
     <>
-      {forced && <p className="story-remark">{forced.text}</p>}
       {beginning.length > 0 && (
         <div className="story">
           <p className="why-when">{stories.length > 2 ? 'All' : 'Both'}</p>

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
@@ -17,7 +18,7 @@ type Props = { readonly run: StoredRun; readonly variant: number }
 
 /** The tab with the tested advice. It opens with the variant that Why explains. */
 export function WhatToSet() {
-  const run = useAppState((state) => state.run)
+  const run = useAppState((state) => state.run && ownRunOf(state.run))
   const selected = useAppState((state) => selectedEvent(state)?.variant)
   const [chosen, choose] = useState<number>()
   if (!run) return null

@@ -88,7 +88,8 @@ function OfWholeRun({ onEvent }: ContentProps) {
  */
 function EventCauses({ run, place, show }: Props & { readonly show: (event?: EventIndex) => void }) {
   const clicked = useClickedMeasure(({ id }) => id)
-  const analysis = useAnalysis((state) => state.analysis)
+  // The tested causes are those of the scenario's own run.
+  const analysis = useAnalysis((state) => (run.chosenCase ? undefined : state.analysis))
   const [detailed, setDetailed] = useState(false)
   const trace = run.traces[place.variant]
   const { scenario } = run

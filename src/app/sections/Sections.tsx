@@ -3,7 +3,7 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { setSectionOpen, usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 import { useShowsOnlySides, useShowsSafeRange } from '../state/sweepTab.ts'
-import { sectionsOf, sweepSections } from './list.ts'
+import { sectionsOf } from './list.ts'
 import './sections.css'
 
 /** The sections below the timeline. The contents of each are loaded when it is opened. */
@@ -18,7 +18,7 @@ export function Sections() {
   if (showsOnlySides && opened.length === 0) return null
   return (
     <div className="sections">
-      {(showsSafeRange ? sweepSections : sectionsOf(own)).map(({ id, title, Contents }) => {
+      {sectionsOf(showsSafeRange ? [] : own).map(({ id, title, Contents }) => {
         const open = opened.includes(id)
         return (
           <section key={id} id={id} aria-label={title}>

@@ -4,7 +4,7 @@ import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
-import { goToFirst, NO_DRAWER, openDialog, showSection, usePanels } from '../state/panels.ts'
+import { goToFirst, NO_DRAWER, openDialog, showSection, showTab, usePanels } from '../state/panels.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { showPicture, withoutSweep } from '../state/view/view.ts'
 
@@ -18,21 +18,12 @@ const general: readonly PageSection[] = [
     ),
   },
   {
-    id: 'results',
-    title: 'Results in detail',
-    keywords: 'difference variant details measures random seeds spread range worst case',
-    Contents: lazy(() => import('./Results.tsx')),
-  },
-  {
     id: 'presenting',
     title: 'Steps and presenting',
     keywords: 'present full screen slides teach class projector',
     Contents: lazy(() => import('../present/Steps.tsx')),
   },
 ]
-
-/** The sections that are not about a single run. */
-export const sweepSections: readonly PageSection[] = general.filter(({ id }) => id !== 'results')
 
 export const sectionsOf = (own: readonly PageSection[]): readonly PageSection[] => [...general, ...own]
 
@@ -61,6 +52,11 @@ export const destinationsOf = (own: readonly PageSection[]): readonly Destinatio
 
 /** Only the search needs these, because they are in view. */
 export const visibleDestinations: readonly Destination[] = [
+  {
+    title: 'Results',
+    keywords: 'table outcomes difference variant measures random seeds spread range worst case',
+    open: () => showTab('results'),
+  },
   { title: 'Cluster', keywords: 'running timers deadline nodes messages', open: showCluster },
   { title: 'State machine', keywords: 'states transitions diagram automaton', open: showStateMachine },
 ]

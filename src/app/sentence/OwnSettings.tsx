@@ -25,6 +25,8 @@ const MAX_NAMED = 2
 export function OwnSettings({ system, described }: Props) {
   const settings = settingsOf(system, described)
   const count = new Set(settings.map(({ key }) => key)).size
+  // Next to a proposal with settings of its own, "No setting is configured" would seem to be wrong.
+  if (count === 0 && settingsOf(system, [...system.variants.keys()]).length > 0) return null
   const text = summarize(settings, count)
   return (
     <>

@@ -1,5 +1,6 @@
 import { type Ref, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
@@ -109,7 +110,7 @@ export default function ShareMenu({ close, entries: own }: Props) {
 }
 
 function editWarning({ draft, run }: AppState): string | undefined {
-  if (run && run.scenario !== draft.scenario)
+  if (run && ownRunOf(run).scenario !== draft.scenario)
     return 'Your last edit has not been simulated. Only the link, the embed code and the scenario file include it.'
   return Object.keys(draft.invalidInputs).length > 0 ? 'For invalid fields, the last valid value is shared.' : undefined
 }

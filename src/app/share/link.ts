@@ -1,6 +1,7 @@
 // The link that the Share menu hands out.
 
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { AppState } from '../state/state.ts'
 import { fitsLink, linkOf, scenarioWithView } from '../state/view/storedView.ts'
@@ -11,7 +12,8 @@ const LONG_LINK_LENGTH = 1500
 
 /** The link without the leading #. It has a result check if the scenario has run and the check fits. */
 export function sharedLink(state: AppState): string {
-  const { run, draft } = state
+  const { draft } = state
+  const run = state.run && ownRunOf(state.run)
   const checked = run?.scenario === draft.scenario && checkedLink({ ...run, scenario: scenarioWithView(state) })
   return checked && fitsLink(checked) ? checked : linkOf(state)
 }

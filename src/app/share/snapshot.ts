@@ -1,5 +1,8 @@
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import { withOnlyTable } from '../../analysis/results/analysis.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import type { CardOptions } from '../../analysis/sweep/card.ts'
+import { withViewOfCase } from '../../analysis/trials/sharedCases.ts'
 import { assert } from '../../base/core/assert.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import { useAnalysis } from '../state/analysis.ts'
@@ -14,12 +17,15 @@ import { sharedLink, urlOf } from './link.ts'
 export function currentSnapshot(): Snapshot {
   const { run } = appState()
   assert(run !== undefined, 'there is no run to export')
-  const state = { ...appState(), draft: { ...appState().draft, scenario: run.scenario, invalidInputs: {} } }
+  const state = { ...appState(), draft: { ...appState().draft, scenario: ownRunOf(run).scenario, invalidInputs: {} } }
   const link = sharedLink(state)
+  const { analysis } = useAnalysis.getState()
+  const scenario = scenarioWithView(state)
   return {
     ...run,
-    analysis: useAnalysis.getState().analysis,
-    scenario: scenarioWithView(state),
+    // The causes are those of the scenario's own run.
+    analysis: analysis && run.chosenCase ? withOnlyTable(analysis.tableRuns) : analysis,
+    scenario: run.chosenCase ? withViewOfCase(run.scenario, scenario.view) : scenario,
     groups: run.variants.map(({ group }) => group),
     shown: visibleLanes(state).groups,
     faults: visibleLanes(state).faults,

@@ -17,11 +17,12 @@ import { openClaims } from '../documents/useOpenClaim.ts'
 import type { LabPage } from '../labPage.ts'
 import { pageTools } from '../tools.ts'
 import { changeHistory } from './changeHistory.ts'
+import { resetComparePanel } from './comparePanel.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
-import { NO_DRAWER, type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
+import { chooseFirstTab, NO_DRAWER, type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
 import { keepOverReload, keptValue, leaveValues, readKeptValues, returnToValues } from './reload.ts'
 import { savedScenario } from './savedPage.ts'
 import { type AppState, appState, cannotRun, isReview, setAppState, stateWhere, useAppState } from './state.ts'
@@ -214,12 +215,17 @@ function openScenario(scenario: Scenario, page: LabPage, { check, source = 'file
     learn: undefined,
     isPresenting: false,
     claim: undefined,
-    tab: tab === 'claims' ? undefined : tab,
+    tab: keepsTab(tab, scenario) ? tab : undefined,
   }))
+  resetComparePanel()
   replaceScenario(scenario, page)
   receiveCheck(check, source)
   setWayBack(wayBack)
 }
+
+/** Someone who goes through the events or the advice of several examples stays in that tab. */
+const keepsTab = (tab: OpenPanels['tab'], scenario: Scenario): boolean =>
+  (tab === 'events' || tab === 'advice') && chooseFirstTab(scenario) === 'why'
 
 /** Opens a scenario as a new browser history entry, so that Back returns to the current one. */
 export async function navigateToScenario(scenario: Scenario, origin: Origin = {}): Promise<void> {
@@ -323,6 +329,8 @@ function writeUrl(): void {
 /** The first run of a scenario chooses a question, which is no change of its link. The run of an edit can be one. */
 function hasSameLink(now: AppState, before: AppState): boolean {
   if (now.run !== before.run && now.view.chosen.baselineScenario) return false
+  const { question } = now.view.chosen
+  if (question?.isPinned && !isEqual(question, before.view.chosen.question)) return false
   return isEqual({ ...now.view.chosen, question: undefined }, { ...before.view.chosen, question: undefined })
 }
 

@@ -1,9 +1,11 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it, and playback holds it.
 
 import { create } from 'zustand'
-import type { OtherRuns } from '../../analysis/causes/otherRuns/otherRuns.ts'
+import type { SampledRun } from '../../analysis/causes/sampleRun.ts'
 import type { TestedTable } from '../../analysis/causes/testTable.ts'
-import type { Analysis } from '../../analysis/results/analysis.ts'
+import type { Analysis, TableRuns } from '../../analysis/results/analysis.ts'
+import { withOnlyTable } from '../../analysis/results/analysis.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
@@ -20,8 +22,6 @@ const GESTURE_PAUSE_MS = 200
 type AnalysisState = {
   /** That of the run and the compared variants that are shown. It arrives in parts. */
   readonly analysis: Analysis | undefined
-  /** The runs for the lane below each variant's result. They arrive after the table. */
-  readonly otherRuns?: readonly OtherRuns[] | undefined
   readonly isTesting: boolean
   readonly error: string | undefined
 }
@@ -39,11 +39,18 @@ const wantsAdvice = (run: StoredRun): boolean =>
 /** The tests behind each table that lacks its advice. The analysis goes on from them when What to set is opened. */
 const awaitingAdvice = new WeakMap<Analysis, TestedTable>()
 
+/** By the traces of their run. `sampled` is absent if the sampling was stopped after the table was complete. */
+const knownSamples = new WeakMap<
+  StoredRun['traces'],
+  { readonly tableRuns: TableRuns; readonly sampled?: SampledRun }
+>()
+
 /** Analyzes each new run, and again when other variants are compared. Returns a function that ends this. */
 export function analyzeRuns(): () => void {
   let current = new AbortController()
   const addAdvice = (): void => {
-    const { run, openings, view } = appState()
+    const { run: drawnRun, openings, view } = appState()
+    const run = drawnRun && ownRunOf(drawnRun)
     const { analysis } = useAnalysis.getState()
     const tested = analysis && awaitingAdvice.get(analysis)
     // A scenario that was just opened has its view before its run.
@@ -56,17 +63,20 @@ export function analyzeRuns(): () => void {
   }
   const stopTabs = usePanels.subscribe(addAdvice)
   const unsubscribe = useAppState.subscribe((state, before) => {
-    const { run, edits, gesture } = state
+    const { edits, gesture } = state
+    // The analysis is about the scenario, whichever of its runs is drawn.
+    const run = state.run && ownRunOf(state.run)
+    const lastRun = before.run && ownRunOf(before.run)
     // A search for safe ranges needs the pool, and shows no causes.
     if (showsSafeRange(state)) return current.abort()
     // A review has taken the place of the run.
     if (before.run && !run) {
       current.abort()
-      return useAnalysis.setState({ analysis: undefined, otherRuns: undefined, isTesting: false })
+      return useAnalysis.setState({ analysis: undefined, isTesting: false })
     }
     if (edits !== before.edits) current.abort()
     const wasWaiting = showsSafeRange(before) || (isDrag(before.gesture) && !isDrag(gesture))
-    if (!run || (run === before.run && state.view.chosen.compared === before.view.chosen.compared && !wasWaiting)) {
+    if (!run || (run === lastRun && state.view.chosen.compared === before.view.chosen.compared && !wasWaiting)) {
       // The run of the edit has failed, so the last one stays on the page.
       if (endsRun(state.notice) && current.signal.aborted) useAnalysis.setState({ isTesting: false })
       return addAdvice()
@@ -74,7 +84,9 @@ export function analyzeRuns(): () => void {
     current.abort()
     current = new AbortController()
     const { signal } = current
-    useAnalysis.setState({ analysis: undefined, otherRuns: undefined, isTesting: true, error: undefined })
+    // Another row or another pair of variants needs other causes, but the table stays.
+    const tableRuns = knownSamples.get(run.traces)?.tableRuns
+    useAnalysis.setState({ analysis: tableRuns && withOnlyTable(tableRuns), isTesting: true, error: undefined })
     useRunCount.setState(0)
     // Trials would take the processor from the runs of the drag.
     if (isDrag(gesture)) return
@@ -103,18 +115,20 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
   try {
     await stateWhere((state) => (!state.playing && !awaitsCurve(state)) || signal.aborted)
     signal.throwIfAborted()
-    const [{ testTable }, { otherRunsOf }] = await Promise.all([
+    const [{ sampleRun }, { testSampledRun }] = await Promise.all([
+      import('../../analysis/causes/sampleRun.ts'),
       import('../../analysis/causes/testTable.ts'),
-      import('../../analysis/causes/otherRuns/otherRuns.ts'),
     ])
     signal.throwIfAborted()
-    const tested = known ?? (await performWith(testTable(run, compared, show), runTrials))
-    if (!known) {
-      show(tested.table)
-      const otherRuns = await performWith(otherRunsOf(run, tested), runTrials)
-      signal.throwIfAborted()
-      useAnalysis.setState({ otherRuns })
+    function showTable(tableRuns: TableRuns): void {
+      knownSamples.set(run.traces, { tableRuns })
+      show(withOnlyTable(tableRuns))
     }
+    const sampled = knownSamples.get(run.traces)?.sampled ?? (await performWith(sampleRun(run, showTable), runTrials))
+    knownSamples.set(run.traces, { tableRuns: sampled.tableRuns, sampled })
+    const tested = known ?? (await performWith(testSampledRun(run, compared, sampled, show), runTrials))
+    signal.throwIfAborted()
+    show(tested.table)
     if (!wantsAdvice(run)) {
       awaitingAdvice.set(tested.table, tested)
       return useAnalysis.setState({ analysis: tested.table, isTesting: false })

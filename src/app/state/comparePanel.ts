@@ -1,4 +1,4 @@
-// What the Compare panel remembers while it is open.
+// What the upper part of the tab Results remembers while it is shown.
 
 import { create } from 'zustand'
 import type { VariantPair } from '../../base/scenario/inputs/variantDifferences.ts'
@@ -10,9 +10,19 @@ type ComparePanelState = {
   readonly addedPair: VariantPair | undefined
   /** The path of a field that gets the focus as soon as the panel shows it. */
   readonly focusedPath: string | undefined
+  /** The field for a further difference gets the focus as soon as the panel shows it. */
+  readonly isEntryAsked: boolean
+  /** The paths of the values that have a field in the table of differences. Their errors are shown there. */
+  readonly shownPaths: readonly string[]
 }
 
-const AT_FIRST: ComparePanelState = { keptIds: [], addedPair: undefined, focusedPath: undefined }
+const AT_FIRST: ComparePanelState = {
+  keptIds: [],
+  addedPair: undefined,
+  focusedPath: undefined,
+  isEntryAsked: false,
+  shownPaths: [],
+}
 
 export const useComparePanel = create<ComparePanelState>()(() => AT_FIRST)
 

@@ -11,7 +11,7 @@ import { type OpenPanels, usePanels } from './panels.ts'
 /** The `history.state` of the dialogs' entry. */
 type DialogEntry = {
   /** What Forward has to open again. */
-  readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings' | 'hasCompare'>
+  readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings'>
   /** The URL fragment of the entry before this one, with its #. */
   readonly below: string
 }
@@ -58,8 +58,8 @@ function addDialogEntry(): void {
   const needsEntry = openDialogs.length > 0 && !dialogEntry
   if (!needsEntry || pendingStepBack || !writeUrl) return
   writeUrl()
-  const { dialog, hasSettings, hasCompare = false } = usePanels.getState()
-  const entry = { dialog: { dialog, hasSettings, hasCompare }, below: location.hash }
+  const { dialog, hasSettings } = usePanels.getState()
+  const entry = { dialog: { dialog, hasSettings }, below: location.hash }
   if (changeHistory('pushState', entry)) dialogEntry = entry
 }
 

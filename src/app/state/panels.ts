@@ -2,9 +2,12 @@
 
 import { create } from 'zustand'
 import type { DocumentAddress } from '../../analysis/documents/address.ts'
+import { isProposal } from '../../base/scenario/edit/proposal.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { useComparePanel } from './comparePanel.ts'
 
-export type SideTab = 'claims' | 'why' | 'advice' | 'events'
+export type SideTab = 'claims' | 'results' | 'why' | 'advice' | 'events'
 
 /** `opening` counts the scenario that it was selected in. `replaces` is the tab that its help covers. */
 export type SelectedTimer = {
@@ -18,7 +21,7 @@ export type SelectedTimer = {
 export type Screen = 'examples' | 'check'
 
 export type OpenPanels = {
-  /** Undefined means the first tab. With `timer`, the help of a timer covers the tabs. */
+  /** Undefined means the tab that the scenario opens on. With `timer`, the help of a timer covers the tabs. */
   readonly tab: SideTab | 'timer' | undefined
   readonly timer?: SelectedTimer | undefined
   /** The user has hidden the column beside the picture. */
@@ -36,8 +39,6 @@ export type OpenPanels = {
   readonly fileToCheck?: File | undefined
   /** Whether the drawer with the settings is open. */
   readonly hasSettings: boolean
-  /** Whether the panel Compare is open. The settings cover it. */
-  readonly hasCompare?: boolean
   /** The address in the course, such as `learn/record/3`, while it is shown instead of a lab. */
   readonly learn?: string | undefined
   /** A lesson or the scenario fills the screen. */
@@ -54,8 +55,8 @@ export const usePanels = create<OpenPanels>()(() => ({
   hasSettings: false,
 }))
 
-/** Closes Settings and Compare, which take the place of the side column. */
-export const NO_DRAWER = { hasSettings: false, hasCompare: false }
+/** Closes Settings, which takes the place of the side column. */
+export const NO_DRAWER = { hasSettings: false }
 
 /** Whether the page shows the scenario, in its lab or as a review. */
 export const showsScenario = ({ screen, learn }: OpenPanels): boolean => screen === undefined && learn === undefined
@@ -110,13 +111,24 @@ export function showTab(tab: SideTab): void {
   })
 }
 
-export const openSettings = (): void => usePanels.setState({ hasSettings: true, hasCompare: false })
+export const openSettings = (): void => usePanels.setState({ hasSettings: true })
 
 export const closeSettings = (): void => usePanels.setState({ hasSettings: false })
 
-export const openCompare = (): void => usePanels.setState({ hasSettings: false, hasCompare: true })
+/** Opens the tab Results, and puts the focus into its field for a difference. */
+export function openCompare(): void {
+  revealResults()
+  useComparePanel.setState({ isEntryAsked: true })
+}
 
-export const closeCompare = (): void => usePanels.setState({ hasCompare: false })
+/** Opens the tab Results without moving the focus. */
+export const revealResults = (): void => usePanels.setState({ tab: 'results', isSideFolded: false, ...NO_DRAWER })
+
+/** Returns the tab that a scenario opens on. The user's own scenario is about its results, and an example about their reason. */
+export function chooseFirstTab(scenario: Scenario): SideTab {
+  const isExample = sourcePresetOf(scenario) !== undefined && !scenario.variants.some(isProposal)
+  return isExample ? 'why' : 'results'
+}
 
 /** Call it in a click, because only then may the page fill the screen. Without that, it fills the window. */
 export function startPresenting(): void {

@@ -1,8 +1,8 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
+import { shortResultsOf } from '../../analysis/results/headline/shortResults.ts'
 import { chooseCompared } from '../../analysis/results/mainMeasure.ts'
 import type { Compared, ShortResult, VariantResult } from '../../analysis/results/result.ts'
-import { shortResultsOf } from '../../analysis/results/shortResults.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { timeOf } from '../../base/core/trace/trace.ts'
 import type { StoredRun } from './state.ts'

@@ -5,6 +5,8 @@
 // 20 s and then to 10 s, the baseline is the run with 30 s, and is drawn as a dashed outline. The run before the gesture
 // is the one with 20 s. It decides what the picture keeps, such as its measure and its time axis.
 
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
+import { scenarioOfCase } from '../../analysis/trials/sharedCases.ts'
 import { createWorkerClient, type WorkerPort, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
 import { compilePlan, type Plan, planToTime } from '../../base/runs/plan.ts'
@@ -27,7 +29,7 @@ import {
   setAppState,
 } from './state.ts'
 import { baselineScenarioIn } from './view/baseline.ts'
-import { withViewChanged } from './view/changeView.ts'
+import { changeView, withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
 import { extraTimersIn } from './view/question.ts'
 import { questionFor } from './view/questionAfterRun.ts'
@@ -46,6 +48,8 @@ type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly baselineScenario: Scenario | undefined
   /** After Undo or Redo, the view that the scenario had. */
   readonly restored: ViewState | undefined
+  /** Present if `scenario` is a case of the table, which the user has chosen to draw. */
+  readonly chosenCase?: { readonly index: number; readonly ownRun: StoredRun }
 }
 
 /** What is remembered between a request and its reply. No component reads it, so it is not in the store. */
@@ -131,7 +135,8 @@ function dropRun(): void {
 function send(reason: RunReason, restored?: ViewState): void {
   if (isReview(appState())) return
   if (endsRun(appState().notice)) setAppState({ notice: undefined })
-  const { draft, gesture, edits, openings, run } = appState()
+  const { draft, gesture, edits, openings, run: drawnRun } = appState()
+  const run = drawnRun && ownRunOf(drawnRun)
   const { scenario, page } = draft
 
   const baselineScenario = findRunnableBaseline()
@@ -149,6 +154,45 @@ function send(reason: RunReason, restored?: ViewState): void {
     was: isNewBaseline(baselineScenario) ? compilePlan(page.model, baselineScenario) : undefined,
   }
   tracker.client?.send(request, slowLabRun.begin())
+}
+
+/** Draws the run of the table with this index. That changes neither the scenario nor its own run, which index 0 brings back. */
+export function drawTableRun(index: number): void {
+  const { run, draft, edits, openings } = appState()
+  // The table is about an earlier scenario while the run of an edit is under way.
+  if (!run || ownRunOf(run).scenario !== draft.scenario) return
+  const ownRun = ownRunOf(run)
+  changeView({ drawnRun: index, playing: false })
+  const request: RunRequest = {
+    ...draft,
+    id: ++tracker.lastRequestId,
+    edits,
+    openings,
+    gesture: undefined,
+    reason: 'repeated',
+    restored: undefined,
+    baselineScenario: findRunnableBaseline(),
+  }
+  tracker.pending = []
+  tracker.runBeforeGesture = undefined
+  slowLabRun.end()
+  showOwnRunOrCase(ownRun, request)
+}
+
+/** Stores the scenario's own run. If the view names another case, that is run first, so that the picture appears once. */
+function showOwnRunOrCase(ownRun: StoredRun, request: RunRequest): void {
+  const state = appState()
+  const { model } = request.page
+  const index = state.view.chosen.drawnRun
+  const scenario = index > 0 ? scenarioOfCase(model, ownRun.scenario, index) : undefined
+  if (!scenario) return storeRun(ownRun, request, withViewChanged(chooseView(ownRun, request), { drawnRun: 0 }))
+
+  const id = ++tracker.lastRequestId
+  tracker.pending = [{ ...request, id, scenario, baselineScenario: undefined, chosenCase: { index, ownRun } }]
+  const plan = compilePlan(model, scenario)
+  const axisEndMs = Math.max(keptAxisEnd(state.view), state.view.chosen.range?.to ?? 0)
+  const toAxisEnd = planToTime(model, scenario, plan, Math.ceil(axisEndMs))
+  tracker.client?.send({ kind: 'run', id, plan, toAxisEnd, was: undefined }, slowLabRun.begin())
 }
 
 /** Adds a request, and gives up on the earlier ones unless they belong to the same drag. */
@@ -193,21 +237,29 @@ function planToAxisEnd(plan: Plan, reason: RunReason, restored: ViewState | unde
 /** Handles a reply of the worker in three steps: it accepts the reply, chooses the view, and stores the run. */
 function receive(reply: WorkerResponse): void {
   const request = acceptReply(reply)
-  if (!request) return
+  if (request) showReply(reply, request)
+  // A link that names a run of the table needs a second reply.
+  if (!tracker.pending.some(({ id, chosenCase }) => chosenCase && id > reply.id)) resolveFirstResult()
+}
+
+function showReply(reply: WorkerResponse, request: RunRequest): void {
   if (reply.kind === 'crashed') return reportFailure(reply, request.scenario)
+  const result = toStoredRun(reply, request.scenario, request)
+  const { chosenCase } = request
+  if (chosenCase) {
+    const run = { ...result, question: chosenCase.ownRun.question, chosenCase }
+    return storeRun(run, request, chooseView(run, request))
+  }
 
   rememberEarlierRuns(reply, request)
-  const result = toStoredRun(reply, request.scenario, request)
   const run: StoredRun = { ...result, question: questionFor(result, tracker.runBeforeGesture, request) }
   const longerMs = findLongerLength(run, request)
   if (longerMs) return repeatWithLength(longerMs)
-
-  storeRun(run, request, chooseView(run, request))
+  showOwnRunOrCase(run, request)
 }
 
 /** Returns the request that a reply answers, or undefined if nobody wants its result any more. */
 function acceptReply(reply: WorkerResponse): RunRequest | undefined {
-  resolveFirstResult()
   if (reply.id === tracker.lastRequestId) slowLabRun.end()
   const request = tracker.pending.find(({ id }) => id === reply.id)
   if (!request) return undefined
@@ -225,7 +277,8 @@ function rememberEarlierRuns(reply: RunReply, request: RunRequest): void {
     tracker.baseline = { scenario: baselineScenario, run }
   }
 
-  const { run: lastRun, past } = appState()
+  const { run: drawnRun, past } = appState()
+  const lastRun = drawnRun && ownRunOf(drawnRun)
   const isEditOfLastRun =
     reason !== 'opened' && lastRun && isSameExample(lastRun, toStoredRun(reply, scenario, request))
   if (!isEditOfLastRun) {

@@ -1,6 +1,6 @@
 // The edits that an analysis suggests.
 
-import { type Advice, inCase, type ShownCase } from '../../analysis/results/analysis.ts'
+import { type Advice, inCase } from '../../analysis/results/analysis.ts'
 import { removeVariant } from '../../base/scenario/edit/edit.ts'
 import { addProposal } from '../../base/scenario/edit/proposal.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -9,9 +9,6 @@ import { edit } from './edits.ts'
 import { comparedIn } from './results.ts'
 import { appState, type StoredRun } from './state.ts'
 import { changeView } from './view/changeView.ts'
-
-/** Shows another case. It applies to all variants, so that they stay comparable. */
-export const showCase = (shown: ShownCase): void => edit((before) => inCase(before, shown))
 
 /** The variant that makes room for a new one at the limit: the last that is neither compared nor the original. */
 const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>

@@ -10,6 +10,7 @@
 // axis, with the measure or the requirements.
 
 import { create } from 'zustand'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { splitAxis } from '../../analysis/sweep/axis.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
 import {
@@ -193,7 +194,7 @@ async function computeCurve(state: AppState, signal: AbortSignal): Promise<void>
 
   // The new points wait until the page's own run has caught up with the edits, because that run can change the measure.
   // Its arrival restarts this function.
-  const isRunCurrent = run.scenario === draft.scenario && run.edits === edits && !isDrag(gesture)
+  const isRunCurrent = ownRunOf(run).scenario === draft.scenario && run.edits === edits && !isDrag(gesture)
   if (!isRunCurrent) return
   const curveSoFar = reusedCurve ?? { question, points: [], isComplete: false }
   // `hasOwnLength` says that the user has set the length of the run, which is then not extended.

@@ -4,6 +4,7 @@ import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { FROM_NEW, firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { navigateToCurrentScenario, navigateToScenario, withLab } from './addressBar.ts'
@@ -49,14 +50,16 @@ async function openCarried(preset: Preset, { scenario, kept, left }: CarriedValu
   setAppState({ carried: { opened: appState().draft.scenario, original, kept, left } })
 }
 
-/** Opens a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */
-export function openNewScenario(name: string): Promise<void> {
-  return leaveFor(name, () => {
-    const { blank, steps, world, ownSystem } = labOf({ lab: name })
-    let scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
-    if (ownSystem) scenario = { ...scenario, preset: FROM_NEW }
-    return navigateToScenario(steps ? scenario : setUntil(scenario, 'auto'))
-  })
+/** Opens a lab's scenario without faults. */
+export const openNewScenario = (name: string): Promise<void> =>
+  leaveFor(name, () => navigateToScenario(createNewScenario(name)))
+
+/** Returns a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */
+export function createNewScenario(name: string): Scenario {
+  const { blank, steps, world, ownSystem } = labOf({ lab: name })
+  let scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
+  if (ownSystem) scenario = { ...scenario, preset: FROM_NEW }
+  return steps ? scenario : setUntil(scenario, 'auto')
 }
 
 /** Converts the scenario to another lab, as an edit that can be undone. */

@@ -35,6 +35,8 @@ export function commitDraft(
           draft.scenario,
         ),
         palesFuture: false,
+        // Another scenario has other runs.
+        ...(draft.scenario !== before.scenario && { drawnRun: 0 }),
         ...(setsLength && { hasOwnLength: true }),
       }),
     past: remembered,
@@ -70,6 +72,7 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
     gesture: undefined,
     view: changedView(isOther ? step.view : view, {
       baselineScenario: step.view.chosen.baselineScenario,
+      drawnRun: step.view.chosen.drawnRun,
       palesFuture: false,
     }),
     ...(isOther && { openings: openings + 1, playing: false }),

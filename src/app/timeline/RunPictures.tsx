@@ -5,6 +5,7 @@ import { emptyFaultLane } from '../../analysis/results/picture/faultLane.ts'
 import { hasSteps } from '../../analysis/results/steps/stepRun.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { SPACINGS } from '../../drawing/timeline/laneRows.ts'
 import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
@@ -17,14 +18,14 @@ import type { Navigation } from '../picture/navigation.ts'
 import { Picture, type PictureProps } from '../picture/Picture.tsx'
 import { RunTimeline, type RunTimelineProps } from '../picture/RunTimeline.tsx'
 import { loadWithLabs } from '../state/loadPage.ts'
-import { openSettings, showTab, usePanels } from '../state/panels.ts'
+import { chooseFirstTab, openSettings, showTab, usePanels } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
-import { type StoredRun, useAppState } from '../state/state.ts'
+import { appState, type StoredRun, useAppState } from '../state/state.ts'
 import { hidesFuture, isLiveRun } from '../state/view/hiddenFuture.ts'
 import { selectTimer, useSelectedTimer } from '../state/view/selectedTimer.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { drawnVariantsIn, pageLanes } from '../state/view/visibleLanes.ts'
+import { drawnVariantsIn, visibleLanes } from '../state/view/visibleLanes.ts'
 import { editSteps } from '../steps/editSteps.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
@@ -41,7 +42,6 @@ import { labFaults } from './tools/faultsOnTimeline.ts'
 import { labGrips } from './tools/timerGrips.ts'
 import { useRoom } from './useRoom.ts'
 import { VariantHead } from './VariantHead.tsx'
-import { WithOtherRuns } from './WithOtherRuns.tsx'
 
 const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
 const MessagesView = lazy(() => loadWithLabs('clusterOf').then(() => import('../messages/MessagesView.tsx')))
@@ -91,7 +91,7 @@ export function LabPicture({ run, isEmbedded }: Props) {
   const { navigation, ...connected } = useConnected(run)
   const { timeline } = connected
   const narrow = useScreenSize() === 'narrow'
-  const lanes = useAppState(pageLanes)
+  const lanes = useAppState(visibleLanes)
   const overlay = useAppState(activeOverlay)
   const room = useAppState((state) => state.room)
   const fit = useAppState(fitIn)
@@ -127,18 +127,15 @@ export function LabPicture({ run, isEmbedded }: Props) {
     </>
   )
   return (
-    <>
-      <Picture
-        {...connected}
-        {...{ lanes, choice, overlay, room, fit, head, box }}
-        {...(hasGrips && { grips: labGrips, faults: labFaults, onEditSteps: editSteps })}
-        {...(!isEmbedded && { selectedTimer, onTimer: selectTimer })}
-        navigation={isEmbedded ? navigation : { ...navigation, onLane: clickLane, onWhy: narrow ? showWhy : undefined }}
-        tool={toolOf}
-        footer={{ tools: !isEmbedded && <Tools {...{ run, timeline }} />, legend, zoom }}
-      />
-      {!hasSteps(run) && <WithOtherRuns {...{ run, timeline, overlay }} isEditable={hasGrips} />}
-    </>
+    <Picture
+      {...connected}
+      {...{ lanes, choice, overlay, room, fit, head, box }}
+      {...(hasGrips && { grips: labGrips, faults: labFaults, onEditSteps: editSteps })}
+      {...(!isEmbedded && { selectedTimer, onTimer: selectTimer })}
+      navigation={isEmbedded ? navigation : { ...navigation, onLane: clickLane, onWhy: narrow ? showWhy : undefined }}
+      tool={toolOf}
+      footer={{ tools: !isEmbedded && <Tools {...{ run, timeline }} />, legend, zoom }}
+    />
   )
 }
 
@@ -209,9 +206,16 @@ function useConnected(run: StoredRun): Connected {
     spoken: describeCursor,
     onView: setVisibleRange,
     onCursor: seek,
-    onSelect: selectEvent,
+    onSelect: explainEvent,
   }
   return { run, timeline, navigation, runEnd: lanesEnd < until ? lanesEnd : undefined, onDrawn: () => reportDrawn(run) }
+}
+
+/** The table of results says nothing about an event, so Why takes its place. */
+function explainEvent(variant: number, event: EventIndex): void {
+  selectEvent(variant, event)
+  const { tab = chooseFirstTab(appState().draft.scenario) } = usePanels.getState()
+  if (tab === 'results') usePanels.setState({ tab: 'why' })
 }
 
 /** A click on the top lane, which lists a schedule's steps, opens their settings. */

@@ -1,12 +1,8 @@
 import { type MouseEvent, useState } from 'react'
-import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
-import { setMeasure } from '../../base/scenario/edit/edit.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { goToFirstDifference, useComparison } from '../results/differences.ts'
-import { edit } from '../state/edits.ts'
 import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { toggleOverlay } from '../state/view/compared.ts'
@@ -62,7 +58,7 @@ export function ViewOptions({ run, close }: Props) {
           onChange={(allVariants) => changeView({ allVariants })}
         />
       )}
-      {showsWholeRun && <HeadlineMeasure run={run} />}
+
       {(hasAxis || zoomed) && (
         <Command label="Show the whole run" shortcut="0" act={fitAll} close={close} disabled={!zoomed} />
       )}
@@ -133,28 +129,6 @@ function ComparisonOptions({ run, close }: Props) {
         disabled={equal}
       />
     </>
-  )
-}
-
-/** A measure that is chosen also gets a column. */
-function HeadlineMeasure({ run }: { readonly run: StoredRun }) {
-  const chosen = useAppState((state) => state.draft.scenario.measure)
-  const { measures } = labOf(run.scenario)
-  return (
-    <label>
-      Headline
-      <select
-        value={chosen ?? ''}
-        onChange={({ target }) => edit((scenario) => setMeasure(scenario, target.value || undefined))}
-      >
-        <option value="">automatic</option>
-        {measuresBySeverity(run).map((id) => (
-          <option key={id} value={id}>
-            {measures[id].label}
-          </option>
-        ))}
-      </select>
-    </label>
   )
 }
 

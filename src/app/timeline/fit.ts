@@ -8,7 +8,7 @@ import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes
 import { isEqual } from '../../base/core/isEqual.ts'
 import { chooseLanesToLeaveOut, type Fit, fitOf, UNLIMITED } from '../picture/fit.ts'
 import type { AppState, Room, StoredRun } from '../state/state.ts'
-import { drawnVariantsIn, pageLanes } from '../state/view/visibleLanes.ts'
+import { drawnVariantsIn, visibleLanes } from '../state/view/visibleLanes.ts'
 
 const asked = new WeakMap<StoredRun, StoredRun>()
 
@@ -43,7 +43,7 @@ function listLeftOutLanes(state: AppState, runBefore: StoredRun, lanesBefore: Ti
     shortage = { picture, leftOut: chooseLanesToLeaveOut(lanesBefore, room, findNeeds) }
   }
   // A lane that came back during a gesture would move the picture under the pointer.
-  if (!gesture && shortage.leftOut.size > 0) shortage = withNeededLanes(shortage, run, pageLanes(state))
+  if (!gesture && shortage.leftOut.size > 0) shortage = withNeededLanes(shortage, run, visibleLanes(state))
   shortages.set(room, shortage)
   return [...shortage.leftOut.keys()]
 }
@@ -63,7 +63,7 @@ export function fitIn(state: AppState): Fit {
   const { run, baselineRun, room, view } = state
   if (!run || !room) return UNLIMITED
   const runBefore = baselineRun ? withQuestionOf(run, baselineRun) : run
-  const lanes = pageLanes(baselineRun ? { ...state, run: runBefore, baselineRun: undefined } : state)
+  const lanes = visibleLanes(baselineRun ? { ...state, run: runBefore, baselineRun: undefined } : state)
   const leftOut = listLeftOutLanes(state, runBefore, lanes)
   const { moreLanes, allTimers } = view.chosen
   const inputs = [lanes, room, leftOut.join(), moreLanes, allTimers]

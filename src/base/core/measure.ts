@@ -46,6 +46,28 @@ export type Measure = {
 export type Measures = { readonly [id: string]: Measure }
 
 /**
+ * An outcome is a measure that the users of a cluster would notice, such as lost records or stopped writes. The number of
+ * expired broker sessions is none. Each outcome that occurs has a row in the table of results.
+ */
+export type OutcomeMeasure<Id extends string = string> = {
+  /** The id of its measure. */
+  readonly id: Id
+  /** The name of its row: `Records lost`. */
+  readonly name: string
+  /** The clause that stands in place of its row if it never occurs: `no record is lost`. */
+  readonly absence: string
+  /** It occurs only from this severity on. By default, that is `ordinary`. */
+  readonly leastSeverity?: Severity
+  /** The keys of the settings that can decide it. If their defaults differ between two variants, the differences list them. */
+  readonly settings?: readonly string[]
+  /** The headline is about this outcome while nothing occurs. */
+  readonly isDefault?: true
+}
+
+/** The outcomes of a lab, the most serious first. */
+export type OutcomeMeasures<Declared = Measures> = readonly OutcomeMeasure<keyof Declared & string>[]
+
+/**
  * From least to most serious. `none`: it does not occur. `ordinary`: every run has it, like a response time.
  * `problem`: the system recovers from it. `failure`: work is lost, or it does not end.
  */
@@ -73,6 +95,9 @@ export type Reading<WordingId extends string = string> = {
   readonly outcome?: string | undefined
   /** A value above 0 that a healthy run has too, such as the lag of a group that keeps up. */
   readonly isHealthy?: true | undefined
+  /** The id of another measure whose problem the wording of this reading already states. */
+  readonly alsoStates?: string | undefined
+
   /** It is 0 only because there is nothing to count, as when no write succeeds that could be lost. */
   readonly hasNothingToCount?: boolean
   /** It would be a failure, but only the end of the run keeps it from completing. */

@@ -40,6 +40,8 @@ export type InitialView = {
   readonly rank: number
   /** The range of all events that the lab's measures count, if there are any. */
   readonly counted?: Range | undefined
+  /** When a fault of several steps, such as a rolling restart, takes its last one. */
+  readonly faultsEndAt?: number | undefined
 }
 
 declare module '../scenario/labs.ts' {

@@ -1,6 +1,6 @@
 // What a lab declares. This part is data and small functions, and is all that reading a link or a file needs.
 
-import type { Measures } from '../core/measure.ts'
+import type { Measures, OutcomeMeasures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
 import type { Wordings } from '../core/wording.ts'
 import type { ClientRole } from '../kafka/clients.ts'
@@ -41,6 +41,10 @@ export type Lab = OfferedReleases & {
   readonly faults: FaultKinds
   /** What can be measured in a run, by id. Among equally serious results, the earlier measure counts. */
   readonly measures: Measures
+  /** The measures that the users of a cluster would notice. */
+  readonly outcomes: OutcomeMeasures
+  /** What a sentence about chance calls one run, as in "one start in three". By default, `run`. */
+  readonly runNoun?: string
   /** A requirement can name these too. They are no problem by themselves, so no result shows them, and no advice counts them. */
   readonly extraMeasures?: Measures
   /** The sentences that state the readings of all these measures. */

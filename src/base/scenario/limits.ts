@@ -10,6 +10,8 @@ export const limits = {
   voters: 9,
   faults: 200,
   variants: 4,
+  /** The runs of each variant in the table of results. */
+  tableRuns: 100,
   untilMs: 24 * 3_600_000,
   events: 1_000_000,
   eventsHeadless: 10_000_000,

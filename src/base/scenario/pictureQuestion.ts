@@ -10,6 +10,6 @@ export type PictureQuestion = {
   readonly moments?: readonly string[]
   /** No run has had a problem yet. The first one that has replaces the question. */
   readonly isProvisional?: true
-  /** A link opens with this measure, even if the user's own variants differ only in another. */
+  /** The user has chosen this measure, so the page never replaces it with a more serious one. */
   readonly isPinned?: true
 }

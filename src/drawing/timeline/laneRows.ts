@@ -56,8 +56,6 @@ const ROW_GAP = 2
 const FAULT_HEIGHT = 22
 /** The space above and below the state of a node. It sets the node apart, and has room for the second line of its name. */
 const MIN_NODE_MARGIN = 7
-/** The other runs need five rows of dots, or two lines of small text. */
-const RUNS_HEIGHT = 24
 const RACE_HEIGHT = 16
 const LOW_RACE_HEIGHT = 13
 /** A tighter spacing has no height to spare for an extra row with the request. */
@@ -117,8 +115,6 @@ function choosePictureSizes({ kind, timer, node }: Lane, rowCount: number, spaci
   switch (kind) {
     case 'result':
       return { above: halfPadding + 3, height: span + padding, below: halfPadding + 3 }
-    case 'runs':
-      return { above: 0, height: RUNS_HEIGHT, below: Math.min(halfPadding, 4) + 2 }
     case 'timer': {
       // The bar is as high as a small span, but at most 20 px. Only the tall spacings, with a span above 32 px, raise that
       // limit.

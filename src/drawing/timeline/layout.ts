@@ -140,11 +140,10 @@ function chooseGroupPadding(laneCount: number, isNarrow: boolean): number {
   return laneCount > 1 ? GROUP_PADDING : 0
 }
 
-/** The lanes up to the result, and those that belong to it: a real run, whose note compares the two, and the other runs. */
+/** The lanes up to the result, and that of a real run, whose note compares the two. */
 function upToResult(lanes: readonly Lane[]): readonly Lane[] {
   const end = lanes.findIndex(({ kind }) => kind === 'result') + 1 || lanes.length
-  const endOfRealRun = lanes[end]?.note ? end + 1 : end
-  return lanes.slice(0, lanes[endOfRealRun]?.kind === 'runs' ? endOfRealRun + 1 : endOfRealRun)
+  return lanes.slice(0, lanes[end]?.note ? end + 1 : end)
 }
 
 type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }

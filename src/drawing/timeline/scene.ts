@@ -69,7 +69,7 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
       for (const { y, from, to } of scene.obstacles ?? []) labels.words.keepClear(y, from, to)
       if (startsSection(lane, lanes[l - 1])) drawDivider(paint, box.lanes[l].top)
       // A layer draws the other runs, so that the canvas stays as it is when they arrive.
-      if (lane.kind && lane.kind !== 'runs') drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
+      if (lane.kind) drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
       if (
         lane === lanes.findLast(({ timer, placeholder }) => !timer && !placeholder) &&
         !lane.bars &&

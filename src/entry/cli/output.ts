@@ -33,7 +33,7 @@ export type OutputOptions = {
   readonly defaultRun?: Run | undefined
 }
 
-type Format = {
+export type Format = {
   /** The options that affect it. */
   readonly options: readonly (keyof OutputOptions)[]
   /** The most events that a variant may have. */

@@ -34,7 +34,7 @@ export const scenarioOptions = {
     value: 'TIME',
     help: 'the end of the run, such as 30000, 30s or 2min. With auto, it lasts until the outcome is known.',
   },
-  measure: { value: 'ID', help: 'the measure to compare (default: the most serious one that occurs)' },
+  measure: { value: 'ID', help: 'the measure to compare (default: the most serious outcome that differs)' },
   exact: { help: 'simulates each record of a large failover, up to 750,000 records or 6 million events (about 1 GB)' },
   reduced: { help: 'simulates a scaled-down copy of a failover, even if the failover is small' },
   set: {
@@ -134,5 +134,9 @@ function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
 
 function withMeasure(scenario: Scenario, text: string, reader: Reader): Scenario {
   const ids = Object.keys(labOf(scenario).measures)
-  return setMeasure(scenario, reader.oneOf(matchWord(text, ids) ?? text, '--measure', ids))
+  const measured = setMeasure(scenario, reader.oneOf(matchWord(text, ids) ?? text, '--measure', ids))
+  if (!scenario.view?.pinned) return measured
+  // The option replaces the row that was chosen in the page.
+  const { pinned: _pinned, ...view } = scenario.view
+  return { ...measured, view }
 }

@@ -10,9 +10,13 @@
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { snapshotOf, withViewQuestion } from '../../analysis/export/snapshotOf.ts'
+import { withOnlyTable } from '../../analysis/results/analysis.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
+import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { runScenario } from '../../analysis/results/runScenario.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
+import { scenarioOfCase, withViewOfCase } from '../../analysis/trials/sharedCases.ts'
 import { extendStateLanes } from '../../analysis/workers/runRequest.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { finish } from '../../base/runs/outcome.ts'
@@ -27,7 +31,7 @@ import { shareableUrlOf } from './pageAddress.ts'
 export function takeSnapshot(run: Run, pageAddress: string | undefined): Snapshot {
   const baselineRun = runBaseline(run.scenario)
   // The link has a short code for the result, so that whoever opens it can tell whether they get the same.
-  const url = shareableUrlOf(checkedLink(run), pageAddress)
+  const url = shareableUrlOf(checkedLink(ownRunOf(run)), pageAddress)
   const drawnRun = fillToAxisEnd(addLanes(run))
   return snapshotOf(drawnRun, { url, date: today(), was: baselineRun })
 }
@@ -75,6 +79,18 @@ function fillToAxisEnd(run: ShownRun): ShownRun {
 export function withPageQuestion(run: Run): Run {
   const { question } = withViewQuestion(addLanes(run))
   return { ...run, question }
+}
+
+/** Returns the run of the table that the view names, or else the given one. */
+export function withChosenCase(ownRun: Run): Run {
+  const { model, scenario, question, analysis } = ownRun
+  const index = scenario.view?.drawnRun ?? 0
+  const chosenScenario = index > 0 ? scenarioOfCase(model, scenario, index) : undefined
+  if (!chosenScenario || !question) return ownRun
+  const view = { ...scenario.view, ...viewOfQuestion({ ...question, isPinned: true }) }
+  const run = runScenario(withViewOfCase(chosenScenario, view))
+  // The causes are those of the scenario's own run.
+  return { ...run, question, chosenCase: { index, ownRun }, analysis: analysis && withOnlyTable(analysis.tableRuns) }
 }
 
 /**

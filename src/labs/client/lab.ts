@@ -12,7 +12,7 @@ import { brokerInputs } from '../shared/client/scenario/firstBroker.ts'
 import { connectionWorkloads } from '../shared/client/scenario/types.ts'
 import { connectionWorkload } from '../shared/client/scenario/workloads.ts'
 import { timeoutMeasures } from '../shared/client/timeoutMeasures.ts'
-import { connectionMeasures } from './measures.ts'
+import { connectionMeasures, connectionOutcomes } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
 import former from './presets/former.json' with { type: 'json' }
@@ -43,6 +43,8 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
+  outcomes: connectionOutcomes,
+  runNoun: 'start',
   extraMeasures: timeoutMeasures,
   wordings: connectionWordings,
   inputs: (scenario) => [

@@ -13,7 +13,7 @@ import { switches } from './behavior/switches.ts'
 import { consumerPresets } from './consumerPresets.ts'
 import { failoverFaults } from './faults.ts'
 import former from './former.json' with { type: 'json' }
-import { extraFailoverMeasures, failoverMeasures } from './measures.ts'
+import { extraFailoverMeasures, failoverMeasures, failoverOutcomes } from './measures.ts'
 import { failoverGroups, failoverQuestions, liveCluster } from './menu.ts'
 import { failoverPresets, worldWith } from './presets.ts'
 import { failoverInputs } from './scenario/inputs.ts'
@@ -37,6 +37,7 @@ export const lab: Lab = {
   behaviorOf: (kafka) => ({ ...releaseBehavior(kafka), ...switchValuesOf(kafka) }),
   faults: failoverFaults,
   measures: failoverMeasures,
+  outcomes: failoverOutcomes,
   extraMeasures: extraFailoverMeasures,
   wordings: failoverWordings,
   inputs: failoverInputs,

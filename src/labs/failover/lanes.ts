@@ -34,5 +34,6 @@ export function initialViewOf(
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
   const pad = Math.max(Math.round((last - first) * 0.15), input.config.heartbeatInterval)
   const range = { from: Math.max(first - pad, 0), to: Math.min(last + pad, trace.until) }
-  return { rank: lengthOf(longest), at: longest.from, ...range, counted: range }
+  const faultsEndAt = restarts.length > 0 ? timeOf(trace, restarts[0]) : undefined
+  return { rank: lengthOf(longest), at: longest.from, ...range, counted: range, faultsEndAt }
 }

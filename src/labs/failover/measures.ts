@@ -1,6 +1,6 @@
 // What can be measured in a failover. results/readings.ts reads it.
 
-import type { Measures } from '../../base/core/measure.ts'
+import type { Measures, OutcomeMeasures } from '../../base/core/measure.ts'
 import { measureNames } from '../../base/kafka/measureNames.ts'
 import { timeoutMeasures } from '../shared/client/timeoutMeasures.ts'
 
@@ -132,3 +132,26 @@ export const extraFailoverMeasures = {
     better: 'less',
   },
 } as const satisfies Measures
+
+export const failoverOutcomes: OutcomeMeasures<typeof failoverMeasures> = [
+  {
+    id: 'lost',
+    name: 'Records lost',
+    absence: 'no record is lost',
+    settings: ['acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
+  },
+  { id: 'skipped', name: 'Records skipped', absence: 'no record is skipped' },
+  { id: 'failed', name: 'Failed sends', absence: 'no send fails', settings: ['delivery.timeout.ms', 'retries'] },
+  { id: 'outage', name: 'Writes stop', absence: 'writes do not stop', settings: ['acks'], isDefault: true },
+  { id: 'readGap', name: 'Reads stop', absence: 'reads do not stop' },
+  { id: 'age', name: 'Consumers fall behind', absence: 'the consumers keep up', leastSeverity: 'failure' },
+  { id: 'duplicates', name: 'Duplicates', absence: 'no record is duplicated', settings: ['enable.idempotence'] },
+  { id: 'processedTwice', name: 'Processed twice', absence: 'no record is processed twice' },
+  {
+    id: 'blocked',
+    name: 'Sending blocks',
+    absence: 'sending does not block',
+    settings: ['max.block.ms', 'buffer.memory'],
+  },
+  { id: 'rebalances', name: 'Rebalances', absence: 'the group does not rebalance', settings: ['session.timeout.ms'] },
+]

@@ -8,7 +8,7 @@ import { behaviorOf, groupReleases, newestRelease } from '../shared/group/behavi
 import { groupFaults } from '../shared/group/faults.ts'
 import { switches } from './behavior/switches.ts'
 import former from './former.json' with { type: 'json' }
-import { groupMeasures } from './measures.ts'
+import { groupMeasures, groupOutcomes } from './measures.ts'
 import { groupPresetGroups, groupQuestions, liveGroup } from './menu.ts'
 import { groupPresets } from './presets.ts'
 import { groupInputs } from './scenario/inputs.ts'
@@ -31,6 +31,7 @@ export const lab: Lab = {
   behaviorOf,
   faults: groupFaults,
   measures: groupMeasures,
+  outcomes: groupOutcomes,
   wordings: groupWordings,
   inputs: groupInputs,
   mainInputs: [

@@ -1,6 +1,6 @@
 // What can be measured in a run of a consumer group. results/readings.ts reads it.
 
-import type { Measures } from '../../base/core/measure.ts'
+import type { Measures, OutcomeMeasures } from '../../base/core/measure.ts'
 import { measureNames } from '../../base/kafka/measureNames.ts'
 
 export const groupMeasures = {
@@ -42,3 +42,24 @@ export const groupMeasures = {
 } as const satisfies Measures
 
 export type GroupMeasure = keyof typeof groupMeasures
+
+export const groupOutcomes: OutcomeMeasures<typeof groupMeasures> = [
+  { id: 'skipped', name: 'Records skipped', absence: 'no record is skipped' },
+  { id: 'lagGrowth', name: 'Lag grows per minute', absence: 'the lag does not keep growing' },
+  { id: 'unread', name: 'Reading stops', absence: 'reading does not stop', isDefault: true },
+  { id: 'duplicates', name: 'Processed twice', absence: 'no record is processed twice' },
+  { id: 'rebalances', name: 'Rebalances', absence: 'the group does not rebalance' },
+  {
+    id: 'removals',
+    name: 'Consumers time out',
+    absence: 'no consumer times out',
+    settings: ['session.timeout.ms', 'max.poll.interval.ms'],
+  },
+  {
+    id: 'stopped',
+    name: 'Other consumers stop',
+    absence: 'other consumers hardly stop',
+    leastSeverity: 'problem',
+    settings: ['partition.assignment.strategy'],
+  },
+]

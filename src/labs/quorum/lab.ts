@@ -6,7 +6,7 @@ import { withFormer } from '../../base/scenario/preset.ts'
 import { behaviorOf } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { quorumFaults } from './faults.ts'
-import { quorumMeasures } from './measures.ts'
+import { quorumMeasures, quorumOutcomes } from './measures.ts'
 import former from './presets/former.json' with { type: 'json' }
 import { liveQuorum, quorumGroups, quorumQuestion } from './presets/menu.ts'
 import { worldWithQuorum } from './presets/parts.ts'
@@ -40,6 +40,7 @@ export const lab: Lab = {
   behaviorOf,
   faults: quorumFaults,
   measures: quorumMeasures,
+  outcomes: quorumOutcomes,
   wordings: quorumWordings,
   inputs: quorumInputs,
   mainInputs: ['nodes', 'latency', 'controller.quorum.fetch.timeout.ms', 'controller.quorum.request.timeout.ms'],

@@ -1,6 +1,6 @@
 // What can be measured in a run of a quorum. results/readings.ts reads it.
 
-import type { Measures } from '../../base/core/measure.ts'
+import type { Measures, OutcomeMeasures } from '../../base/core/measure.ts'
 
 export const quorumMeasures = {
   elections: {
@@ -60,3 +60,8 @@ export const quorumMeasures = {
     better: 'less',
   },
 } as const satisfies Measures
+
+export const quorumOutcomes: OutcomeMeasures<typeof quorumMeasures> = [
+  { id: 'elections', name: 'Elections', absence: 'no election is held' },
+  { id: 'leaderless', name: 'No working leader', absence: 'the quorum always has a leader', isDefault: true },
+]

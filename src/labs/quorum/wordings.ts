@@ -34,7 +34,7 @@ export const quorumWordings = {
       'always a leader': (a, b) =>
         say`the quorum has no leader for ${a.amount} ${a.variant}, and ${b.mark('always has a leader')} ${b.variant}`,
       'leader unavailable': (a, b) =>
-        say`the quorum has no leader for ${a.amount} ${a.variant}. It keeps its leader ${b.variant}, but that leader is unavailable for ${b.amount}`,
+        say`the quorum has no leader for ${a.amount} ${a.variant}, and an unavailable leader for ${b.amount} ${b.variant}`,
     },
   },
   'never a leader': shortWording(({ mark }) => say`the quorum ${mark('never has a leader again')}`, {

@@ -1,7 +1,7 @@
 // Runs a configuration next to the one that its author probably meant, with another name or unit.
 
+import { shortResultsOf } from '../../analysis/results/headline/shortResults.ts'
 import type { Run } from '../../analysis/results/run.ts'
-import { shortResultsOf } from '../../analysis/results/shortResults.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { endOf } from '../../base/scenario/scenario.ts'
 import type { Configuration, Finding, Setup } from './check.ts'

@@ -126,10 +126,12 @@ describe('sentences', () => {
 
   test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
     const text = textOf(read('scale-out'))
-    expect(text).toContain('KIP-848: about equal (Other consumers stop: 79 s → 0')
+    expect(text).toContain('Other consumers stop for 79 s in “classic”, and never stop in “KIP-848”')
     expect(text).not.toMatch(/due to chance|Better in|Other consumers stop: decided by/)
-    expect(text.match(/until (it|consumer 1) has finished its batch/g)).toHaveLength(2)
-    expect(text.match(/Cause: the slow batch of consumer 1/g)).toHaveLength(2)
+    expect(text).toContain('Consumer 1 can join only after it has finished its batch')
+    expect(text).toContain('Consumer 1 does not read new records until it has finished its batch')
+    expect(text).toContain('Cause (setting): partition.assignment.strategy')
+    expect(text).toContain('Cause: the slow batch of consumer 1')
   })
 
   test.each([

@@ -40,9 +40,9 @@ test('a change that adds a setting for the same result is left out', () =>
 test('advice starts from the figure in the table, although its trials are reduced', () => {
   const run = analyzed(runScenario(read('power-loss')))
   const starts = run.analysis.advice[0].map(
-    ({ result }) => /^Benefit: reads stop for .*? instead of ([\d.]+ m?s)/.exec(result)?.[1],
+    ({ result }) => /^Benefit: writes stop for .*? instead of ([\d.]+ m?s)/.exec(result)?.[1],
   )
-  expect([...new Set(starts)]).toEqual([cellOf(run, 0, 'readGap').value])
+  expect([...new Set(starts)]).toEqual([cellOf(run, 0, 'outage').value])
 })
 
 fullBudgetTest('a review names the bug that its changes work around, and the upgrade', () => {

@@ -41,7 +41,6 @@ test.each([
   ['idle-consumers', /3 of the 6 consumers have no partition/],
   ['healthy-quorum', /^The quorum is stable, and its fetch timeout has a margin of 1400 ms \|/],
   ['zookeeper-and-kraft', /16 s.*9.6 s.*zookeeper.session.timeout.ms=18000.*broker.session.timeout.ms=9000/],
-  ['regions', /The simulation finds elections in \d+ of 100 runs with different random timing/],
 ])('the answer for %s matches %s', (name, facts) => {
   const { headline, reason } = reportOf(withTable(runOf(name)))
   expect(`${headline} | ${reason}`).toMatch(facts)
@@ -69,8 +68,13 @@ test.each([
   expect(lengthWarningOf(run, comparedOf(run)) === undefined).toBe(isEndless)
 })
 
+test('the answer for regions says how often other runs hold an election', () => {
+  const { headline, caveats } = reportOf(withTable(runOf('regions')))
+  expect([headline, ...caveats].join(' ')).toMatch(/In \d+ of 100 runs, the quorum holds 1 unnecessary election/)
+})
+
 test('a group that repeats its batches does not seem to almost keep up', () => {
   const { headline, caveats } = reportOf(runOf('long-batches'))
   expect(headline).toMatch(/^The group rebalances again and again/)
-  expect(caveats[0]).toMatch(/^Commits keep failing/)
+  expect(caveats).toContainEqual(expect.stringMatching(/^Commits keep failing/))
 })

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { findCause } from '../../../src/analysis/causes/cause.ts'
 import { causeRules } from '../../../src/analysis/causes/causeRules.ts'
-import { subjectsOf } from '../../../src/analysis/causes/subject.ts'
+import { prepareBaseRun, subjectsOf } from '../../../src/analysis/causes/subject.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { Tester } from '../../../src/analysis/trials/tester.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
@@ -16,7 +16,7 @@ const caseRun = (name) => runOf(readFileSync(new URL(`cases/${name}.json`, impor
 
 /** With a budget of this many trials. */
 function findingOf(run, measure, trials = 200) {
-  const subject = perform(subjectsOf(run, 0)).get(measure)
+  const subject = subjectsOf(run, perform(prepareBaseRun(run, 0))).get(measure)
   const tester = new Tester(run.model, subject.length, subject.cost, trials * subject.cost)
   return perform(findCause(subject, tester, { scenario: subject.scenario, samples: [] }))
 }

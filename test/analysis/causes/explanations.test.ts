@@ -66,7 +66,7 @@ test.each([
 
 test.each([
   ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*is due to chance/],
-  ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
+
   ['pre-vote-blamed-for-chance', /The difference between the variants is due to chance\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = testedReportOf(scenarioOf(name))
@@ -74,6 +74,13 @@ test.each([
   expect(reason).toMatch(facts)
   expect(reason.match(/is due to chance/gi)).toHaveLength(1)
   expect(reason).not.toMatch(/pre-vote|causes the difference/)
+})
+
+test('a difference that the table calls better is not due to chance, although the drawn run reverses it', () => {
+  const { reason, chanceDecides } = testedReportOf(scenarioOf('one-dead-server'))
+  expect(chanceDecides).toBe(true)
+  expect(reason).toMatch(/Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/)
+  expect(reason).not.toMatch(/due to chance|causes the difference/)
 })
 
 test('an error of the broker comes before the limit at which the record fails', () => {
@@ -94,8 +101,8 @@ test('the spread is that of plain runs with the seeds 1 to 100, all but the firs
         .value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[49], max: values[99] })
-  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s\. Kafka 2.7: 6 ms to 24 s/)
-  expect(caveats[0]).toMatch(/^Kafka 2.6: .* \d+ of 100 runs/)
+  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 24 s/)
+  expect(caveats.join(' ')).toMatch(/\d+ of 100 runs.* with Kafka 2.6/)
 })
 
 test('with the same first broker, the release decides', () => {

@@ -3,13 +3,14 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { badOutcomeOf } from '../../../src/analysis/causes/chance.ts'
+
 import { findOccasionalProblem } from '../../../src/analysis/causes/sometimes.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { distributionOf } from '../../../src/analysis/results/outcomes/distribution.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { runFormats } from '../../../src/entry/cli/output.ts'
 import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
@@ -35,7 +36,7 @@ const formats = ['text', 'json', 'csv', 'svg', 'md']
 
 test.each([
   ['status', () => quick(withFault('failover', { kind: 'kill', node: 3, at: 5000 }))],
-  ['scenario', () => quick(withFault('client', { kind: 'pause', until: 30 }))],
+  ['untested', () => quick(withFault('client', { kind: 'pause', until: 30 }))],
   ['lab', () => quick(withFault('quorum', { kind: 'stop', node: 1, at: 1000 }))],
   ['near miss', () => tested(latestScenario('minimum-fetch-timeout'))],
   ['length', () => quick(withFault('failover', { kind: 'kill', at: 5000 }, { until: 8000 }))],
@@ -51,9 +52,12 @@ test.each([
 
 test('each output says that other runs have a problem', async () => {
   const result = tested(oneDeadBroker)
-  const [odds] = headlineText(headlineOf(result, comparedOf(result))).match(/\d+ of \d+ runs.*/)
-  for (const format of [...formats, 'mermaid'])
+  const [odds] = headlineText(headlineOf(result, comparedOf(result))).match(/In about one start in three.*/)
+  for (const format of ['text', 'json', 'svg', 'md'])
     expect(letters(await write(result, format)), format).toContain(letters(odds))
+  // A table for a spreadsheet and a sequence diagram have no headline, but they have the range.
+  expect(letters(await write(result, 'mermaid'))).toMatch(/Otherseeds6msto/)
+  expect(await write(result, 'csv')).toMatch(/,100,6,6,\d{4,},/)
 })
 
 test('each output says what no recording covers', async () => {
@@ -80,9 +84,11 @@ describe('a share', () => {
         const scenario = withWorld(base, { faults: base.world.faults.with(1, { ...base.world.faults[1], ...fault }) })
         const runs = [...Array(12).keys()].map((n) => runScenario({ ...scenario, seed: first + n }))
         const samples = runs.map(({ readings: [readings] }, index) => ({ index, readings }))
-        const [bad, sometimes] = [badOutcomeOf(runs[0], samples), findOccasionalProblem(runs[0], samples)]
+        const sometimes = findOccasionalProblem(runs[0], samples)
+        const withSamples = { ...runs[0], analysis: { tableRuns: { variants: [samples] } } }
         const having = (id) => samples.map(({ readings }) => readings[id]).filter(({ value }) => value > 0)
-        if (bad && samples[0].readings[bad.id].noun) expect(bad.share).toBe(`${having(bad.id).length} of 12 runs`)
+        const occurring = distributionOf(withSamples, 'elections', 0).runs.filter(({ ending }) => ending !== 'none')
+        expect(occurring).toHaveLength(having('elections').length)
         if (sometimes?.reading.noun && !sometimes.isShown)
           expect(sometimes.count).toBeGreaterThanOrEqual(
             having(sometimes.id).filter(({ noun }) => noun === sometimes.reading.noun).length,
@@ -97,9 +103,9 @@ describe('a share', () => {
   test('is not given for elections that each run has', async () =>
     expect(await write(tested(file('slow-quorum')), 'json')).not.toMatch(/elections in (\d+ of|some)/))
 
-  test('stands once', async () => {
+  test('stands in the headline, and in no note', async () => {
     const result = tested(oneDeadBroker)
-    expect((await write(result, 'md')).match(/\d+ of \d+ runs/g)).toHaveLength(1)
+    expect((await write(result, 'md')).match(/one start in three, the client waits/g)).toHaveLength(1)
   })
 })
 
@@ -137,6 +143,7 @@ test('faults that start too late leave the result in the headline, and share a w
   expect([headline, ...caveats]).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata, before any fault starts",
+      "This scenario forces the client to try broker 1 first. A real client picks at random.",
       "The fault “broker 1 is offline from 20 s” does not affect any call, because the client is already done. Start it earlier, or add a later call.",
       "The same goes for 1 more fault.",
     ]
@@ -171,9 +178,7 @@ test('a record that is never acknowledged does not read as lost', () => {
   expect([headline, headlineNotes]).toMatchInlineSnapshot(`
     [
       "Kafka 0.8.1: In both variants, no acknowledged records are lost",
-      [
-        "The partition keeps 1 acknowledged record with acks=2, and no write succeeds with acks=all.",
-      ],
+      undefined,
     ]
   `)
 })

@@ -22,7 +22,7 @@ const adminWith = (selectOvershootMs: number) => ({
 
 test.each([1, 0])('with a select() that is %i ms late, an admin client fails in some runs, without a count', (late) => {
   const { headline, chance, variants } = analyze(adminWith(late))
-  expect(headline).toMatch(/some runs/)
+  expect(headline).toMatch(/^In some starts, /)
   expect(chance).toMatch(/30 to 60 s.*select\(\)/)
   expect(`${headline} ${chance}`).not.toMatch(/\d+ of \d+ runs/)
   expect(variants[0].sometimes.measure).toBe('blocked')

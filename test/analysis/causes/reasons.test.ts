@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { writeCauseExplanation } from '../../../src/analysis/causes/explanation.ts'
-import { subjectsOf } from '../../../src/analysis/causes/subject.ts'
+import { prepareBaseRun, subjectsOf } from '../../../src/analysis/causes/subject.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
 import { findKeyEvent } from '../../../src/analysis/results/view.ts'
@@ -118,7 +118,7 @@ describe('an explanation', () => {
   /** With a given result of the search. */
   function explain(scenario, found, variant = 0) {
     const run = runScenario(scenario)
-    const [subject] = perform(subjectsOf(run, variant)).values()
+    const [subject] = subjectsOf(run, perform(prepareBaseRun(run, variant))).values()
     const finding = {
       cause: { kind: 'none', inputs: [] },
       factors: [],

@@ -245,15 +245,17 @@ describe('a setting that is not simulated', () => {
 describe('a lucky run', () => {
   test.each([
     ['dead-bootstrap-server', /[Ii]n 3\d of 100 runs,? the client waits \d+ s for its producer ID/, 'producerId'],
-    ['scale-out-in-backlog', /[Ii]n \d of \d+ runs,? reading stops for \d+ s on \d+ partitions/, 'unread'],
+    ['scale-out-in-backlog', /In \d of \d+ runs, other consumers stop for \d+ s/, 'unread'],
   ])('%s gets a warning, and links to a run with the problem', (name, warning, measure) => {
     const report = tested(file(name))
-    expect(report.headline).toMatch(warning)
+    expect(report.caveats[0]).toMatch(warning)
     expect(run(fromLink(report.variants[0].sometimes.link)).variants[0].measures[measure].value).toBeGreaterThan(5000)
   })
 
   test('a run that has the problem keeps it', () =>
-    expect(tested(file('typically-6-ms')).headlineNotes).toEqual(['send() returns a failed future after 5 s.']))
+    expect(tested(file('typically-6-ms')).caveats).toContain(
+      'In about one start in eight, send() returns a failed future after 5 s.',
+    ))
 })
 
 describe('a near miss', () => {

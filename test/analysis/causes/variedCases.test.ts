@@ -55,7 +55,7 @@ const onlyBrokerStops = {
 test('a run that succeeds only without jitter says that most others fail, and offers one', () => {
   const { variants, headline, reason } = answerTo(onlyBrokerStops)
   expect(variants[0].measures.failed).toMatchObject({ value: 0, range: { median: 1 } })
-  expect(headline).toMatch(/, but in 4\d of 50 runs/)
+  expect(headline).toBe('Usually, the record fails after 5 s')
   expect(reason).toContain('rebootstrap')
   expect(run(fromLink(variants[0].sometimes.link)).variants[0].measures.failed.value).toBe(1)
 })
@@ -77,7 +77,7 @@ test('a run that fails where most others succeed says so, and offers one', () =>
   const blockedIn = (input) => run(input).variants[0].measures.blocked.value
   const seed = [...Array(20).keys()].find((each) => blockedIn(file(each)) === 60_000)
   const { variants, headline } = answerTo(file(seed))
-  expect(headline).toMatch(/(only in|In only) \d+ of \d+ runs/)
+  expect(headline).toMatch(/^In about one start in three, /)
   expect(blockedIn(fromLink(variants[0].sometimes.usualLink))).toBeLessThan(1000)
 })
 

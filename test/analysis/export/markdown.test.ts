@@ -24,9 +24,9 @@ test('a card has the headline, results, differences, link, version and date', ()
     `<a href="${snapshot.url}">Open this run</a> · Simulated with Timeout Lab ${version} on 2026-01-02`,
   )
   expect(tableOf(snapshot)).toEqual([
-    ['Variant', 'Metadata wait', 'send() blocks', 'Failed attempts'],
-    ['Kafka 2.6', '131 s', '60 s, then the Future fails', '1'],
-    ['Kafka 2.7', '20 s', '20 s', '2'],
+    ['Outcome', 'Kafka 2.6', 'Kafka 2.7'],
+    ['Metadata wait', '131 s', '20 s'],
+    ['send()', 'fails after 60 s', '20 s'],
     ['Differences', 'Kafka 2.6', 'Kafka 2.7'],
     ['Release', 'Kafka 2.6', 'Kafka 2.7'],
     ['socket.connection.setup.timeout.ms', 'not available', '10000'],
@@ -63,7 +63,7 @@ test('the headline is about the pair that the user compares', () => {
 
 test('a single variant lists its release and the settings that it sets', () => {
   const variants = [{ name: 'mine', kafka: '2.7', config: { producer: { 'max.block.ms': 5000 } } }]
-  expect(tableOf(shownRun('two-dead-of-three', () => ({ variants }))).slice(3)).toEqual([
+  expect(tableOf(shownRun('two-dead-of-three', () => ({ variants }))).slice(-2)).toEqual([
     ['Release', 'Kafka 2.7'],
     ['max.block.ms', '5000'],
   ])
@@ -74,8 +74,8 @@ test.each(['=1+1|<b>x</b>', 'a\\|b `c` _d_ ~e~ &amp;', '![a](b) <!--', '@a\\|b w
   (name) => {
     const snapshot = runNamed(name)
     const asHtml = name.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
-    expect(tableOf(snapshot)[1][0]).toBe(asHtml)
-    expect(tableOf(snapshot)[3]).toEqual(['Differences', asHtml, 'Kafka 2.7'])
+    expect(tableOf(snapshot)[0]).toEqual(['Outcome', asHtml, 'Kafka 2.7'])
+    expect(tableOf(snapshot)).toContainEqual(['Differences', asHtml, 'Kafka 2.7'])
     expect(render({ ...snapshot, url: undefined })).not.toMatch(/<(a |b>|em|del|img|!)/)
   },
 )

@@ -1,20 +1,21 @@
 // The headline keeps its measure after an edit, and adds what would make that measure alone misleading.
 
 import { describe, expect, test } from 'vitest'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineOf, headlineText, statementOf } from '../../../src/analysis/results/headline/headline.ts'
 import { measuresBySeverity } from '../../../src/analysis/results/measures.ts'
+import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
-import { analyzed } from '../../support/results.ts'
+import { analyzed, otherResultsOf } from '../../support/results.ts'
 
 /** Returns the run that the page has after an edit of an example. */
 function runAfter(id: string, change) {
-  const { scenario, picture } = presetOf(id)
-  return { ...runScenario({ ...change(scenario), preset: id }), question: picture, was: runScenario(scenario) }
+  const { scenario, picture, link } = presetOf(id)
+  return { ...runScenario({ ...change(scenario), preset: link }), question: picture, was: runScenario(scenario) }
 }
 
 const withFaultKind = (kind: string) => (scenario) => {
@@ -40,30 +41,29 @@ describe('with a frozen broker in the example of KIP-19', () => {
     expect(measuresBySeverity(run)[0]).toBe('slowest'))
 })
 
-test('an all-clear is followed by the harm of the edit, whose words lead to its measure', () => {
+test('an all-clear is followed by the harm of the edit', () => {
   const headline = headlineOf(runAfter('duplicates', withFaultKind('black hole')), [0, 1])
   expect(textOf(headline)).toBe('In both variants, the log has no duplicates, but the record fails after 120 s')
   expect(tonesOf(headline)).toEqual(['plain', 'bad'])
-  const [{ from, to, action }] = headline.linkedWords
-  expect(textOf({ sentence: headline.sentence.slice(from, to) })).toBe('the record fails after 120 s')
-  expect(action).toEqual({ kind: 'measure', measure: 'slowest' })
 })
 
-test('a new problem is added although no record is lost', () =>
-  expect(
-    textOf(headlineOf(runAfter('thousand-at-200', withValue('controller.quorum.request.timeout.ms', 200)), [0, 1])),
-  ).toMatch(/\. In both variants, the quorum never has a leader again$/))
+test('a new problem gets a note although no record is lost', () => {
+  const run = runAfter('thousand-at-200', withValue('controller.quorum.request.timeout.ms', 200))
+  expect(otherResultsOf(run, [0, 1])).toContain('In both variants, the quorum never has a leader again.')
+})
 
-test('a failure that the example already had is not added', () =>
-  expect(headlineOf(runAfter('missing-topic', withValue('max.block.ms', 6000)), [0, 1]).linkedWords).toBeUndefined())
+test('a failure that the example already had is not added', () => {
+  const run = runAfter('missing-topic', withValue('max.block.ms', 6000))
+  expect(statementOf(run, [0, 1]).secondId).toBeUndefined()
+  expect(notesOf(run, [0, 1]).map(({ id }) => id)).not.toContain('harm')
+})
 
-test('if other seeds disagree, the headline loses its green, says so, and replaces the note', () => {
+test('if other seeds disagree, the headline loses its green, and the first note says why', () => {
   const run = runAfter('return-of-a-node', withValue('controller.quorum.fetch.timeout.ms', 10_000))
   expect(tonesOf(headlineOf(run, [1, 2]))).toEqual(['good'])
   const tested = analyzed(run, [1, 2])
-  const headline = headlineOf(tested, [1, 2])
-  expect(textOf(headline)).toMatch(/the quorum holds no elections, but in some runs the quorum holds 1 unnecessary/)
-  expect(tonesOf(headline)).toEqual(['plain', 'bad'])
-  expect(headline.linkedWords.map(({ action }) => action.kind)).toEqual(['case'])
-  expect(notesOf(tested, [1, 2]).map(({ id }) => id)).not.toContain('odds')
+  expect(tonesOf(headlineOf(tested, [1, 2]))).toEqual(['plain'])
+  const note = findUrgentNote(notesOf(tested, [1, 2]))
+  expect(textsOf([note])[0]).toMatch(/^In some runs, the quorum holds 1 unnecessary/)
+  expect(note.action.kind).toBe('case')
 })

@@ -2,8 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { headlineOf, headlineText, secondResultOf } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { describeUnequalLengths } from '../../../src/analysis/results/notes/faultLengths.ts'
+import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -18,17 +20,16 @@ function edited(link: string, values: object) {
   return { ...runScenario(Object.entries(values).reduce(set, { ...scenario, preset: link })), question: picture }
 }
 
-test.each([
-  ['twice', 10_000, 30_000, /, but the record fails after 30\ss$/],
-  [
-    'frozen',
-    2000,
-    3000,
-    /^(In both variants, w|W)rites stop .*fails to send \d+\srecords with a crash, and \d+ with a freeze/,
-  ],
-])('records that now fail enter the headline of %s', (link, request, delivery, expected) => {
-  const run = edited(link, { 'request.timeout.ms': request, 'delivery.timeout.ms': delivery })
-  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(expected)
+test('a record that now fails enters a headline that would be an all-clear', () => {
+  const run = edited('twice', { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 })
+  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/, but the record fails after 30\ss$/)
+})
+
+test('records that now fail get the first note below any other headline', () => {
+  const run = edited('frozen', { 'request.timeout.ms': 2000, 'delivery.timeout.ms': 3000 })
+  expect(textsOf([findUrgentNote(notesOf(run, [0, 1]))])[0]).toMatch(
+    /fails to send \d+\srecords with a crash, and \d+ with a freeze/,
+  )
 })
 
 test('the explanation names pre-vote also with 5 voters', () => {
@@ -39,8 +40,10 @@ test('the explanation names pre-vote also with 5 voters', () => {
 test('the title of a system has its size', () =>
   expect(shownTitle(edited('break-kraft', { nodes: 5 }).scenario)).toContain('a quorum of 5 controllers'))
 
-test('equally long waits are followed by the problem that only one variant has', () =>
-  expect(secondResultOf(runScenario(parse(scaleOut)), [0, 1])).toMatch(/^Other consumers stop for 79\ss .*never stop/))
+test('equally long waits give way to the problem that only one variant has', () =>
+  expect(headlineText(headlineOf(runScenario(parse(scaleOut)), [0, 1]))).toMatch(
+    /^Other consumers stop for 79\ss .*never stop/,
+  ))
 
 test('a note says so if the user makes one of two compared faults longer', () => {
   const scenario = editedPreset('close-without-leaving', { 'fault.1.length': 60_000 })

@@ -33,8 +33,9 @@ test('the portions of a wait count each millisecond once, and the first is the l
 
 function screenOf(scenario) {
   // The page keeps the measure of the example that a link was edited from.
-  const measure = scenario.view?.question?.split(',')[0] ?? sourcePresetOf(scenario)?.measure ?? 'lost'
-  const run = withLanes({ ...runOf(scenario), question: { measure, timers: [] } })
+  const preset = sourcePresetOf(scenario)
+  const measure = scenario.view?.question?.split(',')[0] ?? (preset && (preset.measure ?? 'lost'))
+  const run = withLanes({ ...runOf(scenario), question: measure && { measure, timers: [] } })
   const compared = comparedOf(run)
   const why = whyOf(run, compared, compared[0])
   return {

@@ -1,14 +1,15 @@
 // What the headline and the lines below it say about a comparison that the user has made.
 
 import { describe, expect, test } from 'vitest'
-import { findRealEffects } from '../../../src/analysis/causes/comparison/effects.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { changePrefix } from '../../../src/analysis/results/headline/earlierFigure.ts'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { formatMeasureAmount, measuresBySeverity } from '../../../src/analysis/results/measures.ts'
-import { COMPARISON, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { COMPARISON, findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { findRealEffects } from '../../../src/analysis/results/outcomes/effects.ts'
+import { outcomeTextOf } from '../../../src/analysis/results/outcomes/outcomeText.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { joinWords } from '../../../src/base/core/wording.ts'
@@ -32,6 +33,12 @@ const proposed = (id: string, values) => proposedFor(presetOf(id).scenario, valu
 const headline = (run, compared = PAIR): string => normalizeSpaces(headlineText(headlineOf(run, compared)))
 const comparisonLine = (run, compared = PAIR): string =>
   normalizeSpaces(textsOf(notesOf(run, compared).filter(({ id }) => id === COMPARISON)).join(' '))
+const tableText = (run): string =>
+  normalizeSpaces(
+    outcomeTextOf(run, PAIR)
+      .rows.map((row) => row.join(' | '))
+      .join('\n'),
+  )
 const verdict = (run): string => normalizeSpaces(withTable(run, PAIR).analysis.verdict)
 
 describe('laws', () => {
@@ -111,9 +118,10 @@ describe('the headline', () => {
     expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
   })
 
-  test('adds both values of another problem, and no "up to"', () => {
+  test('stays with the chosen measure, while the table has both values of another problem', () => {
     const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
-    expect(headline(run)).toMatch(/^In both variants, the quorum holds 2 elections\. .* 3\.9 s .* 6\.9 s /)
+    expect(headline(run)).toBe('In both variants, the quorum holds 2 elections')
+    expect(tableText(run)).toMatch(/3\.9 s \| 6\.9 s/)
   })
 
   test('is followed by a line if the variants are identical', () => {
@@ -140,8 +148,10 @@ describe('the verdict', () => {
     expect(failedWith(55_000 - 1000 * Number(seconds))).toBeGreaterThan(0)
   })
 
-  test('finds a small difference that each run has', () => {
-    expect(verdict(proposed('my-crash', { 'session.timeout.ms': 43_000 }))).toMatch(/^The results differ like this/)
+  test('leaves a small difference that each run has to the table', () => {
+    const run = withTable(proposed('my-crash', { 'session.timeout.ms': 43_000 }), PAIR)
+    expect(run.analysis.verdict).toBeFalsy()
+    expect(tableText(run)).toMatch(/Reading stops .*, better/)
   })
 
   test('names the one of several changes that matters', () => {
@@ -154,7 +164,9 @@ describe('the verdict', () => {
   })
 
   test('gives no all-clear without a fault', () => {
-    expect(verdict(proposed('break-group', { 'session.timeout.ms': 10_000 }))).toMatch(/^Nothing fails yet\./)
+    const run = withTable(proposed('break-group', { 'session.timeout.ms': 10_000 }), PAIR)
+    expect(run.analysis.verdict).toBeFalsy()
+    expect(textsOf([findUrgentNote(notesOf(run, PAIR))])[0]).toMatch(/^Nothing fails yet\./)
   })
 
   test('gives no all-clear for a setting that the runs do not use', () => {
@@ -174,7 +186,10 @@ describe('the verdict', () => {
     expect(normalizeSpaces(run.analysis.verdict)).toBe(
       'The shorter delivery timeout has no clear effect in this failure. In 1 of 50 runs, the simulation ends too early to tell which variant is better.',
     )
-    expect(headline(run)).toMatch(/records today\. The same problem occurs in 1 of 50 runs with the proposal$/)
+    expect(textsOf(notesOf(run, PAIR)).join(' ')).toMatch(
+      /records today\. The same problem occurs in 1 of 50 runs with the proposal\./,
+    )
+    expect(tableText(run)).not.toMatch(/better|worse/)
   })
 
   test.each([

@@ -129,9 +129,9 @@ describe('the question', () => {
   test('stays where a command chooses the most serious measure', () => {
     const run = example('killed-or-frozen', set('request.timeout.ms', 2000), set('delivery.timeout.ms', 3000))
     expect([chooseMainMeasure(run), chooseMainMeasure({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
-    const losses = (of) => headlineOf(of, [0, 1]).linkedWords ?? []
+    const losses = (of) => notesOf(of, [0, 1]).filter(({ id }) => id === 'harm')
     expect(losses(run)).toMatchObject([{ action: { measure: 'failed' } }])
-    expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toEqual([])
+    expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toHaveLength(1)
     const picked = edited(run, (scenario) => setMeasure(scenario, 'failed'))
     expect(picked.question).toEqual({ measure: 'failed', timers: expect.arrayContaining(['delivery']) })
     expect(losses(picked)).toEqual([])

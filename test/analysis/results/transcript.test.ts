@@ -55,7 +55,9 @@ test.each(scenarios)('the text of %s fits the screen, and starts with the whole 
     const lines = linesOf(run, { columns, hasColor: false })
     expect(lines.filter((line) => line.length > columns && !/^ {2}(Measures:|#c1)/.test(line))).toEqual([])
     expect(linesOf(run, { columns, hasColor: true }).map(stripVTControlCharacters)).toEqual(lines)
-    if (columns >= 80) expect(lines.indexOf('== Results')).toBeLessThanOrEqual(25)
+    // The table of results is as long as it needs to be, but it begins on the first screen.
+    const tableStart = lines.findIndex((line) => /^(Result of|Typical result|Range of|== Results)/.test(line))
+    if (columns >= 80) expect(tableStart).toBeLessThanOrEqual(24)
   }
 })
 

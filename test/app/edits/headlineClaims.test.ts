@@ -4,6 +4,8 @@ import { assert, describe, expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
+import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import type { Compared } from '../../../src/analysis/results/result.ts'
 import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -24,11 +26,15 @@ import { makeEdit } from './randomEdits.ts'
 import { readScreen } from './screen.ts'
 import { openExample } from './session.ts'
 
-const TOO_SHORT = 'The run is too short to compare the variants'
+const TOO_SHORT = /^So far, /
 
 const pageRunOf = (scenario: Scenario): Run => withPageQuestion(runScenario(scenario))
 const textOf = (run: Run, compared: Compared = comparedOf(run)): string => headlineText(headlineOf(run, compared))
-const testedTextOf = (run: Run): string => textOf(withTable(run, comparedOf(run)))
+/** The line below the explanation, if a note is urgent. */
+function noteOf(run: Run, compared: Compared = comparedOf(run)): string {
+  const note = findUrgentNote(notesOf(run, compared))
+  return note ? textsOf([note])[0] : ''
+}
 const numbersUpTo = (all: number): number[] => Array.from({ length: sampledRuns(all) }, (_, n) => n + 1)
 
 function edited(id: string, inputId: string, value: string | number): Scenario {
@@ -69,13 +75,16 @@ function listOverclaims(run: Run, compared: Compared): string[] {
 
   for (const variant of variants) {
     const reading = run.readings[variant][id]
-    const { spreads, sometimes } = answers[variant]
+    const { spreads } = answers[variant]
     const spread = spreads[id]
     if (!reading || !spread) continue
     const hasFourDigits = reading.value >= 1000 && headline.includes(`for ${reading.value} ms`)
     if (spread.isWide && hasFourDigits) problems.push(`${reading.value} ms depends on chance`)
     const isLucky = !reading.fails && !reading.atLeast && spread.runs >= 5 && spread.median > 2 * reading.value + 100
-    const isQualified = headline.includes('In a typical run') || (sometimes && headline.includes(sometimes.share))
+    const isQualified =
+      /usually|in about|in some/i.test(headline) ||
+      notesOf(run, compared).some((note) => ['drawn', 'odds'].includes(note.id))
+
     if (isLucky && !isQualified) problems.push(`${reading.value} ms is far below the median of ${spread.median} ms`)
   }
   return problems.map((problem) => `${problem}: ${headline}`)
@@ -96,21 +105,23 @@ describe('a result that depends on chance', () => {
   test.each([
     ['leader-cut-off', 'The quorum has no leader for 3.4 s with a 2 s fetch timeout, and for 5.4 s with a 4 s fetch timeout', ''],
     ['close-without-leaving', 'Reading stops for 45 s with an unannounced close, and for 2.3 s with a normal close', ''],
-    ['killed-or-shut-down', 'Writes stop for 10 s with a killed leader, and do not stop with a controlled shutdown', '. In a typical run, the wait is about 240 ms with a controlled shutdown'],
-  ])('keeps its words in %s when the other runs arrive', (id, headline, addition) => {
+    ['killed-or-shut-down', 'Writes stop for 10 s with a killed leader, and do not stop with a controlled shutdown', expect.stringMatching(/^This run is an unusual one. Usually, writes stop for \d{3} ms with a controlled shutdown/)],
+  ])('keeps its words in %s when the other runs arrive', (id, headline, note) => {
     const run = pageRunOf(latestScenario(id))
     const tested = withTable(run, comparedOf(run))
     expect(listOverclaims(tested, comparedOf(run))).toEqual([])
-    expect([textOf(run), textOf(tested)]).toEqual([headline, headline + addition])
+    expect([textOf(run), textOf(tested), noteOf(tested)]).toEqual([headline, headline, note])
   })
 
   test('is not a margin, which keeps its milliseconds', () =>
     expect(textOf(pageRunOf(latestScenario('break-quorum')))).toMatch(/a margin of 1300 ms$/))
 
-  test('is tested if only the drawn run misses the fault', () =>
-    expect(testedTextOf(pageRunOf(edited('refused-or-silent', 'firstBroker', 'random')))).toBe(
-      'In both variants, the client waits 6 ms for metadata, but in 51 of 100 runs the client waits 10 s for metadata with dropped packets',
-    ))
+  test('is tested if only the drawn run misses the fault', () => {
+    const run = pageRunOf(edited('refused-or-silent', 'firstBroker', 'random'))
+    const tested = withTable(run, comparedOf(run))
+    expect(textOf(tested)).toBe('In both variants, the client waits 6 ms for metadata')
+    expect(noteOf(tested)).toMatch(/the client waits 10 s for metadata with dropped packets/)
+  })
 })
 
 describe('a wait of some partitions', () => {
@@ -163,7 +174,7 @@ describe('a run that ends before its outcome', () => {
     expect(textOf(pageRunOf(scenario))).toBe(
       'With max.poll.records=500 and with max.poll.records=100, the group never stops rebalancing',
     )
-    expect(textOf(pageRunOf({ ...scenario, measure: 'removals' }))).toContain(TOO_SHORT)
+    expect(textOf(pageRunOf({ ...scenario, measure: 'removals' }))).toMatch(TOO_SHORT)
   })
 
   const timedIds = cardIds.filter((id) => !labOf(latestScenario(id)).steps)
@@ -180,13 +191,13 @@ describe('a run that ends before its outcome', () => {
     const countProblems = ({ readings }: Run): number =>
       compared.filter((variant) => isBad(readings[variant][id])).length
     const hidesProblem = countProblems(short) === 1 && countProblems(whole) === 2
-    if (hidesProblem) expect(headline).toMatch(new RegExp(`${TOO_SHORT}|at least .* at least`))
-    expect(textOf(whole, compared)).not.toContain(TOO_SHORT)
+    if (hidesProblem) expect(headline).toMatch(new RegExp(`${TOO_SHORT.source}|at least .* at least`))
+    expect(textOf(whole, compared)).not.toMatch(TOO_SHORT)
   })
 })
 
 test('a second problem of both variants says that it is about both', () =>
-  expect(textOf(pageRunOf(latestScenario('all-dead')))).toMatch(/\. In both variants, the client never gets metadata$/))
+  expect(noteOf(pageRunOf(latestScenario('all-dead')))).toBe('In both variants, the client never gets metadata.'))
 
 test.each([
   ['slow-member', '3.9', 0, /with Kafka 3\.9 \(eager rebalancing\), and never stop with Kafka 4\.4 \(cooperative/],

@@ -3,12 +3,12 @@
 import { findOwnComparison } from '../../../src/analysis/results/comparison/ownComparison.ts'
 import { chooseExplainedMeasure } from '../../../src/analysis/results/explanations/lines.ts'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
-import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineOf, statementOf } from '../../../src/analysis/results/headline/headline.ts'
 import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
-import { addsDifference } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
+import { changesDifferences } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { storyMeasureOf } from '../../../src/analysis/results/story/story.ts'
@@ -49,7 +49,7 @@ function measureChanges(before: Screen, after: Screen): string[] {
   if (startedHealthy || !hasMeasure) return []
   // A new difference between the user's own variants gets a measure that shows it (comparison.test.ts).
   const { scenario } = after.run
-  if (findOwnComparison(scenario, after.compared) && addsDifference(before.run.scenario, scenario)) return []
+  if (findOwnComparison(scenario, after.compared) && changesDifferences(before.run.scenario, scenario)) return []
   const shown = [after.run.question.measure, storyMeasureOf(after.run, after.compared)]
   return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
 }
@@ -64,13 +64,16 @@ function misleadingHeadline(screen: Screen): string[] {
   if (mainStatementOf(run, compared).id !== measure) return [`The headline is not about ${measure}: ${headline}`]
   const { measures } = labOf(run.scenario)
   const isAllClear = drawn.every((readings) => !isBad(readings[measure]))
-  const isBroken = drawn.some((readings) =>
-    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless && !readings[id].isHealthy),
-  )
-  if (!isAllClear || !isBroken) return []
-  const { sentence, linkedWords } = headlineOf(run, compared)
-  const isGreen = sentence.every((piece) => piece.tone !== 'bad') && sentence.some((piece) => piece.tone === 'good')
-  return !linkedWords || isGreen ? [`An all-clear hides a problem: ${headline}`] : []
+  const isBroken = (readings): boolean =>
+    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless && !readings[id].isHealthy)
+  if (!isAllClear || !drawn.some(isBroken)) return []
+  const statement = statementOf(run, compared)
+  const statesHarm = statement.secondId || screen.notes.some(({ id }) => id === 'harm')
+  const amounts = statement.sentence.filter((piece) => typeof piece !== 'string')
+  const tones = headlineOf(run, compared).sentence.flatMap((piece) => piece.tone ?? [])
+  const isGreen =
+    !tones.includes('bad') && amounts.some(({ variant }, n) => tones[n] === 'good' && isBroken(run.readings[variant]))
+  return !statesHarm || isGreen ? [`An all-clear hides a problem: ${headline}`] : []
 }
 
 /** A timer counts as named if the line lists it, or if the text has its name or its key. */

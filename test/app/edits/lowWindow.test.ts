@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { questionOf, timersBehind } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { lanesWithin } from '../../../src/app/picture/fit.ts'
 import { appState } from '../../../src/app/state/state.ts'
-import { pageLanes } from '../../../src/app/state/view/visibleLanes.ts'
+import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
 import { fitIn } from '../../../src/app/timeline/fit.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -21,7 +21,7 @@ const chains = Array.from({ length: sampledRuns(92) }, (_, n) => [n + 1, timedId
 /** Returns the ids of each variant's lanes that the room leaves out. */
 function listLeftOut(room) {
   const fit = fitIn({ ...appState(), room })
-  return pageLanes(appState()).groups.map((group, variant) => {
+  return visibleLanes(appState()).groups.map((group, variant) => {
     const { lanes } = lanesWithin(fit, group, variant)
     return group.lanes.filter((lane) => !lanes.includes(lane)).map(({ id }) => id)
   })
@@ -38,7 +38,7 @@ test.each(chains)(
     for (let count = 0; count < 3; count++) {
       const edit = makeEdit(roll)
       const { run } = appState()
-      const { groups } = pageLanes(appState())
+      const { groups } = visibleLanes(appState())
       const after = listLeftOut(room)
       for (const [variant, ids] of after.entries()) {
         expect(before[variant], edit).toEqual(expect.arrayContaining(ids))

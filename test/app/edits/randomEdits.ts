@@ -1,5 +1,7 @@
 // Draws an edit of the page's scenario at random. Unlike gestures.ts, it also moves faults, chooses releases and adds steps.
 
+import { comparedPairIn, prepare, usualTargetOf } from '../../../src/app/scenario/compare/comparison.ts'
+import { applyEntry } from '../../../src/app/scenario/compare/entries.ts'
 import { sliderRangeOf } from '../../../src/app/scenario/inputs/InputSlider.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { askForFault, closeFaultMenu, useFaultMenu } from '../../../src/app/state/faultMenu.ts'
@@ -10,6 +12,7 @@ import { addFault, moveFault, setKafkaRelease } from '../../../src/base/scenario
 import { updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
 import { filterUsualKinds, kindsToAdd } from '../../../src/base/scenario/faultChoices.ts'
 import { isLasting, listFaultSubjects, subjectIdOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { drawnVariants, listBars, listEdits, listSliders, moveSlider, type UserEdit } from './gestures.ts'
 
@@ -137,11 +140,84 @@ const GESTURES: [weight: number, draw: (roll: Roll) => UserEdit | undefined][] =
 ]
 const gestures = GESTURES.flatMap(([weight, draw]) => Array.from({ length: weight }, () => draw))
 
+/** The sizes of each system from New, and what people type into Compare there. */
+const SYSTEMS = {
+  failover: {
+    sizes: { partitions: [1, 3, 6], consumers: [0, 0, 2], nodes: [3, 4] },
+    proposals: [
+      'request.timeout.ms=10000',
+      'request.timeout.ms=5000',
+      'acks=1\nenable.idempotence=false',
+      'retries=0',
+      'delivery.timeout.ms=31000',
+      'broker.session.timeout.ms=6000',
+      'min.insync.replicas=3',
+      'librdkafka',
+      'Kafka 2.8',
+      'Kafka 3.9',
+    ],
+  },
+  groups: {
+    sizes: { partitions: [3, 4, 9], nodes: [2, 3, 5], timePerRecord: [1, 1, 50] },
+    proposals: [
+      'session.timeout.ms=10000',
+      'heartbeat.interval.ms=1000',
+      'group.instance.id=per-consumer',
+      'group.protocol=consumer',
+      'max.poll.interval.ms=30000',
+      'librdkafka',
+      'Kafka 2.8',
+    ],
+  },
+  quorum: {
+    sizes: { nodes: [3, 5], latency: [1, 50, 200] },
+    proposals: [
+      'controller.quorum.fetch.timeout.ms=5000',
+      'controller.quorum.fetch.timeout.ms=1000',
+      'controller.quorum.election.timeout.ms=3000',
+      'Kafka 3.7',
+      'Kafka 3.9',
+    ],
+  },
+  client: {
+    sizes: { nodes: [2, 3, 5], latency: [1, 100] },
+    proposals: [
+      'socket.connection.setup.timeout.ms=3000',
+      'max.block.ms=5000',
+      'reconnect.backoff.ms=1000',
+      'librdkafka',
+      'Kafka 2.6',
+    ],
+  },
+}
+
+export const NEW_LABS = Object.keys(SYSTEMS)
+
+/** Gives a system from New other sizes, as the user does in its sentence. */
+export function describeSystem(roll: Roll): string {
+  const sizes = Object.entries(SYSTEMS[appState().draft.scenario.lab].sizes).map(([id, values]) => [
+    id,
+    pick(roll, values),
+  ])
+  for (const [id, value] of sizes) edit((scenario) => inputOf(scenario, id).set(scenario, [0], value))
+  return sizes.map((size) => size.join('=')).join(', ')
+}
+
+function proposal(roll: Roll): UserEdit {
+  const { scenario } = appState().draft
+  const text = pick(roll, SYSTEMS[scenario.lab].proposals)
+  const perform = () => applyEntry(text, prepare(usualTargetOf(scenario, comparedPairIn(appState()))))
+  return { name: `Propose ${text.replace('\n', ' and ')}`, perform }
+}
+
+export const makeProposal = (roll: Roll): string => makeEdit(roll, [proposal])
+export const addAnyFault = (roll: Roll): string => makeEdit(roll, [addedFault])
+
 /** Makes one edit that changes the scenario, and returns its name. */
-export function makeEdit(roll: Roll): string {
+export function makeEdit(roll: Roll, choices = gestures): string {
   for (let attempt = 0; attempt < 200; attempt++) {
     const state = appState()
-    const userEdit = pick(roll, gestures)(roll)
+    const userEdit = pick(roll, choices)(roll)
     userEdit?.perform()
     if (userEdit && appState().draft.scenario !== state.draft.scenario) return userEdit.name
   }

@@ -3,14 +3,17 @@
 import { loadPage } from '../../../src/app/state/loadPage.ts'
 import { startWorker } from '../../../src/app/state/run.ts'
 import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
+import { createNewScenario } from '../../../src/app/state/switchLab.ts'
 import { replaceScenario } from '../../../src/app/state/undo.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { decode } from '../../../src/base/scenario/link/link.ts'
 import { replyTo } from '../../support/worker.ts'
 import type { UserEdit } from './gestures.ts'
 import { readScreen, type Screen } from './screen.ts'
 
-export async function openExample(id: string): Promise<Screen> {
-  const { scenario } = presetOf(id)
+export const openExample = (id: string): Promise<Screen> => openInStore(presetOf(id).scenario)
+
+async function openInStore(scenario): Promise<Screen> {
   const page = await loadPage(scenario.lab)
   setAppState({ ...initialAppState, draft: { scenario, page, invalidInputs: {} } }, true)
   startWorker((onReply) => ({ send: (request) => onReply(replyTo(request)), close: () => undefined }))
@@ -26,3 +29,11 @@ export function tryEdit<Result>(edit: UserEdit, read: () => Result): Result {
   setAppState(state, true)
   return result
 }
+
+/** Opens a healthy system, as a click under New does. */
+export async function openNew(lab: string): Promise<Screen> {
+  return openInStore(createNewScenario(lab))
+}
+
+/** Opens a link. */
+export const openLinked = (link: string): Promise<Screen> => openInStore(decode(link).scenario)

@@ -2,7 +2,7 @@
 
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeAll, describe, expect, test } from 'vitest'
-import ComparePanel from '../../../src/app/scenario/compare/ComparePanel.tsx'
+import { ComparePanel } from '../../../src/app/scenario/compare/ComparePanel.tsx'
 import { drawerInputsOf } from '../../../src/app/scenario/drawer/groups.ts'
 import { withPastedSettings } from '../../../src/app/scenario/drawer/pastedSettings.ts'
 import { findInputs } from '../../../src/app/scenario/drawer/search.ts'

@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
-import ComparePanel from '../../../src/app/scenario/compare/ComparePanel.tsx'
+import { CompareLinks, ComparePanel } from '../../../src/app/scenario/compare/ComparePanel.tsx'
 import { drawerInputsOf, isSettingInput } from '../../../src/app/scenario/drawer/groups.ts'
 import { SearchField } from '../../../src/app/scenario/drawer/SearchField.tsx'
 import { InputBar } from '../../../src/app/scenario/inputs/InputBar.tsx'
@@ -39,7 +39,12 @@ const removeButtons = () => [...document.querySelectorAll('.remove-row')]
 function openCompare(scenario, { runs = false } = {}): void {
   openLab(scenario)
   if (!runs) startWorker(() => ({ send: () => undefined, close: () => undefined }))
-  render(<ComparePanel />)
+  render(
+    <>
+      <ComparePanel />
+      <CompareLinks />
+    </>,
+  )
 }
 
 /** Returns another value that Kafka accepts, or undefined if the scenario allows none. */
@@ -152,6 +157,7 @@ test('in an example, an entry changes a copy, unless the user chooses a variant 
   cleanup()
 
   openCompare(scenario, { runs: true })
+  fireEvent.focus(compareField())
   fireEvent.change(screen.getByLabelText('It goes to'), { target: { value: '2' } })
   propose('request.timeout.ms=8000')
   expect(configs()).toEqual([{ ...ofExample, 'request.timeout.ms': 8000 }, ofExample])
@@ -183,11 +189,11 @@ test('the review gets the values of a proposal, or both variants if their releas
 describe('the input bar', () => {
   const sliders = () => screen.getAllByRole('slider').map((slider) => slider.getAttribute('aria-label'))
 
-  test('has the compared setting first, and then the one that decides the result', () => {
+  test('gets the compared setting, and the one that decides the result keeps its place', () => {
     openCompare(offlineLeader, { runs: true })
     render(<InputBar />)
     propose('delivery.timeout.ms=60000')
-    expect(sliders().slice(0, 2)).toEqual(['Delivery timeout, Proposal', 'Request timeout'])
+    expect(sliders().slice(0, 2)).toEqual(['Request timeout', 'Delivery timeout, Proposal'])
   })
 
   test('keeps a compared slider while it is used, even at the value of today', () => {
@@ -195,7 +201,7 @@ describe('the input bar', () => {
     render(<InputBar />)
     propose('delivery.timeout.ms=110000')
     const before = sliders()
-    const [slider] = screen.getAllByRole('slider')
+    const slider = screen.getByRole('slider', { name: 'Delivery timeout, Proposal' })
     act(() => slider.focus())
     for (const expected of [115_000, 120_000, 125_000]) {
       fireEvent.keyDown(slider, { key: 'ArrowRight' })

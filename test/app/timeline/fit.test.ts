@@ -3,7 +3,7 @@ import { lanesWithin } from '../../../src/app/picture/fit.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { changeView } from '../../../src/app/state/view/changeView.ts'
-import { pageLanes, visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
+import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
 import { tableSizeOf } from '../../../src/app/steps/tableSize.ts'
 import { fitIn } from '../../../src/app/timeline/fit.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
@@ -25,7 +25,7 @@ test('only a phone has the results first', () => {
 })
 
 const namesWithin = (room) =>
-  pageLanes(appState()).groups.map((group, variant) =>
+  visibleLanes(appState()).groups.map((group, variant) =>
     lanesWithin(fitIn({ ...appState(), room }), group, variant).lanes.map(({ name }) => name),
   )
 
@@ -40,8 +40,8 @@ test('a low window leaves out timers that play no part, then those that do not e
   expect(lostAt(1, 'SYN retries')).toBeGreaterThan(lostAt(0, 'Connection'))
   expect(lostAt(0, 'Connection')).toBeGreaterThan(lostAt(0, 'max.block.ms'))
   expect(namesWithin({ height: 100, isNarrow: false })).toEqual([
-    ['Metadata wait', 'Other runs', 'SYN retries'],
-    ['Metadata wait', 'Other runs', 'Setup timeout'],
+    ['Metadata wait', 'SYN retries'],
+    ['Metadata wait', 'Setup timeout'],
   ])
 })
 
@@ -74,7 +74,7 @@ const largeRooms = [920, 1100, 1580].flatMap((width) =>
 
 test.each(['offline-servers', 'leader-cut-off'])('the lanes of %s fill a large room, and stay within it', (id) => {
   openLab(latestScenario(id))
-  const { groups, faults } = pageLanes(appState())
+  const { groups, faults } = visibleLanes(appState())
   for (const room of largeRooms) {
     const { spacing, growth } = fitIn({ ...appState(), room })
     const { height } = layoutOf(groups, { faults, header: 0, spacing, scale: growth })

@@ -27,6 +27,7 @@ test.each(ordinaryCases(sampledRuns(5)))(
   'each timer lane of %s opens its help in place of Why',
   async (_, scenario) => {
     await openPage(encode(scenario))
+    await userEvent.click(screen.getByRole('tab', { name: 'Why' }))
     const lanes = visibleLanes(appState()).groups[0].lanes.filter(({ timer }) => timer)
     expect(lanes).not.toEqual([])
     for (const { name } of lanes) {

@@ -14,13 +14,10 @@ async function reportOf(name: string, ...options: string[]) {
 }
 
 test('a quorum without a majority has no leader and no margin, in every format', async () => {
-  const { variants, reason, measure } = await reportOf('majority-lost')
-  expect(measure).toBe('leaderless')
+  const { variants, reason, caveats } = await reportOf('majority-lost')
+  expect(caveats[0]).toBe('In both variants, the quorum never has a leader again.')
   expect(reason).toMatch(/needs 2 of the 3 voters \(controllers\), but only one is running/)
-  for (const { result, measures } of variants) {
-    expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
-    expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
-  }
+  for (const { measures } of variants) expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
   for (const format of ['text', 'csv'])
     expect((await runFile('majority-lost', '--format', format)).stdout).not.toMatch(/1498|ms margin|margin of \d/)
 })
@@ -101,8 +98,8 @@ test('the reason names the error with which the broker rejects every attempt', a
   expect(reason).toContain('rejects the record with NOT_ENOUGH_REPLICAS')
 })
 
-test('if variants try different servers first, the reason says that chance decides', async () => {
-  expect((await reportOf('one-dead-server')).reason).toContain('is due to chance')
+test('if variants try different servers first, the headline says that chance decides', async () => {
+  expect((await reportOf('one-dead-server')).headline).toMatch(/^In about one start in three, /)
 })
 
 test('a leader that stops is not replaced, and the result refers to the lab that replaces it', async () => {

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { shortResultsOf } from '../../../src/analysis/results/headline/shortResults.ts'
 import type { Compared } from '../../../src/analysis/results/result.ts'
-import { shortResultsOf } from '../../../src/analysis/results/shortResults.ts'
 import { setVariantWorld } from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { lab } from '../../../src/labs/client/lab.ts'
@@ -33,13 +33,13 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 is offline. Linux before 3.1: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 189 s. The result depends on the kernel (tcp_syn_retries=5). The simulation finds a failure in 22 of 50 runs with different random timing. Linux 3.7 to 6.4: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 22 of 50 runs with different random timing. The variants differ in 8 of 50 runs.',
+    'Broker 1 is offline. Linux before 3.1: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 189 s. The result depends on the kernel (tcp_syn_retries=5). Linux 3.7 to 6.4: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. Kafka 2.6 (another seed): The client has no connection timeout, so each attempt lasts until Linux gives up after 127 s. The client can then pick the same broker again. The result depends on the kernel (tcp_syn_retries=6). The simulation finds a failure in 32 of 43 runs with different random timing. The difference is due to chance, because the variants have different random seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). Kafka 2.6 (another seed): The client has no connection timeout, so each attempt lasts until Linux gives up after 127 s. The client can then pick the same broker again. The result depends on the kernel (tcp_syn_retries=6). The difference is due to chance, because the variants have different random seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
@@ -97,8 +97,8 @@ describe('edited scenarios', () => {
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'In both variants, the client waits 7 s for metadata. send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6',
-      'Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault.',
+      'send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6. In both variants, the client waits 7 s for metadata',
+      'Kafka 2.6: Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault. Kafka 3.9 (max block time 1 s): Broker 1 is offline from 0 s to 5.5 s. The limit is max.block.ms=1000.',
     ],
     [
       'a broker that does not respond',

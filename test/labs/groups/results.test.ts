@@ -56,7 +56,7 @@ function firstScreen(scenario: Scenario, eventLimit?: number): string {
 const edits: readonly (readonly [id: string, what: string, change: Edit, expected: RegExp])[] = [
   ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /^In both variants, reading stops for 5 s on 2 partitions\n/],
   ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
-  ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /for 7\.\d s with Kafka 2.8, and for 45 s/],
+  ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /With Kafka 4.4 .* stops for 45 s instead of 7\.\d s/],
   ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9.5 s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /^In both variants, the group has 12 rebalances/],
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, reading stops for 15 s on 1 partition\n/],
@@ -92,10 +92,10 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
   ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Reading stops.*at least 20 s.*\n.*Consumer 2 is killed.*=45000.*This happens only in a longer run/s],
-  ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^Reading stops .* for .* with static members/],
-  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000/],
+  ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^With static members, reading stops for 50 s .*, but the group has 1 rebalance instead of 11/],
+  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\. A consumer times out 8 times within 30 min\n.*max.poll.interval.ms=300000/],
   ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch.*leaves the group only after max.poll.interval.ms=300000.*This happens only in a longer run/],
-  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Reading stops for 59 s on the slowest of 4 partitions with eager rebalancing, and on 1 partition with cooperative/],
+  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^With cooperative rebalancing, the group processes 484 records twice, but other consumers never stop/],
 ]
 
 test.each(ownScenarios)('a scenario without a preset: %s', (_, id, change, expected) => {

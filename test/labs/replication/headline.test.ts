@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { shortResultsOf } from '../../../src/analysis/results/shortResults.ts'
+import { shortResultsOf } from '../../../src/analysis/results/headline/shortResults.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
@@ -87,8 +87,11 @@ test('any two variants and any schedule have well-formed texts that report a los
       const { traces, model } = run
       expectCompleteTexts(run)
       const [headline] = texts({ ...scenario, title: 'Mine' })
+      // If the second variant ends the loss at a price, the headline is about that variant alone.
+      const isTrade = /, no (acknowledged|sent) records are lost, but /.test(headline)
+      const stated = isTrade ? traces.slice(1) : traces
       expect(/loses? \d (acknowledged|sent)/.test(headline), headline).toBe(
-        traces.some((trace) => lostRecords(trace).length > 0),
+        stated.some((trace) => lostRecords(trace).length > 0),
       )
       const event = firstEventOf(run)
       if (event)

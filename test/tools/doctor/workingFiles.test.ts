@@ -3,6 +3,8 @@
 
 import { expect, test } from 'vitest'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fullReport, quickReport } from '../../../src/tools/doctor/buildReport.ts'
 import { command } from '../../support/command.ts'
@@ -242,7 +244,8 @@ test('a consumer of librdkafka without periodic commits is compared on its repea
   const input = readInput('group.id=g\nauto.commit.interval.ms=0', { library: 'librdkafka' })
   const { sections } = await fullReport(input, {}, runDirectly)
   const finding = sections[0].findings.find(({ keys }) => keys[0] === 'auto.commit.interval.ms')
-  expect(finding).toMatchObject({ scenario: { measure: 'duplicates' }, fix: { verifiedBy: 'run' } })
+  expect(finding).toMatchObject({ fix: { verifiedBy: 'run' } })
+  expect(chooseMainMeasure(runScenario(finding.scenario))).toBe('duplicates')
   expect(toPlainText(finding?.withFix ?? [])).toMatchInlineSnapshot(
     `"In the run "A consumer crashes", the result changes from 9 records processed twice (47 s unread) to 3 records processed twice (47 s unread)."`,
   )

@@ -8,7 +8,7 @@ import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { setSwitch, switchValue } from '../../../base/scenario/switches.ts'
 import type { VariantChange } from '../../results/comparison/changes.ts'
-import { areResultsEqual, findRealEffects } from './effects.ts'
+import { areResultsEqual, findRealEffects } from '../../results/outcomes/effects.ts'
 import type { ProposalRuns } from './proposalRuns.ts'
 
 export type IdleChanges = {

@@ -3,10 +3,10 @@
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { CasePair } from '../../results/outcomes/effects.ts'
 import { Tester, type TrialRequest } from '../../trials/tester.ts'
 import { type Sample, toTrialInSample } from '../samples.ts'
 import type { VariantTest } from '../variantTest.ts'
-import type { CasePair } from './effects.ts'
 
 /** The budget allows this many runs for each sample, and this many for each change. */
 const RUNS_PER_SAMPLE = 5

@@ -1,4 +1,4 @@
-// Answers the user's own comparison from many runs. The headline has the drawn run, and the verdict adds what that cannot show:
+// Answers the user's own comparison from many runs. The table says what differs, and the verdict adds what that cannot show:
 //
 //   The shorter delivery timeout changes nothing in this failure. In 25 runs, every record has at least 18 s to spare.
 //
@@ -11,33 +11,21 @@ import { capitalize, formatList, lowerFirst } from '../../../base/core/text/gram
 import { type Timer, termOf, termWithArticle } from '../../../base/core/timers.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { Experiment } from '../../../base/runs/trial.ts'
-import { enabledFaultsOf } from '../../../base/scenario/findPreset.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
 import { switchNamed } from '../../../base/scenario/switches.ts'
-import { compareReadings } from '../../results/compare.ts'
 import { canTestChanges, changesBetween, type VariantChange } from '../../results/comparison/changes.ts'
 import { nameKey } from '../../results/comparison/proposal.ts'
-import { nameCompared } from '../../results/headline/comparedNames.ts'
-import { chooseMainMeasure } from '../../results/mainMeasure.ts'
-import { columnNameOf, endAlike, formatMeasureAmount, isBad } from '../../results/measures.ts'
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
-import { isTested, untestedIn } from '../../results/notes/untested.ts'
+import { isTested, isUnchallenged, untestedIn } from '../../results/notes/untested.ts'
+import type { CasePair } from '../../results/outcomes/effects.ts'
+import { areResultsEqual, findRealEffects, listOpenCounts, withOpenCountsTied } from '../../results/outcomes/effects.ts'
 import type { Run } from '../../results/run.ts'
-import { isLeadUnproven, pairsOf, type Sample } from '../samples.ts'
+import { pairsOf } from '../samples.ts'
 import type { VariantTest } from '../variantTest.ts'
-import { areResultsEqual, type CasePair, findRealEffects, type RealEffect, UNEQUAL } from './effects.ts'
 import { findIdleChanges, type IdleChanges } from './idleChanges.ts'
 import { ProposalRuns } from './proposalRuns.ts'
 import { findSpareTime, type SpareTime } from './spareTime.ts'
-
-export type ComparisonVerdict = {
-  /** Whole sentences. It is empty if the headline says all. */
-  readonly text: string
-  /** The id of the headline's measure, if the variants really differ in it as they do in the drawn run. */
-  readonly confirmedMeasure?: string | undefined
-}
 
 type Comparison = {
   readonly run: Run
@@ -54,17 +42,20 @@ type Comparison = {
 
 const NOT_TESTED = 'These runs do not test the difference between the variants.'
 
-/** Returns the verdict, or undefined if the variants have no difference to test. `tests` has an entry for each variant of the run. */
+/**
+ * Returns the verdict in whole sentences. It is empty if the table says all, and undefined if the variants have no
+ * difference to test. `tests` has an entry for each variant of the run.
+ */
 export function* judgeComparison(
   run: Run,
   pair: VariantPair,
   tests: readonly (VariantTest | undefined)[],
-): Experiment<ComparisonVerdict | undefined> {
+): Experiment<string | undefined> {
   const allChanges = changesBetween(run.scenario, pair)
   if (!canTestChanges(allChanges)) return undefined
   const [today, proposal] = pair.map((index) => tests[index])
   const cannotRun = pair.some((index) => rejectedClientOf(run.scenario, index) || untestedIn(run, index).premise)
-  if (!today || !proposal || cannotRun) return { text: NOT_TESTED }
+  if (!today || !proposal || cannotRun) return NOT_TESTED
 
   const changes = allChanges.filter(({ kind }) => kind !== 'unused')
   const samplePairs = pairsOf(today.samples, proposal.samples)
@@ -72,50 +63,29 @@ export function* judgeComparison(
   const proposalSamples = samplePairs.map(([, sample]) => sample)
   const runs = new ProposalRuns(proposal, proposalSamples, changes.length)
   const hasRace = samplePairs.flat().some(({ isOfRace }) => isOfRace)
-  const openCount = samplePairs.filter((samples) => listOpenCounts(run, samples).length > 0).length
+  const openCount = samplePairs.filter((samples) => listOpenCounts(run.scenario, samples).length > 0).length
   const comparison: Comparison = { run, pair, changes, cases, openCount, runs, hasRace }
-  const provenCases = samplePairs.map((samples) => withOpenCountsTied(run, samples))
+  const provenCases = samplePairs.map((samples) => withOpenCountsTied(run.scenario, samples))
   const effects = findRealEffects(run.scenario, provenCases)
 
   const sentences: string[] = []
-  if (effects.length > 0) sentences.push(...(yield* describeEffects(comparison, effects, today)))
+  if (effects.length > 0) sentences.push(...(yield* describeEffects(comparison, today)))
   else if (changes.length > 0) sentences.push(...(yield* describeNoEffect(comparison)))
   const unusedKeys = allChanges.filter(({ kind }) => kind === 'unused').map(({ id }) => documentedKeyOf(id))
   if (unusedKeys.length > 0) sentences.push(`These runs do not use ${formatList(unusedKeys)}, so that is not tested.`)
-  const mainEffect = effects.find(({ id }) => id === chooseMainMeasure(run))
-  const confirmsHeadline = mainEffect?.direction === findDrawnDirection(comparison)
-  return { text: sentences.join(' '), confirmedMeasure: confirmsHeadline ? mainEffect.id : undefined }
+  return sentences.join(' ')
 }
 
-/** Returns the ids of the counts that two runs of the same case cannot be compared on. */
-function listOpenCounts({ scenario }: Run, samples: readonly [Sample, Sample]): string[] {
-  const { measures } = labOf(scenario)
-  return Object.keys(measures).filter((id) => isLeadUnproven(samples, measures[id], id))
-}
-
-/** Returns the readings of a case with each open count as a tie. Both get the higher one, which the shorter run may still reach. */
-function withOpenCountsTied(run: Run, samples: readonly [Sample, Sample]): CasePair {
-  const [before, after] = samples.map(({ readings }) => ({ ...readings }))
-  for (const id of listOpenCounts(run, samples)) {
-    if ((before[id]?.value ?? 0) < (after[id]?.value ?? 0)) before[id] = after[id]
-    else after[id] = before[id]
-  }
-  return [before, after]
-}
-
-/** Returns why the runs cannot show that a change does nothing, or undefined if they can. */
-function describeMissingTest({ run, pair, cases }: Comparison): string | undefined {
-  if (!pair.every((index) => isTested(run, index))) return NOT_TESTED
-  // A lab with steps has its faults in its schedule.
-  if (labOf(run.scenario).steps || enabledFaultsOf(run.scenario).length > 0) return undefined
-  const hasProblem = cases.flat().some((readings) => Object.values(readings).some(isBad))
-  return hasProblem ? undefined : 'Nothing fails yet. Add a fault to test the difference between the variants.'
+/** Returns whether the runs can show that a change does nothing. They cannot without a fault, or with one that has no effect. */
+function canShowIdleChanges({ run, pair }: Comparison): boolean {
+  return pair.every((index) => isTested(run, index)) && !isUnchallenged(run)
 }
 
 function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
   const { run, changes, cases, openCount } = comparison
-  const missingTest = describeMissingTest(comparison)
-  if (missingTest) return [missingTest]
+  // A note of its own says that a fault is missing.
+  if (!canShowIdleChanges(comparison)) return isUnchallenged(run) ? [] : [NOT_TESTED]
+
   const idle = { changes, areExactlyIdle: areResultsEqual(run.scenario, cases) }
   const statement = stateIdle(comparison, idle)
   if (idle.areExactlyIdle) return [statement, ...(yield* describeSpareTime(comparison, idle))]
@@ -128,48 +98,11 @@ function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
   return [statement, `In ${describeRuns(comparison, cases.length)}, the results differ only by chance.`]
 }
 
-function* describeEffects(
-  comparison: Comparison,
-  effects: readonly RealEffect[],
-  today: VariantTest,
-): Experiment<string[]> {
-  const { run, changes, cases, openCount, runs } = comparison
-  const mainId = chooseMainMeasure(run)
-  const drawnDirection = findDrawnDirection(comparison)
-  const mainEffect = effects.find(({ id }) => id === mainId)
-  const confirmsHeadline = mainEffect?.direction === drawnDirection
-  const sentences: string[] = []
-  if (!confirmsHeadline && cases.length > 1) {
-    if (!mainEffect && drawnDirection !== 'same' && openCount === 0)
-      sentences.push(`The difference in “${columnNameOf(run, mainId)}” is due to chance.`)
-    sentences.push(stateEffect(comparison, mainEffect ?? effects[0]))
-  }
-
-  const canFindIdle = describeMissingTest(comparison) === undefined
-  const idle = canFindIdle ? yield* findIdleChanges(runs, today.subject.scenario, changes) : undefined
-  if (idle) return [...sentences, stateMattering(comparison, idle), ...(yield* describeSpareTime(comparison, idle))]
-  if (!confirmsHeadline || cases.length === 1) return sentences
-  const share = describeShare(comparison, mainEffect.count)
-  if (run.model.forcedChoiceIn?.(run.scenario)) return [`The results differ like this in ${share}.`]
-  return [`The results differ like this in ${share} with random timing.`]
-}
-
-/** Returns how the changes move the headline's measure in the drawn run, as far as the reader can see that. */
-function findDrawnDirection({ run, pair }: Comparison): 'better' | 'same' | 'worse' {
-  const id = chooseMainMeasure(run)
-  const [before, after] = pair.map((index) => run.readings[index][id])
-  if (!before || !after) return 'same'
-  if (before.severity === 'none' && after.severity === 'none') return 'same'
-  const haveSameAmount = formatMeasureAmount(run, id, pair[0]) === formatMeasureAmount(run, id, pair[1])
-  if (haveSameAmount && endAlike(before, after)) return 'same'
-  return compareReadings(labOf(run.scenario).measures[id], before, after, UNEQUAL)
-}
-
-function stateEffect(comparison: Comparison, { id, direction, count }: RealEffect): string {
-  const { run, pair } = comparison
-  const { variants } = nameCompared(run.scenario, [Math.min(...pair), Math.max(...pair)])
-  const phrase = variants.find(({ index }) => index === pair[1])?.phrase
-  return `“${columnNameOf(run, id)}” is ${direction} ${phrase} in ${describeShare(comparison, count)}.`
+/** Returns the sentences about the changes that have no part in the effects. */
+function* describeEffects(comparison: Comparison, today: VariantTest): Experiment<string[]> {
+  if (!canShowIdleChanges(comparison)) return []
+  const idle = yield* findIdleChanges(comparison.runs, today.subject.scenario, comparison.changes)
+  return idle ? [stateMattering(comparison, idle), ...(yield* describeSpareTime(comparison, idle))] : []
 }
 
 /** Returns `all 50 runs` or `12 of 50 runs`. In a race of two deadlines, a count would mean nothing. */

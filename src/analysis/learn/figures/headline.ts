@@ -25,10 +25,7 @@ export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { me
 }
 
 /** Returns whether a headline ends with the length of the wait, or with a detail after that, such as `on 2 partitions`. */
-function endsWithWait({ sentence, linkedWords }: Headline, hasDetail: boolean): boolean {
-  // A headline can end with words about another measure or other runs, which link to those. Our words cannot follow
-  // them.
-  if (linkedWords) return false
+function endsWithWait({ sentence }: Headline, hasDetail: boolean): boolean {
   // A sentence is a list of strings and highlights. The length of the wait is its only highlight.
   const waitIndex = sentence.findIndex((piece) => typeof piece !== 'string')
   const piecesAfterWait = sentence.length - 1 - waitIndex

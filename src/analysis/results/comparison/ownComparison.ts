@@ -17,3 +17,7 @@ export function findOwnComparison(scenario: Scenario, compared: Compared | reado
   const exampleVariantCount = sourcePresetOf(scenario)?.scenario.variants.length ?? 0
   return second >= exampleVariantCount ? [first, second] : undefined
 }
+
+/** Returns whether the user has built what is shown: a scenario that is no example, or a comparison of their own in one. */
+export const isOwnScenario = (scenario: Scenario, compared: Compared): boolean =>
+  sourcePresetOf(scenario) === undefined || findOwnComparison(scenario, compared) !== undefined

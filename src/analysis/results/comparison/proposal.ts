@@ -3,7 +3,7 @@
 //   The proposal uses delivery.timeout.ms=30000 instead of 120000.
 
 import { capitalize, formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
-import { clientNameOf } from '../../../base/kafka/clients.ts'
+import { clientNameOf, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
@@ -15,9 +15,12 @@ import { PROPOSAL, TODAY } from '../../../base/scenario/proposalNames.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
+import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { describeValue, variantName } from '../headline/variantNames.ts'
 import type { Results } from '../measures.ts'
+import { listDecidingDefaults } from '../outcomes/decidingDefaults.ts'
 import type { Compared } from '../result.ts'
+import type { Run } from '../run.ts'
 import { changesBetween, type VariantChange } from './changes.ts'
 
 /** Returns `today`, `with the proposal` or `with proposal 2`. Undefined for a variant with any other name. */
@@ -103,4 +106,38 @@ function formatValue(scenario: Scenario, variant: number, input: Input): string 
   if (input.id === clientInputIds.consumers) return clientNameOf(scenario.variants[variant], 'consumers')
   if (!input.keyIn) return describeValue(input, value, [value])
   return String(input.writtenIn?.(scenario, variant, value) ?? value)
+}
+
+/** A longer difference would push the headline's figures out of its line. */
+const MAX_NAMED_LENGTH = 32
+
+/** Returns the difference of a proposal as it follows "with", if it has only one, and that is short: `acks=1`, `Kafka 4.1`. */
+export function describeOnlyChange(scenario: Scenario, pair: VariantPair): string | undefined {
+  const [today, proposal] = pair.map((index) => scenario.variants[index])
+  if (!isProposal(proposal) || isProposal(today)) return undefined
+  const changes = changesBetween(scenario, pair)
+  const clientIds: string[] = Object.values(clientInputIds)
+  const hasOnlyOtherClients =
+    changes.every(({ id }) => clientIds.includes(id)) && changes.length === clientRolesOf(scenario).length
+  const [change] = changes
+  if (change?.kind !== 'input') return undefined
+  if (
+    hasOnlyOtherClients &&
+    new Set(clientRolesOf(scenario).map((role) => usesLibrdkafka(proposal, role))).size === 1
+  ) {
+    return usesLibrdkafka(proposal, clientRolesOf(scenario)[0]) ? 'librdkafka' : 'the Java client'
+  }
+  const text = describeChange(scenario, pair[1], change)
+  return changes.length === 1 && text.length <= MAX_NAMED_LENGTH ? text : undefined
+}
+
+/** Returns a sentence about the defaults that differ between two variants, and can decide an outcome. Undefined without any. */
+export function describeDecidingDefaults(run: Run, [first, second]: Compared): string | undefined {
+  if (second === undefined) return undefined
+  const { scenario } = run
+  const defaults = listDecidingDefaults(run, [first, second]).map((input) => {
+    const [before, after] = [first, second].map((variant) => formatValue(scenario, variant, input))
+    return `${nameKey(scenario, second, input)} (${before} and ${after})`
+  })
+  return defaults.length > 0 ? `The variants have different defaults for ${formatList(defaults)}.` : undefined
 }

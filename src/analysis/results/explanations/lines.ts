@@ -14,7 +14,7 @@
 
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { changesBetween } from '../comparison/changes.ts'
-import { findOwnComparison } from '../comparison/ownComparison.ts'
+import { findOwnComparison, isOwnScenario } from '../comparison/ownComparison.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
 import { findHarm } from '../headline/harm.ts'
 import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
@@ -112,6 +112,8 @@ export function chooseExplainedMeasure(run: Run, compared: Compared, variant: nu
   const main = readings[measureId]
   const [worstId = measureId] = measuresBySeverity(run, [variant])
   if (!main) return worstId
+  // The user's own scenario leads with its most serious outcome anyway, and a chosen row must get its own explanation.
+  if (run.question?.isPinned || isOwnScenario(run.scenario, compared)) return measureId
   const isLongWait = main.noun === undefined && isBad(main)
   // If no write succeeds, the headline says that first.
   if (isLongWait || Object.values(readings).some((reading) => reading?.hasNothingToCount)) return measureId

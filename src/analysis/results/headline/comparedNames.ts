@@ -24,8 +24,10 @@ import { compareVersions } from '../../../base/kafka/versions.ts'
 import { listNameParts, phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { clientInput } from '../../../base/scenario/inputs/clients.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { findProposalPhrase } from '../comparison/proposal.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { NO_FAULT } from './faultNames.ts'
@@ -72,7 +74,8 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
 
   // The release needs no place in the names if the phrase adds it.
-  const differencesToState = differences.filter(({ id }) => !(addsRelease && id === 'kafka'))
+  const besideRelease = differences.filter(({ id }) => !(addsRelease && id === 'kafka'))
+  const differencesToState = withOneClient(scenario, besideRelease)
   const areNamesComplete = hasProposal || stateAllDifferences(scenario, names, differencesToState)
 
   const references = referToVariants(names)
@@ -130,6 +133,13 @@ function mustAddRelease(names: readonly ShortName[]): boolean {
   const doReleasesDiffer = names.some(({ kafka }) => kafka !== names[0].kafka)
   if (!doReleasesDiffer || names.some(statesRelease)) return false
   return names.every(({ distinctParts }) => writeAfterWith(distinctParts))
+}
+
+/** One name, such as "librdkafka", stands for the client of both the producer and the consumers. */
+function withOneClient(scenario: Scenario, differences: readonly PairDifference[]): PairDifference[] {
+  const clientIds = clientRolesOf(scenario).map((role) => clientInput(role).id)
+  const furtherClients = differences.filter(({ id }) => clientIds.includes(id)).slice(1)
+  return differences.filter((difference) => !furtherClients.includes(difference))
 }
 
 /** Returns whether two names state these differences. `acks=1` next to `min ISR 2` states neither of them for both. */

@@ -11,6 +11,7 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
+import type { Results } from '../measures.ts'
 import { isBad, measuresBySeverity, rankSeriousness } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
@@ -49,7 +50,7 @@ function findProblemToState(run: Run, variants: readonly number[]): string | und
 }
 
 /** Returns whether a variant has a problem in another measure that is more than the main result in other words. */
-function isSeparateProblem(run: Run, variant: number, otherId: string): boolean {
+export function isSeparateProblem(run: Results, variant: number, otherId: string): boolean {
   const { measures } = labOf(run.scenario)
   const mainId = chooseMainMeasure(run)
   if (otherId === mainId) return false
@@ -64,7 +65,7 @@ function isSeparateProblem(run: Run, variant: number, otherId: string): boolean 
   // Both results are bad, so the rest asks whether they are the same thing. `partOf` names a wait that includes this
   // one.
   const isOnePartOfOther = measures[otherId].partOf === mainId || measures[mainId].partOf === otherId
-  if (isOnePartOfOther) return false
+  if (isOnePartOfOther || main.alsoStates === otherId) return false
   // What else waits or fails during a wait without an end is its consequence.
   if (main.atLeast || neverEnds(main)) return false
   // One failed record is both a count and a time that ends in an error. So after "the record fails after 30 s", a count

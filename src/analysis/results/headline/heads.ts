@@ -16,7 +16,7 @@ import { cellOf, tableOf } from '../table.ts'
 import { isStepBased } from '../text/instantText.ts'
 import { extentOf } from '../waits/extent.ts'
 import { changePrefix } from './earlierFigure.ts'
-import { describeNoFailure, type OutcomeText, otherOutcomesOf } from './otherOutcomes.ts'
+import { describeAvoidedCount, describeNoFailure, type OutcomeText, otherOutcomesOf } from './otherOutcomes.ts'
 import { asHeading, variantNamesOf } from './variantNames.ts'
 
 export type HeadFigure = OutcomeText & {
@@ -101,7 +101,7 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
 function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
-  if (hasResultLane) return describeNoFailure(run, variant)
+  if (hasResultLane) return describeNoFailure(run, variant) || describeAvoidedCount(run, variant)
 
   // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
   // from the table of results.

@@ -40,7 +40,8 @@ export function describeUntested(
     : [verdict, `: ${reason}`]
 }
 
-function describeWhyUntested(run: Run, variant: number): string {
+/** Returns a clause that says why a variant's run proves nothing. */
+export function describeWhyUntested(run: Run, variant: number): string {
   const { premise, faults } = untestedIn(run, variant)
   if (premise) return premise.clause
   const idle = faults.at(0)

@@ -8,12 +8,16 @@ import { isBad, rankSeverity } from '../measures.ts'
 import { isOutcomeKnown } from '../notes/runLength.ts'
 import { isOpenCount } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
+import { neverEnds } from './readingWords.ts'
 
 /** Returns the one of two variants that does better in a measure, if its run ends before that is certain. */
 export function findUnprovenWinner(run: Run, id: string, variants: readonly number[]): number | undefined {
   const winner = findWinner(run, run.readings, id, variants)
   if (winner === undefined || variants.every((variant) => isOutcomeKnown(run, variant))) return undefined
+  // Two counts that grow forever have no winner, however long the run is.
+  if (variants.every((variant) => neverEnds(run.readings[variant][id]))) return undefined
   const { longer } = run
+
   if (!longer) return isOpenCount(run, winner, id) ? winner : undefined
 
   const laterReading = longer.readings[winner][id]

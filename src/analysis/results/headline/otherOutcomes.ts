@@ -2,6 +2,7 @@
 // user would miss the others. This lists the other problems, such as `record failed after 60 s`, or says that there
 // are none: `No record fails or is lost`.
 
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
@@ -119,4 +120,13 @@ function divideAtHighlight(words: ResultWords): OutcomeText['words'] {
   const before = words.slice(0, highlightIndex)
   const after = words.slice(highlightIndex + 1)
   return [joinWords(before), joinWords([words[highlightIndex]]), joinWords(after)]
+}
+
+/** Returns `No rebalances` for a variant whose line would be blank, while that of another variant has their number. */
+export function describeAvoidedCount(run: Run, variant: number): string {
+  if (!isTested(run, variant) || otherOutcomesOf(run, variant).length > 0) return ''
+  const { measures } = labOf(run.scenario)
+  const namedIds = run.readings.flatMap((_, other) => otherOutcomesOf(run, other).map(({ id }) => id))
+  const avoidedId = namedIds.find((id) => measures[id].unit === 'count' && run.readings[variant][id]?.value === 0)
+  return avoidedId ? capitalize(formatMeasureFigure(run, avoidedId, variant)) : ''
 }

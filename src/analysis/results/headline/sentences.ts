@@ -4,12 +4,14 @@
 //   one      Writes stop for 10 s
 //   alike    In both variants, writes stop for 10 s
 //   named    With a crash and with a freeze, writes stop for 10 s
+//   both     Writes stop for 10 s, both today and with the proposal
 //   pair     Writes stop for 10 s with a crash, and for 31 s with a freeze
 //
 // comparedNames.ts says how they refer to the variants.
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { isFailure } from '../compare.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
@@ -25,17 +27,29 @@ import { findDrawback, type Topics, topicsOf } from './topics.ts'
 type Statement = { readonly id: string; readonly sentence: Sentence }
 
 /** `isOneClause` is false if it contrasts two variants. */
-type MainStatement = Statement & { readonly isOneClause: boolean }
+export type MainStatement = Statement & { readonly isOneClause: boolean }
 
-/** Returns the sentence about the main measure. `period` is the length of the run, for a count that grows with it. */
-export function mainStatementOf(results: Results, compared: Compared, period?: string): MainStatement {
-  const { context, variants } = nameCompared(results.scenario, compared)
+export type StatementOptions = {
+  /** The length of the run, for a count that grows with it. */
+  readonly period?: string | undefined
+  /** Words before the clause, such as `usually, `. */
+  readonly opening?: string | undefined
+  /** The variants with other phrases than their usual ones. */
+  readonly variants?: readonly NamedVariant[]
+}
+
+/** Returns the sentence about the main measure. */
+export function mainStatementOf(results: Results, compared: Compared, options: StatementOptions = {}): MainStatement {
+  const names = nameCompared(results.scenario, compared)
+  const { context } = names
+  const { period, opening = '', variants = names.variants } = options
+  const begin = (sentence: Sentence): Sentence => capitalized(opening ? [opening, ...sentence] : sentence)
   const label = context && formatVariantPrefix({ name: context })
   const owner = findOnlyOwner(results, variants)
   if (owner) {
     const id = chooseMainMeasure(results)
     const clause = withScopes(results, clauseOf(results, id, owner.index), id, [owner])
-    const sentence = [label, ...capitalized(clause), ` ${owner.phrase}`]
+    const sentence = [label, ...begin(clause), ` ${owner.phrase}`]
     return { id, sentence, isOneClause: false }
   }
   const topics = topicsOf(results, indexesOf(variants))
@@ -48,7 +62,7 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
     isOneClause && results.readings.length > 2 && describeAllVariants(results, topics, variants[0].index) !== undefined
   const sentence = [
     isAboutOthersToo && !isLabelOfAll ? '' : label,
-    ...capitalized(withScopes(results, stateMain(results, topics, variants, period), topics.main, variants)),
+    ...begin(stateMain(results, topics, variants, period)),
   ]
   return { id: topics.main, sentence, isOneClause }
 }
@@ -84,16 +98,22 @@ export function secondStatementOf(results: Results, compared: Compared): Stateme
   return { id, sentence: capitalized([`${harmed.phrase}, `, ...clause]) }
 }
 
+const hasProposal = ({ scenario }: Results, variants: readonly NamedVariant[]): boolean =>
+  variants.some(({ index }) => isProposal(scenario.variants[index]))
+
 const indexesOf = (variants: readonly NamedVariant[]): number[] => variants.map(({ index }) => index)
 
 function stateMain(results: Results, topics: Topics, variants: readonly NamedVariant[], period?: string): Sentence {
   const { main } = topics
   const [a, b] = variants
   const periodBefore = period ? `within ${period}, ` : ''
-  if (!fitsOneClause(results, topics, variants)) return [periodBefore, ...pairOf(results, main, a, b)].filter(Boolean)
+  const scoped = (sentence: Sentence): Sentence => withScopes(results, sentence, main, variants)
+  if (!fitsOneClause(results, topics, variants))
+    return scoped([periodBefore, ...pairOf(results, main, a, b)].filter(Boolean))
 
-  const clause = [...sharedClauseOf(results, topics, variants), period ? ` within ${period}` : '']
+  const clause = scoped([...sharedClauseOf(results, topics, variants), period ? ` within ${period}` : ''])
   if (!b) return clause
+  if (hasProposal(results, variants)) return [...clause, `, both ${a.phrase} and ${b.phrase}`]
   const where = describeAllVariants(results, topics, a.index) ?? `${a.phrase} and ${b.phrase}`
   return [`${where}, `, ...clause]
 }

@@ -113,9 +113,13 @@ function chooseMain(pair: Pair, commonIds: readonly string[]): string {
   const { scenario, question } = results
   const idForAllVariants = chooseMainMeasure(results)
   // What occurs only in a third variant says nothing about these two.
-  const mattersToPair = isChosenMeasure(results, idForAllVariants) || findWorstRank(pair, idForAllVariants) > NONE_RANK
+  const occursOnlyElsewhere =
+    findWorstRank(pair, idForAllVariants) === NONE_RANK &&
+    findWorstRank(pair, commonIds[0]) > NONE_RANK &&
+    results.readings.length > 2
+  const mattersToPair = isChosenMeasure(results, idForAllVariants) || !occursOnlyElsewhere
   const id = commonIds.includes(idForAllVariants) && mattersToPair ? idForAllVariants : commonIds[0]
-  const isAskedFor = id === (scenario.measure ?? question?.measure)
+  const isAskedFor = id === scenario.measure || id === question?.measure
   if (isAskedFor) return id
 
   // Take a count of successes, such as the records that are kept. If it is 0 in only one variant, that one seems to

@@ -68,3 +68,9 @@ function describeInstanceIds(scenario: Scenario): string {
   if (isKnownToShareId) return ''
   return `The simulation gives each consumer its own ${INSTANCE_KEY}. Real consumers that share the same ID force each other out of the group.`
 }
+
+/** Returns those of the caveats that say why the runs may be no evidence for the user's system. */
+export function scenarioDoubtsOf(scenario: Scenario): string[] {
+  const shortFault = sourcePresetOf(scenario) ? '' : describeShortFault(scenario)
+  return [...describeUnsimulated(scenario), shortFault].filter((text) => text !== '')
+}

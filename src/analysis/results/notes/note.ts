@@ -1,7 +1,7 @@
 // A note on a result, and the selections of notes that outputs share. notes.ts collects the notes of a run.
 
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
-import type { ShownCase } from '../analysis.ts'
+import type { RepeatedRun, ShownCase } from '../analysis.ts'
 
 export type Note = {
   /** The kind of note, such as `odds`. */
@@ -17,8 +17,17 @@ export type Note = {
 }
 
 export type NoteAction =
-  /** Another run. A usual one lacks the problem of the shown run. */
-  | { readonly kind: 'case'; readonly show: ShownCase; readonly isUsual: boolean }
+  /** Another run of the table, and the id of the measure to see in it. A usual one is the median. */
+  | {
+      readonly kind: 'case'
+      readonly measure: string
+      readonly show: RepeatedRun & ShownCase
+      readonly isUsual: boolean
+    }
+  /** The run of the scenario as it is, in place of one that the user has chosen. */
+  | { readonly kind: 'own run' }
+  /** The table of results. */
+  | { readonly kind: 'table' }
   /** The lab that simulates what this one leaves out. Its `convert` leads there. */
   | { readonly kind: 'lab'; readonly lab: string }
   | { readonly kind: 'longer run' }
@@ -66,8 +75,11 @@ export const isCoverage = ({ id }: Note): boolean => id === COVERAGE || id === L
 /** The id of the notes that say what the user compares, and what comes of it. */
 export const COMPARISON = 'comparison'
 
+/** The id of the note about a second measure of an example. */
+export const SECOND_RESULT = 'second result'
+
 /** Whether a note continues the headline. */
-export const isOfHeadline = ({ id }: Note): boolean => id === 'headline' || id === COMPARISON
+export const isOfHeadline = ({ id }: Note): boolean => ['headline', SECOND_RESULT, COMPARISON].includes(id)
 
 export const isMethod = ({ level }: Pick<Partial<Note>, 'level'>): boolean => level === 'method'
 
@@ -87,3 +99,16 @@ export const actionIn = <Kind extends NoteAction['kind']>(
   notes
     .map(({ action }) => action)
     .find((action): action is Extract<NoteAction, { kind: Kind }> => action?.kind === kind)
+
+/** The ids of the notes that matter more than a drawback: these runs are no evidence, harm is omitted, the drawn run is special. */
+const URGENT_IDS = ['status', 'untested', 'no fault', 'length', 'unproven', 'harm', 'odds', 'drawn']
+
+/** Returns the note that matters most, if one is urgent. */
+export function findUrgentNote(notes: readonly Note[]): Note | undefined {
+  const urgentNotes = notes.filter((note) => URGENT_IDS.includes(note.id) && !isMethod(note))
+  return urgentNotes.sort((a, b) => URGENT_IDS.indexOf(a.id) - URGENT_IDS.indexOf(b.id)).at(0)
+}
+
+/** Returns the note for the line below the explanation, if none is urgent and no edit has a drawback. */
+export const findOrdinaryNote = (notes: readonly Note[]): Note | undefined =>
+  notes.find(({ id }) => id === SECOND_RESULT) ?? notes.find(isCaveat) ?? notes.find(({ id }) => id === 'headline')

@@ -7,26 +7,26 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
-import { isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { isOwnSystem, isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { describeComparison } from '../comparison/proposal.ts'
 import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
-import { secondResultOf } from '../headline/headline.ts'
-import { lossesBeside } from '../headline/losses.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
 import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
+import { hasWorseRun } from '../outcomes/tableRuns.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
-import { idempotenceNotesOf, scenarioCaveatsOf } from './assumptions.ts'
+import { idempotenceNotesOf, scenarioCaveatsOf, scenarioDoubtsOf } from './assumptions.ts'
 import { describeUnequalLengths } from './faultLengths.ts'
 import { joinNotes } from './joinNotes.ts'
-import { lossNotesOf } from './lossNotes.ts'
 import { asNotes, COMPARISON, isMethod, type LabNote, type Note } from './note.ts'
-import { oddsNotesOf } from './oddsNote.ts'
+import { outcomeNotesOf } from './outcomeNotes.ts'
 import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
 import { endsInStream, isEndless } from './runLength.ts'
 import { runLengthNote } from './runLengthNote.ts'
-import { describeIdleFault, untestedIn } from './untested.ts'
+import { describeIdleFault, isUnchallenged, untestedIn } from './untested.ts'
 
 /** All notes, in the order in which they are shown. Those that need trials are there only with an analysis. */
 export function notesOf(run: Run, compared: Compared): Note[] {
@@ -40,30 +40,29 @@ export function notesOf(run: Run, compared: Compared): Note[] {
   const isRejected = stated.every(({ index }) => rejectedClientOf(scenario, index))
   // What a lab notes about an unchanged preset is part of its explanation.
   const labLevel = isUnchangedPreset(scenario) ? 'fact' : 'warning'
+  const doubts = scenarioDoubtsOf(scenario)
   const chance: Kind = { id: 'chance', level: 'method', needsTrials: true }
   return [
-    ...lossNotesOf(run, compared),
-    ...oddsNotesOf(run, compared),
+    ...outcomeNotesOf(run, statedPair),
     ...byVariant({ id: 'status', level: 'warning' }, all, (variant) => statusNotesIn(run, variant)),
-    ...shared({ id: 'scenario', level: 'warning' }, all, scenarioCaveatsOf(scenario)),
+    ...byVariant({ id: 'setting', level: 'warning' }, all, (variant) => settingNotesIn(scenario, variant)),
+    ...shared(
+      { id: 'scenario', level: 'warning' },
+      all,
+      scenarioCaveatsOf(scenario).filter((text) => !doubts.includes(text)),
+    ),
+    ...shared({ id: 'untested', level: 'warning' }, all, doubts),
+    ...shared({ id: 'no fault', level: 'fact' }, all, [describeMissingFault(run, statedPair)]),
     ...byVariant({ id: 'lab', level: labLevel }, isRejected ? [] : stated, (variant) =>
       ofLab[variant].filter((note) => !isMethod(note)),
     ),
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
     ),
-    ...shared({ id: 'headline', level: 'fact' }, stated, [
-      secondResultOf(run, compared, lossesBeside(run, compared)),
-      differences,
-      describeUnequalLengths(scenario, compared),
-    ]),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [differences, describeUnequalLengths(scenario, compared)]),
     ...shared({ id: COMPARISON, level: 'fact' }, stated, describeComparison(run, statedPair)),
     ...shared({ id: COMPARISON, level: 'fact', needsTrials: true }, stated, [analysis?.verdict]),
-    ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
-    ...byVariant(chance, all, (variant) => {
-      const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare
-      return asNotes([share])
-    }),
+    ...shared(chance, stated, [analysis?.tested?.race, analysis?.tested?.scope, analysis?.difference]),
     ...shared(lengthKindOf(run), all, [runLengthNote(run, compared)]),
     ...joinNotes(ofLab.map((notes) => notes.filter(isMethod))).map(
       ({ id = 'lab', text, runs }): Note => ({ id, level: 'method', variants: runs, text }),
@@ -92,23 +91,37 @@ function statusNotesIn(run: Run, variant: number): LabNote[] {
     isUnchangedPreset(scenario) ||
     (preset?.expectsIdleFaults && isEqual(preset.scenario.world.faults, scenario.world.faults))
   const faults = idle.filter(
-    ({ dependsOnRun }) => !isIntended && !(dependsOnRun && run.analysis?.answers[variant].sometimes),
+    ({ dependsOnRun }) => !isIntended && !(dependsOnRun && (run.chosenCase || hasWorseRun(run, variant))),
   )
   const reasons = [...groupBy(faults, ({ because }) => because).values()].slice(0, MAX_IDLE_FAULTS)
   const more = faults.length - reasons.length
   const notes = asNotes([
     rejected && `${rejected.reason} The run shows what would happen without that error.`,
-    ...Object.entries(assumedFor(scenario, variant)).map(
-      ([key, value]) =>
-        `With this session timeout, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
-    ),
-    ...idempotenceNotesOf(scenario, variant),
     ...reasons.map(([each]) => describeIdleFault(scenario, each)),
     more > 0 && `The same goes for ${formatCount(more, 'more fault')}.`,
     reachesLimit({ traces: [traces[variant]] }) &&
       `The run stops early, so it covers only the time until ${formatStop(traces[variant])}.${isUnfinished ? ' Its outcome is not known.' : ''}`,
   ])
   return premise ? [{ text: [premise.text], action: { kind: 'lab', lab: premise.lab } }, ...notes] : notes
+}
+
+/** What Kafka makes of a variant's settings. */
+function settingNotesIn(scenario: Scenario, variant: number): LabNote[] {
+  return asNotes([
+    ...Object.entries(assumedFor(scenario, variant)).map(
+      ([key, value]) =>
+        `With this session timeout, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
+    ),
+    ...idempotenceNotesOf(scenario, variant),
+  ])
+}
+
+/** Says that a system from New, or a comparison of the user's, has nothing to withstand yet. */
+function describeMissingFault(run: Run, compared: Compared): string | undefined {
+  if (!isUnchallenged(run)) return undefined
+  if (findOwnComparison(run.scenario, compared))
+    return 'Nothing fails yet. Add a fault to test the difference between the variants.'
+  return isOwnSystem(run.scenario) ? 'Nothing fails yet. Add a fault to see what it does.' : undefined
 }
 
 const shared = (kind: Kind, variants: readonly ComparedVariant[], texts: readonly (string | undefined)[]): Note[] =>

@@ -14,6 +14,8 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { headlineText } from '../headline/headline.ts'
 import { mainStatementOf } from '../headline/sentences.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
+import { askAbout } from '../mainMeasure.ts'
+import type { Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { endsTooEarly, findLaterProblem, formatRunLength, isEndless, isOutcomeKnown } from './runLength.ts'
@@ -55,15 +57,14 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
   const { scenario, question } = run
   const length = formatRunLength(run.until)
   const longerLength = formatRunLength(longerRun.until)
-  function stateLaterResult(askedScenario: Scenario): string {
-    return headlineText(mainStatementOf({ scenario: askedScenario, readings: longerRun.readings, question }, compared))
-  }
+  const laterResults: Results = { scenario, readings: longerRun.readings, question }
+  const stateLaterResult = (results: Results): string => headlineText(mainStatementOf(results, compared))
 
   const laterProblemId = findLaterProblem(run)
   // The headline already says that a wait never ends, so "its results are not final" would contradict it. The note
-  // only adds the later problem, which it states by making that the chosen `measure`.
+  // only adds the later problem.
   if (laterProblemId && isKnownToNeverEnd(run)) {
-    const laterProblem = stateLaterResult({ ...scenario, measure: laterProblemId })
+    const laterProblem = stateLaterResult(askAbout(laterResults, laterProblemId))
     return `The picture ends at ${length}. A run of ${longerLength} shows a further problem. ${laterProblem}.`
   }
 
@@ -71,9 +72,9 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
     ? `The run ends at ${length}, before the faults are over.`
     : `The run ends at ${length}, so its results are not final.`
   const ongoing = describeOngoing(scenario, longerRun)
-  if (!ongoing) return `${start} A run of ${longerLength} shows the outcome. ${stateLaterResult(scenario)}.`
+  if (!ongoing) return `${start} A run of ${longerLength} shows the outcome. ${stateLaterResult(laterResults)}.`
   const text = `${start} We also simulated ${longerLength}, and even then ${ongoing}.`
-  return laterProblemId ? `${text} ${stateLaterResult(scenario)}.` : text
+  return laterProblemId ? `${text} ${stateLaterResult(laterResults)}.` : text
 }
 
 /** Returns whether a fault starts or ends after the run. */

@@ -17,10 +17,13 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { describeNoEffect, type FaultRemark, type NoEffect, SCHEDULE } from '../../../base/scenario/faultRemarks.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import { enabledFaultsOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { LabModel, UnmetPremise } from '../labModel.ts'
+import { isBad } from '../measures.ts'
+import { hasWorseRun } from '../outcomes/tableRuns.ts'
 import { isStopped, type Run } from '../run.ts'
 import { endsInStream, isEndless, isOutcomeKnown } from './runLength.ts'
 
@@ -159,4 +162,16 @@ export function withOpenCounts(run: Run, variant: number): Readings {
     if (reading && isOpenCount(run, variant, measureId)) readings[measureId] = { ...reading, atLeast: true }
   }
   return readings
+}
+
+/** Returns whether a scenario has neither a fault nor a problem. A lab with steps has its faults in its schedule. */
+export function isUnchallenged({ scenario, readings }: Run): boolean {
+  if (labOf(scenario).steps || enabledFaultsOf(scenario).length > 0) return false
+  return readings.every((ofVariant) => !Object.values(ofVariant).some(isBad))
+}
+
+/** Returns whether the drawn run of a variant has only missed its faults by chance, while other runs have a problem. */
+export function isOnlyLucky(run: Run, variant: number): boolean {
+  const { faults, isUnfinished } = untestedIn(run, variant)
+  return !isUnfinished && faults.every(({ dependsOnRun }) => dependsOnRun) && hasWorseRun(run, variant)
 }

@@ -1,17 +1,23 @@
-// Makes a picture show the result in which the user's own variants differ.
+// Makes the picture of the user's own scenario show the outcome that matters most.
 //
-// For example, a quorum holds 2 elections with either of two fetch timeouts, but has no leader for 3.9 s and for 6.9 s. A
-// picture of the elections would say that the timeout does not matter. So the measure is chosen anew when the user starts
-// a comparison or adds a difference. Another value of the same setting keeps it, like any other edit.
+// For example, a proposal with acks=1 ends an outage, and loses records. A picture of the outage would say that the proposal
+// only helps. So the measure is chosen anew when the user adds or removes a fault or a difference, or when it no longer
+// occurs. Another value of the same setting keeps it, and so does everything once the user has chosen a row.
 
+import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import { enabledFaultsOf, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changesBetween } from '../comparison/changes.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
-import { topicsOf } from '../headline/topics.ts'
-import { DIFFERENT_IN_KIND, formatMeasureAmount, gradeDifference, isBad, isInMillis } from '../measures.ts'
+import { rankSeverity } from '../measures.ts'
+import {
+  chooseLeadMeasure,
+  findDifferingOutcome,
+  findDrawnDirection,
+  listOccurringOutcomes,
+} from '../outcomes/leadOutcome.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { chooseQuestionAbout, withAddedTimers } from './pictureQuestion.ts'
@@ -19,52 +25,60 @@ import { canAsk } from './presetQuestion.ts'
 
 type AskedRun = Run & { readonly question: PictureQuestion }
 
-/** Returns a question about a measure in which the compared variants differ. That is the run's own one if it can be. */
-export function questionForComparison(
-  run: AskedRun,
-  groups: readonly LaneGroup[],
-  compared: Compared,
-): PictureQuestion {
-  const { scenario, question } = run
-  const pair = findOwnComparison(scenario, compared)
+/** Returns the question about the outcome to lead with. That is the run's own question if it has this measure already. */
+export function questionForOutcome(run: AskedRun, groups: readonly LaneGroup[], compared: Compared): PictureQuestion {
+  const { question } = run
   // A claim's question marks the events (`moments`) that the claim is about.
-  if (!pair || question.moments) return question
-  const measure = topicsOf(run, pair)?.contrasted
+  if (question.isPinned || question.moments) return question
+  const variants = compared.filter((variant) => variant !== undefined)
+  const measure = chooseMeasure(run, compared, variants)
   if (measure === undefined || measure === question.measure) return question
-  if (showsDifference(run, pair, measure)) return question
-  // The user can have chosen the measure.
+  // The scenario can name its measure.
   if (!canAsk(run, { ...question, measure })) return question
-  return withAddedTimers(chooseQuestionAbout(run, groups, pair, measure), question.added)
+  return withAddedTimers(chooseQuestionAbout(run, groups, variants, measure), question.added)
 }
 
-/**
- * Returns whether the run's own measure has two amounts, and another one only differs in its amounts too. For example, a
- * session timeout that is 1 s shorter turns 47 s into 46 s. It also moves a short rebalance, but only by chance.
- */
-function showsDifference(run: AskedRun, [today, proposal]: VariantPair, otherId: string): boolean {
-  const { readings, question } = run
-  const { measure } = question
-  if (!isBad(readings[today][measure])) return false
-  if (gradeDifference(readings[today][otherId], readings[proposal][otherId]) === DIFFERENT_IN_KIND) return false
-  // Milliseconds differ after almost any change.
-  if (isInMillis(run, measure)) return false
-  return formatMeasureAmount(run, measure, today) !== formatMeasureAmount(run, measure, proposal)
+/** An example keeps its measure, unless the user's own variants differ only in another one. */
+function chooseMeasure(run: AskedRun, compared: Compared, variants: readonly number[]): string | undefined {
+  if (!sourcePresetOf(run.scenario)) return chooseLeadMeasure(run, variants)
+  const pair = findOwnComparison(run.scenario, compared)
+  if (!pair || findDrawnDirection(run, run.question.measure, pair)) return undefined
+  return findDifferingOutcome(run, pair)
 }
 
 /** Returns the question with which a link or a file opens. The run has the stored question, or else the default one. */
 export function questionOnOpening(run: AskedRun, groups: readonly LaneGroup[], compared: Compared): PictureQuestion {
-  return run.question.isPinned ? run.question : questionForComparison(run, groups, compared)
+  const { question } = run
+  // A link with one variant has always opened with its stored measure, unless that was only provisional.
+  const isOpen = question.isProvisional || compared[1] !== undefined
+  return isOpen ? questionForOutcome(run, groups, compared) : question
 }
 
-/** Returns whether an edit adds a variant, or makes two variants differ in something new. Their faults do not count. */
-export function addsDifference(before: Scenario, after: Scenario): boolean {
-  if (after.variants.length !== before.variants.length) return after.variants.length > before.variants.length
-  for (let second = 1; second < after.variants.length; second++) {
+/** Returns whether the measure of a question is gone from these variants, while another outcome occurs. */
+export function hasLostMeasure(run: AskedRun, compared: Compared): boolean {
+  const variants = compared.filter((variant) => variant !== undefined)
+  const occurs = variants.some((variant) => rankSeverity(run.readings[variant][run.question.measure]) > 0)
+  return !occurs && listOccurringOutcomes(run, variants).length > 0
+}
+
+/** Returns whether an edit adds or removes a fault, or replaces one with another kind. */
+export function changesFaults(before: Scenario, after: Scenario): boolean {
+  const listKinds = (scenario: Scenario): string[] => enabledFaultsOf(scenario).map(({ kind }) => kind)
+  return !isEqual(listKinds(before), listKinds(after))
+}
+
+/** Returns whether an edit adds or removes something that two variants differ in. Their faults do not count. */
+export const changesDifferences = (before: Scenario, after: Scenario): boolean =>
+  !isEqual(listDifferenceIds(before), listDifferenceIds(after))
+
+/** Returns the ids of the differences of each pair of variants that has any. */
+function listDifferenceIds(scenario: Scenario): string[][] {
+  const idsByPair: string[][] = []
+  for (let second = 1; second < scenario.variants.length; second++) {
     for (let first = 0; first < second; first++) {
-      const earlierIds = changesBetween(before, [first, second]).map(({ id }) => id)
-      const newChanges = changesBetween(after, [first, second]).filter(({ id }) => !earlierIds.includes(id))
-      if (newChanges.some(({ kind }) => kind !== 'faults')) return true
+      const changes = changesBetween(scenario, [first, second]).filter(({ kind }) => kind !== 'faults')
+      if (changes.length > 0) idsByPair.push(changes.map(({ id }) => id))
     }
   }
-  return false
+  return idsByPair
 }

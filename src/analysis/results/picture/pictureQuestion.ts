@@ -3,8 +3,8 @@
 // People learn from what an edit changes, so an edit must not change the subject. For example, a rolling restart has
 // 12 rebalances. With a shorter session, consumers also time out, which is more serious. The picture still counts the
 // rebalances. A preset declares its question. Any other scenario gets one from its first run that has a problem, and
-// until then its question is provisional. After that, only the user changes the measure, unless an edit leaves a
-// scenario that does not have it, or adds a difference between the user's variants (comparisonQuestion.ts).
+// until then its question is provisional. After that, only the user changes the measure of an example, unless an edit
+// leaves a scenario that does not have it. The user's own scenario follows its most serious outcome (comparisonQuestion.ts).
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -13,7 +13,7 @@ import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { topicsOf } from '../headline/topics.ts'
-import { chooseMainMeasure, comparedOf } from '../mainMeasure.ts'
+import { askAbout, chooseMainMeasure, comparedOf } from '../mainMeasure.ts'
 import { isBad, measuresBySeverity } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { collectCauseEvents, findKeyEvent } from '../view.ts'
@@ -38,6 +38,11 @@ export function questionAfterEdit(
   groups: readonly LaneGroup[],
 ): PictureQuestion {
   const { scenario: lastScenario, question: lastQuestion } = runBeforeEdit
+  const isSameKind = hasSameLabAndWorkload(lastScenario, run.scenario)
+  const hasUserChosenMeasure = lastScenario.measure !== run.scenario.measure
+  if (lastQuestion?.isPinned && isSameKind && !hasUserChosenMeasure)
+    return questionOf({ ...run, question: lastQuestion }, groups)
+
   // If the preset's question still fits the scenario, or fits it again, it wins as long as that keeps the measure. So
   // the preset gets its own timers back. A preset that starts healthy has a provisional question, and also gets its
   // measure back, unless the user's own comparison has chosen another.
@@ -48,9 +53,8 @@ export function questionAfterEdit(
   // replace that.
   if (presetQuestion && fitsPreset && !lastQuestion?.moments) return presetQuestion
 
-  const hasUserChosenMeasure = lastScenario.measure !== run.scenario.measure
   const hasFirstProblem = lastQuestion?.isProvisional && hasAnyProblem(run)
-  const keepsQuestion = hasSameLabAndWorkload(lastScenario, run.scenario) && !hasUserChosenMeasure && !hasFirstProblem
+  const keepsQuestion = isSameKind && !hasUserChosenMeasure && !hasFirstProblem
   return questionOf({ ...run, question: keepsQuestion ? lastQuestion : undefined }, groups)
 }
 
@@ -205,4 +209,19 @@ function findTimeoutsOfShorterWaits(run: Run, variant: number, measureId: string
 function listTimeoutIds({ model, scenario }: Run, variant: number): string[] {
   const timers = model.timers?.(scenario, variant) ?? []
   return timers.filter((timer) => !timer.isInterval).map((timer) => timer.id)
+}
+
+/** Returns the question about a row that the user has chosen. An example gets its own timers back with its own measure. */
+export function chooseQuestionOfRow(
+  run: Run,
+  groups: readonly LaneGroup[],
+  variants: readonly number[],
+  measure: string,
+): PictureQuestion {
+  const presetQuestion = findPresetQuestion(run)
+  const { timers } =
+    presetQuestion?.measure === measure
+      ? presetQuestion
+      : chooseQuestionAbout(askAbout(run, measure), groups, variants, measure)
+  return { measure, timers, isPinned: true }
 }

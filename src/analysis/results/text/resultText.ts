@@ -1,5 +1,5 @@
 // Writes the results of a run for the terminal. Each variant gets a heading such as "Kafka 2.6: 262 s", followed by its
-// waits, its other outcomes, the value of each measure, why it has this result, and what to set.
+// waits, the value of each measure, why it has this result, and what to set.
 //
 // The lines `Measures:` and `Cause` are for scripts, and those of a properties file are for copying, so they never wrap.
 // The causes and the advice come from the analysis, which repeats the run with changed inputs. It can be absent.
@@ -8,13 +8,12 @@ import { toPlainText } from '../../../base/core/text/richText.ts'
 import { styled, type TerminalScreen, withoutControls, wrapIndented } from '../../../base/core/text/terminal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Advice, Explanation } from '../analysis.ts'
+import { shortResultsOf } from '../headline/shortResults.ts'
+import { variantName } from '../headline/variantNames.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
-import { columnNameOf, formatMeasured, isProblem } from '../measures.ts'
+import { formatMeasured } from '../measures.ts'
 import { withOpenCounts } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
-import { shortResultsOf } from '../shortResults.ts'
-import { type Cell, type TableRow, tableOf } from '../table.ts'
-import { measuredPartsOf } from '../waits/measuredParts.ts'
 import { problemCausesOf } from './decidedBy.ts'
 import { detailsOf } from './details.ts'
 
@@ -33,27 +32,25 @@ export function resultLines(
   measuredRun: Run = run,
   toldTexts: readonly string[] = [],
 ): string[] {
-  return tableOf(run).rows.flatMap((tableRow, variant) =>
-    writeVariant(run, measuredRun, variant, tableRow, screen, toldTexts),
-  )
+  return run.traces.flatMap((_, variant) => writeVariant(run, measuredRun, variant, screen, toldTexts))
 }
 
 function writeVariant(
   run: Run,
   measuredRun: Run,
   variant: number,
-  tableRow: TableRow,
+
   screen: TerminalScreen,
   toldTexts: readonly string[],
 ): string[] {
-  const heading = `${tableRow.name}: ${shortResultsOf(run)[variant].figure}`
+  const heading = `${variantName(run.scenario, variant)}: ${shortResultsOf(run)[variant].figure}`
   const lines = wrapIndented(heading, screen.columns, '', HANGING_INDENT).map((line) => styled(line, 'bold', screen))
   function addParagraph(text: string): void {
     lines.push(...wrapIndented(text, screen.columns, '  ', HANGING_INDENT))
   }
 
   for (const paragraph of detailsOf(run, variant)) addParagraph(toPlainText(paragraph))
-  addParagraph(describeOtherOutcomes(run, variant, tableRow.cells).join(' '))
+
   lines.push(`  Measures: ${listMeasuredValues(measuredRun, variant).join('; ')}`)
 
   // The explanations are by the id of their measure, and that of the main result comes first.
@@ -70,28 +67,6 @@ function writeVariant(
   if (advice.length > 0) lines.push('  What to set:')
   for (const [index, entry] of advice.entries()) lines.push(...writeAdvice(entry, index + 1, screen.columns))
   return lines
-}
-
-/** Returns a sentence for each other measure that chance affects, or that is a problem which the details do not describe. */
-function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]): string[] {
-  const { measures } = labOf(run.scenario)
-  const mainId = chooseMainMeasure(run)
-  const readings = withOpenCounts(run, variant)
-  const sentences: string[] = []
-  for (const { id, value, range } of cells) {
-    if (id === mainId) continue
-    if (range) {
-      sentences.push(`${columnNameOf(run, id)}: ${value} (${range}).`)
-      continue
-    }
-    const reading = readings[id]
-    if (!reading || !isProblem(measures[id], reading)) continue
-    // The details already have a wait that succeeds, with its parts. One that ends in an error (`fails`) or that outlasts
-    // the run (`atLeast`) still needs its sentence.
-    const isInDetails = !reading.fails && !reading.atLeast && measuredPartsOf(run, variant, id).length > 0
-    if (!isInDetails) sentences.push(`${columnNameOf(run, id)}: ${value}.`)
-  }
-  return sentences
 }
 
 /** Returns the exact value of each measure that applies to a variant, such as `metadata=131,107 ms`. */

@@ -33,13 +33,14 @@ import { inCase } from '../analysis.ts'
 import { listToldExplanations, writtenTextsOf } from '../explanations/lines.ts'
 import { headlineOf, headlineText } from '../headline/headline.ts'
 import { variantName } from '../headline/variantNames.ts'
+import { withWorstVariant } from '../headline/worstVariant.ts'
 import type { LabEvents } from '../labModel.ts'
 import { chooseMainMeasure, comparedOf } from '../mainMeasure.ts'
 import { actionIn, isCaveat, isMethod, isOfHeadline, type Note, textsOf } from '../notes/note.ts'
 import { notesOf } from '../notes/notes.ts'
-import { headlineOddsNotesOf } from '../notes/oddsNote.ts'
 import { describeReleaseBasis } from '../notes/releaseBasis.ts'
 import { formatRunLength } from '../notes/runLength.ts'
+import { outcomeLines, outcomeTextOf } from '../outcomes/outcomeText.ts'
 import type { VariantResult } from '../result.ts'
 import type { Run } from '../run.ts'
 import { notableEvents } from '../story/notableEvents.ts'
@@ -106,7 +107,7 @@ function* terminated(lines: readonly string[]): Iterable<string> {
   for (const line of lines) yield `${normalizeSpaces(line)}\n`
 }
 
-/** What must be in view without scrolling comes first: the headline, the picture and the warnings. */
+/** What must be in view without scrolling comes first: the headline, the picture, the table and the warnings. */
 function answerLines(
   run: Run,
   notes: readonly Note[],
@@ -118,9 +119,9 @@ function answerLines(
   const paragraph = (text: string, style?: TerminalStyle): string[] =>
     wrapIndented(text, screen.columns).map((line) => styled(line, style, screen))
   const caveats = notes.filter(isCaveat)
-  const other = actionIn(headlineOddsNotesOf(run, compared), 'case')
+  const other = actionIn(notes, 'case')
   const example = other && {
-    label: other.isUsual ? 'A run without this problem' : 'A run that goes wrong',
+    label: other.isUsual ? 'A usual run' : 'A run that goes wrong',
     url: `#${encode(inCase(scenario, other.show))}`,
   }
   const blocks = [
@@ -129,9 +130,9 @@ function answerLines(
       ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
       ...paragraph(textsOf(notes.filter(isOfHeadline)).join(' ')),
       ...writtenTextsOf(run, compared).flatMap((text) => paragraph(text)),
-      ...paragraph(run.model.forcedChoiceIn?.(scenario)?.text ?? ''),
     ],
     textPictureOf(run, { ...screen, columns: Math.min(screen.columns, PLAIN_SCREEN.columns) }),
+    outcomeLines(outcomeTextOf(run, withWorstVariant(run, compared)), screen.columns),
     [
       ...caveats.flatMap(({ text, level }) => paragraph(toPlainText(text), level === 'warning' ? 'yellow' : undefined)),
       ...[example, referral].flatMap((link) => (link ? [...paragraph(`${link.label}:`), `  ${link.url}`] : [])),

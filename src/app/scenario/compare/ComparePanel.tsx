@@ -1,18 +1,19 @@
-// The panel Compare. It lists what the two drawn variants differ in, and takes a further difference in one field.
+// The upper part of the tab Results. It lists what the two drawn variants differ in, and takes a further difference in one field.
 
-import { useEffect } from 'react'
+import { listDecidingDefaults } from '../../../analysis/results/outcomes/decidingDefaults.ts'
+import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import { ordinalWord } from '../../../base/core/text/grammar.ts'
-import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import type { VariantDifference, VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
+import { listVariantDifferences, toDifference } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { FieldError } from '../../controls/FieldError.tsx'
 import { navigateToScenario } from '../../state/addressBar.ts'
-import { resetComparePanel, useComparePanel } from '../../state/comparePanel.ts'
+import { useComparePanel } from '../../state/comparePanel.ts'
 import { keepScenario } from '../../state/goToReview.ts'
 import { reportLoadError } from '../../state/loadError.ts'
+import { openCompare } from '../../state/panels.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { pageTools } from '../../tools.ts'
-import { ProtocolNotice } from '../inputs/ProtocolNotice.tsx'
 import { BeforeAndAfter } from './BeforeAndAfter.tsx'
 import { commit, comparedPairIn, listRows, prepare } from './comparison.ts'
 import { DifferenceTable } from './DifferenceTable.tsx'
@@ -22,36 +23,51 @@ import './compare.css'
 /** The lab whose scenarios the review can test. */
 const REVIEWED_LAB = 'failover'
 
-export default function ComparePanel() {
-  const { scenario, invalidInputs } = useAppState((state) => state.draft)
+export function ComparePanel() {
+  const scenario = useAppState((state) => state.draft.scenario)
   const keptIds = useComparePanel((state) => state.keptIds)
-  // A selector must return the same value for the same state, which a new array is not.
-  useAppState((state) => comparedPairIn(state)?.join())
-  const pair = comparedPairIn(appState())
-  useEffect(() => resetComparePanel, [])
-
-  const rows = pair ? listRows(scenario, pair, keptIds) : []
-  const rowPaths = rows.flatMap(({ input }) => pair?.map((variant) => input?.path(scenario, variant)) ?? [])
-  const otherInvalidPaths = Object.keys(invalidInputs).filter((path) => !rowPaths.includes(path))
+  const pair = useComparedPair()
+  const defaults = useDecidingDefaults(scenario, pair)
+  const differences = pair ? listRows(scenario, pair, keptIds) : []
+  const defaultRows = defaults.filter(({ id }) => differences.every((difference) => difference.id !== id))
+  const rows = [...differences, ...defaultRows]
   return (
     <div className="compare">
-      {otherInvalidPaths.map((path) => (
-        <FieldError key={path} path={path} showsText />
-      ))}
-      {pair && rows.length > 0 && <DifferenceTable {...{ scenario, pair, rows }} />}
-      <ProtocolNotice />
-      <EntryField {...{ scenario, pair }} hasRows={rows.length > 0} />
-      <div className="compare-links">
-        <BeforeAndAfter />
-        {pair && <AddVariant {...{ scenario, pair }} />}
-        {pair && rows.length > 0 && scenario.lab === REVIEWED_LAB && (
-          <p>
-            <button type="button" className="link" onClick={() => void reviewProposal(scenario, pair)}>
-              Test the proposal in all failures
-            </button>
-          </p>
-        )}
-      </div>
+      {pair && rows.length > 0 && <DifferenceTable {...{ scenario, pair, rows, defaultRows }} />}
+      <EntryField {...{ scenario, pair }} hasRows={differences.length > 0} />
+    </div>
+  )
+}
+
+function useComparedPair(): VariantPair | undefined {
+  // A selector must return the same value for the same state, which a new array is not.
+  useAppState((state) => comparedPairIn(state)?.join())
+  return comparedPairIn(appState())
+}
+
+/** Returns a row for each default that differs and can decide an outcome of the last run. */
+function useDecidingDefaults(scenario: Scenario, pair: VariantPair | undefined): VariantDifference[] {
+  const run = useAppState((state) => (state.run?.openings === state.openings ? ownRunOf(state.run) : undefined))
+  if (!pair || run?.variants.length !== scenario.variants.length || run.scenario.lab !== scenario.lab) return []
+  return listDecidingDefaults(run, pair).map((input) => toDifference(input, scenario, pair))
+}
+
+/** The further ways to compare, which stand below the table of outcomes. */
+export function CompareLinks() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const pair = useComparedPair()
+  const canReview = pair && scenario.lab === REVIEWED_LAB && listVariantDifferences(scenario, pair).length > 0
+  return (
+    <div className="compare-links">
+      {canReview && (
+        <p>
+          <button type="button" className="link" onClick={() => void reviewProposal(scenario, pair)}>
+            Test the proposal in all failures
+          </button>
+        </p>
+      )}
+      <BeforeAndAfter />
+      {pair && <AddVariant {...{ scenario, pair }} />}
     </div>
   )
 }
@@ -65,14 +81,14 @@ function AddVariant({ scenario, pair }: { readonly scenario: Scenario; readonly 
         A scenario can have {limits.variants} variants. To remove one, click its name in the picture.
       </p>
     )
-  const add = (button: HTMLElement): void => {
+  const add = (): void => {
     const prepared = prepare({ variant: pair[0], isCopy: true })
     commit(prepared, prepared.scenario)
-    button.closest('.compare')?.querySelector<HTMLElement>('.compare-entry input')?.focus()
+    openCompare()
   }
   return (
     <p>
-      <button type="button" className="link" onClick={({ currentTarget }) => add(currentTarget)}>
+      <button type="button" className="link" onClick={add}>
         Add a {ordinalWord(count + 1)} variant
       </button>
     </p>

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef } from 'react'
+import { useEffect, useId, useLayoutEffect, useRef } from 'react'
 import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { releaseInput } from '../../../base/scenario/inputs/inputs.ts'
@@ -7,7 +7,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { InputField } from '../../controls/InputField.tsx'
-import { DottedName, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
+import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 import { keepRows, useComparePanel } from '../../state/comparePanel.ts'
 import { InputMessages } from '../drawer/InputMessages.tsx'
 import { drawTimersOf } from '../drawer/pictured.ts'
@@ -15,10 +15,16 @@ import { subtitleOf } from '../inputs/InputSlider.tsx'
 import { ReleasePicker } from '../VariantFields.tsx'
 import { removeRow } from './comparison.ts'
 
-type Props = { readonly scenario: Scenario; readonly pair: VariantPair; readonly rows: readonly VariantDifference[] }
+type Props = {
+  readonly scenario: Scenario
+  readonly pair: VariantPair
+  readonly rows: readonly VariantDifference[]
+  /** Those of the rows that come with a release or a client, and so cannot be removed. */
+  readonly defaultRows: readonly VariantDifference[]
+}
 
 /** Each difference between the two drawn variants, with a field for both values. */
-export function DifferenceTable({ scenario, pair, rows }: Props) {
+export function DifferenceTable({ scenario, pair, rows, defaultRows }: Props) {
   const table = useRef<HTMLTableElement>(null)
   const goToNext = useFocusAfterRemoval(table, '.remove-row')
   const focusedPath = useComparePanel((state) => state.focusedPath)
@@ -27,34 +33,50 @@ export function DifferenceTable({ scenario, pair, rows }: Props) {
     focusField(focusedPath)
     useComparePanel.setState({ focusedPath: undefined })
   }, [focusedPath])
+  const paths = rows
+    .flatMap(({ input }) => (input ? pair.map((variant) => input.path(scenario, variant)) : []))
+    .join('\n')
+  useLayoutEffect(() => {
+    useComparePanel.setState({ shownPaths: paths.split('\n') })
+    return () => useComparePanel.setState({ shownPaths: [] })
+  }, [paths])
+
+  const ownRows = rows.filter((row) => !defaultRows.includes(row))
   const remove = (row: VariantDifference, index: number): void => {
     // The table goes with its last row.
-    if (rows.length === 1)
+    if (ownRows.length === 1)
       table.current?.closest('.compare')?.querySelector<HTMLElement>('.compare-entry input')?.focus()
     else goToNext(index)
     removeRow(row, pair)
   }
   return (
     // A row whose values become equal while the user types must not vanish.
-    <table className="compare-table" ref={table} onFocus={() => keepRows(rows.map(({ id }) => id))}>
+    <table className="compare-table" ref={table} onFocus={() => keepRows(ownRows.map(({ id }) => id))}>
       <thead>
         <tr>
+          <td />
           {pair.map((variant) => (
             <th key={variant} scope="col">
               {withNonBreakingSpaces(asHeading(variantName(scenario, variant)))}
             </th>
           ))}
-          <td />
         </tr>
       </thead>
       {rows.map((row, index) => (
-        <Row key={row.id} {...{ row, scenario, pair }} onRemove={() => remove(row, index)} />
+        <Row
+          key={row.id}
+          {...{ row, scenario, pair }}
+          onRemove={defaultRows.includes(row) ? undefined : () => remove(row, index)}
+        />
       ))}
     </table>
   )
 }
 
-type RowProps = Omit<Props, 'rows'> & { readonly row: VariantDifference; onRemove(): void }
+type RowProps = Pick<Props, 'scenario' | 'pair'> & {
+  readonly row: VariantDifference
+  readonly onRemove: (() => void) | undefined
+}
 
 function Row({ row, scenario, pair, onRemove }: RowProps) {
   const errorId = useId()
@@ -64,35 +86,34 @@ function Row({ row, scenario, pair, onRemove }: RowProps) {
   return (
     <tbody>
       <tr>
-        <th scope="rowgroup" colSpan={3}>
-          {label}{' '}
-          {key && (
-            <small>
-              <DottedName text={key} />
-            </small>
-          )}
+        <th scope="row" title={key || undefined}>
+          {label} {!onRemove && <small>(default)</small>}
         </th>
-      </tr>
-      <tr>
         {pair.map((variant, column) => (
           <td key={variant}>
-            {row.input ? (
-              <Value {...{ scenario, variant, errorId }} input={row.input} isChanged={column === 1} />
-            ) : (
-              row.texts[column]
-            )}
+            <div className="compare-value">
+              {row.input ? (
+                <Value
+                  {...{ scenario, variant, errorId }}
+                  input={row.input}
+                  isChanged={column === 1 && onRemove !== undefined}
+                />
+              ) : (
+                <span>{row.texts[column]}</span>
+              )}
+              {column === 1 && onRemove && (
+                <button
+                  type="button"
+                  className="icon bare remove-row"
+                  aria-label={`Remove the difference in ${label}`}
+                  onClick={onRemove}
+                >
+                  <Icon name="remove" />
+                </button>
+              )}
+            </div>
           </td>
         ))}
-        <td>
-          <button
-            type="button"
-            className="icon bare remove-row"
-            aria-label={`Remove the difference in ${label}`}
-            onClick={onRemove}
-          >
-            <Icon name="remove" />
-          </button>
-        </td>
       </tr>
       <tr>
         <td colSpan={3} id={errorId}>

@@ -1,4 +1,4 @@
-import { type ClipboardEvent, type FormEvent, useId, useRef, useState } from 'react'
+import { type ClipboardEvent, type FormEvent, useEffect, useRef, useState } from 'react'
 import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
@@ -8,10 +8,10 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
-import { focusField, focusUnlessTouch } from '../../controls/focus.ts'
+import { focusField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { openSweepOf } from '../../controls/SweepButton.tsx'
-import { closeCompare } from '../../state/panels.ts'
+import { useComparePanel } from '../../state/comparePanel.ts'
 import { drawerInputsOf, isSettingInput } from '../drawer/groups.ts'
 import { inputsWithKeys } from '../drawer/pictured.ts'
 import { subtitleOf } from '../inputs/InputSlider.tsx'
@@ -33,7 +33,15 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
   const [outcome, setOutcome] = useState<EntryOutcome>()
   const [chosenTarget, setChosenTarget] = useState<EntryTarget>()
   const field = useRef<HTMLInputElement>(null)
-  const id = useId()
+  // The examples and the choice of a variant appear once the user turns to the field. They stay when it loses the focus,
+  // because the table would otherwise move between the press of a button and its release.
+  const [isInUse, setInUse] = useState(false)
+  const isAsked = useComparePanel((state) => state.isEntryAsked)
+  useEffect(() => {
+    if (!isAsked) return
+    field.current?.focus()
+    useComparePanel.setState({ isEntryAsked: false })
+  }, [isAsked])
   const hasProposal = pair !== undefined && isProposal(scenario.variants[pair[1]])
   const offersTargets = pair !== undefined && !hasProposal
   const isStillDrawn = offersTargets && chosenTarget && pair.includes(chosenTarget.variant)
@@ -41,7 +49,9 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
 
   const finish = (result: EntryOutcome): void => {
     setOutcome(result)
-    if (result.isTaken) setText('')
+    if (!result.isTaken) return
+    setText('')
+    setInUse(false)
   }
   const submit = (event: FormEvent): void => {
     event.preventDefault()
@@ -58,16 +68,17 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
     field.current?.focus()
     finish(chooseInput(input, text, prepare(target)))
   }
+  const question = writeQuestion(scenario, target, hasRows)
   const suggestions = suggestInputs(text, scenario).slice(0, MAX_SUGGESTIONS)
   return (
     <form className="compare-entry" onSubmit={submit}>
-      <label htmlFor={id}>{writeQuestion(scenario, target, hasRows)}</label>
-      <div ref={focusAtFirst}>
+      <div>
         <input
-          id={id}
+          aria-label={question}
           ref={field}
           type="text"
-          placeholder="A setting, key=value lines, or a release"
+          placeholder={question}
+          onFocus={() => setInUse(true)}
           autoComplete="off"
           autoCapitalize="none"
           enterKeyHint="go"
@@ -75,6 +86,7 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
           value={text}
           onChange={(event) => {
             setOutcome(undefined)
+            setInUse(true)
             setText(event.target.value)
           }}
           onPaste={takeLines}
@@ -82,7 +94,7 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
         {text.trim() !== '' && <button type="submit">Add</button>}
       </div>
       <div role="status">{outcome && <Remarks outcome={outcome} scenario={scenario} />}</div>
-      {suggestions.length > 0 ? (
+      {suggestions.length > 0 && (
         <ul className="compare-suggestions" aria-label="Matching settings">
           {suggestions.map((input) => (
             <li key={input.id}>
@@ -95,19 +107,12 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
             </li>
           ))}
         </ul>
-      ) : (
+      )}
+      {isInUse && suggestions.length === 0 && (
         <p className="quiet">For example: {listExamples(scenario, target.variant).join(', ')}</p>
       )}
-      {offersTargets && <TargetChoice {...{ scenario, pair, target }} onChoose={setChosenTarget} />}
+      {isInUse && offersTargets && <TargetChoice {...{ scenario, pair, target }} onChoose={setChosenTarget} />}
     </form>
-  )
-}
-
-/** The panel can also be opened for one of its rows. That then has the focus. */
-function focusAtFirst(box: HTMLElement | null): void {
-  focusUnlessTouch(
-    box?.querySelector('input') ?? null,
-    () => !box?.closest('.compare')?.contains(document.activeElement),
   )
 }
 
@@ -131,10 +136,7 @@ function listExamples(scenario: Scenario, variant: number): string[] {
 
 function Remarks({ outcome, scenario }: { readonly outcome: EntryOutcome; readonly scenario: Scenario }) {
   const { remarks, sharedInput } = outcome
-  const change = (input: Input): void => {
-    closeCompare()
-    requestAnimationFrame(() => focusField(input.path(scenario, 0)))
-  }
+  const change = (input: Input): void => focusField(input.path(scenario, 0))
   return (
     <>
       {remarks.map((remark) => (

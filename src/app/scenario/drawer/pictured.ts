@@ -3,6 +3,7 @@
 //
 // The picture's question has the ids of the timers with a lane. Its extra timers are further ones that decide the result.
 
+import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import { withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { type Timer, timerWithKey } from '../../../base/core/timers.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -65,7 +66,7 @@ export function drawTimersOf(keys: readonly string[]): void {
 
   changeView({ question: withAddedTimers(question, addedIds) })
   // A run that is under way gets its question from the view when it arrives. Otherwise the scenario has to run again.
-  const isRunUnderWay = run.scenario !== draft.scenario
+  const isRunUnderWay = ownRunOf(run).scenario !== draft.scenario
   if (!isRunUnderWay) runCurrentScenario()
 }
 

@@ -8,7 +8,8 @@ import { useWidth } from '../../controls/useSize.ts'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { errorIdOf } from '../../sentence/InlineValue.tsx'
 import { OwnSystem } from '../../sentence/OwnSystem.tsx'
-import { closeCompare, closeSettings, openCompare, openSettings, usePanels } from '../../state/panels.ts'
+import { useComparePanel } from '../../state/comparePanel.ts'
+import { closeSettings, openCompare, openSettings, usePanels } from '../../state/panels.ts'
 import { comparedIn } from '../../state/results.ts'
 import { useAppState } from '../../state/state.ts'
 import { AddFaultOrStepButton } from './AddFaultOrStepButton.tsx'
@@ -24,6 +25,7 @@ import { InputSlider } from './InputSlider.tsx'
 import { useLeadingInputs } from './leadingInputs.ts'
 import { ProtocolNotice } from './ProtocolNotice.tsx'
 import { useShownInputs } from './shownInputs.ts'
+import { useKeptOrder } from './useKeptOrder.ts'
 import './inputs.css'
 
 type Props = {
@@ -51,8 +53,9 @@ export function InputBar({ hasActions = true, first }: Props) {
   const leading = useLeadingInputs(scenario, drawn, isInUse)
   const barWidth = isNarrow ? 0 : width
   const hasSentence = isOwnSystem(scenario)
+  const keepOrder = useKeptOrder()
   const fields = hasSentence
-    ? chooseFieldsBesideSentence(shown, leading, scenario, drawn, barWidth)
+    ? keepOrder(chooseFieldsBesideSentence(shown, leading, scenario, drawn, barWidth))
     : withLeadingFields(chooseBarFields(shown, scenario, drawn, barWidth, first), leading, scenario, drawn, barWidth)
   const isOneRow = isNarrow || hasSentence || hasRoomForActions(fields, width)
   const noteFocus = (focused: EventTarget | null): void =>
@@ -100,11 +103,11 @@ export function InputBar({ hasActions = true, first }: Props) {
 
 function Actions() {
   const hasSettings = usePanels((state) => state.hasSettings)
-  const hasCompare = usePanels((state) => state.hasCompare === true)
+
   return (
     <div className="input-actions">
       <AddFaultOrStepButton />
-      <button type="button" aria-expanded={hasCompare} onClick={hasCompare ? closeCompare : openCompare}>
+      <button type="button" onClick={openCompare}>
         Compare
       </button>
       <button type="button" aria-expanded={hasSettings} onClick={hasSettings ? closeSettings : openSettings}>
@@ -116,8 +119,11 @@ function Actions() {
 
 /** The values that were typed anywhere and are not in use. They stay in view after the drawer has closed. */
 export function InvalidValues() {
-  const paths = Object.keys(useAppState((state) => state.draft.invalidInputs))
-  const isFormOpen = usePanels((state) => state.hasSettings || state.hasCompare)
+  const shownPaths = useComparePanel((state) => state.shownPaths)
+  const paths = Object.keys(useAppState((state) => state.draft.invalidInputs)).filter(
+    (path) => !shownPaths.includes(path),
+  )
+  const isFormOpen = usePanels((state) => state.hasSettings)
   if (isFormOpen) return null
   return (
     <>

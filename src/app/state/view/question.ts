@@ -33,6 +33,7 @@ export function extraTimersIn(
 export function writeQuestion(run: StoredRun, compared?: Compared): View {
   const { question } = run
   if (!question) return {}
+  if (question.isPinned) return viewOfQuestion(question)
   // A slider can leave a measure in which the variants no longer differ. The recipient must get that one too.
   const opened = questionOnOpening({ ...run, question }, listLaneGroups(run), comparedIn(run, compared))
   if (opened !== question) return viewOfQuestion({ ...question, isPinned: true })

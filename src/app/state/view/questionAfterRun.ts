@@ -1,12 +1,17 @@
 // Chooses the question of a new run, which is the measure and the timers to draw.
 
+import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import {
-  addsDifference,
-  questionForComparison,
+  changesDifferences,
+  changesFaults,
+  hasLostMeasure,
+  questionForOutcome,
   questionOnOpening,
 } from '../../../analysis/results/picture/comparisonQuestion.ts'
 import { questionAfterEdit, questionOf, withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
+import type { Run } from '../../../analysis/results/run.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { comparedIn } from '../results.ts'
@@ -36,24 +41,30 @@ export function questionFor(run: StoredRun, previous: StoredRun | undefined, ori
     return isOpened ? questionOnOpening(askedRun, groups, comparedIn(askedRun, compared)) : askedRun.question
   }
 
-  const runBeforeEdit = previous ?? last
+  // The user can have chosen a row since the run before the edit.
+  const earlierRun = previous ?? ownRunOf(last)
+  const runBeforeEdit = question?.isPinned ? { ...earlierRun, question } : earlierRun
   const kept = withAddedTimers(questionAfterEdit(runBeforeEdit, run, groups), question?.added)
   const askedRun = { ...run, question: questionOf({ ...run, question: kept }, groups) }
-  const next = needsMeasureForComparison(runBeforeEdit, askedRun)
-    ? questionForComparison(askedRun, groups, findNextCompared(askedRun, previous, reason))
+  const nextCompared = findNextCompared(askedRun, previous, reason)
+  const next = needsNewMeasure(runBeforeEdit, askedRun, nextCompared)
+    ? questionForOutcome(askedRun, groups, nextCompared)
     : askedRun.question
   const keepsLanes = reason === 'edited' && isSameExample(last, run) && last.variants.length === run.variants.length
   return keepsLanes ? withKeptLanes({ ...run, question: next }, view) : next
 }
 
-/** Returns whether an edit brings the first problem, or a new difference that is not the work of a slider. */
-function needsMeasureForComparison(runBeforeEdit: StoredRun, run: AskedRun): boolean {
-  if (run.variants.length === 1) return false
+/** Returns whether an edit brings the first problem, ends the drawn one, or changes the faults or the differences. */
+function needsNewMeasure(runBeforeEdit: Run, run: AskedRun, compared: Compared): boolean {
   const hasFirstProblem = runBeforeEdit.question?.isProvisional && !run.question.isProvisional
   if (hasFirstProblem) return true
+
+  const isExample = sourcePresetOf(run.scenario) !== undefined
+  if (!isExample && (hasLostMeasure(run, compared) || changesFaults(runBeforeEdit.scenario, run.scenario))) return true
+
   // The scenario runs once more after a drag, and only the step of Undo still knows that it was one.
   const followsDrag = isDrag(appState().past.at(-1)?.gesture)
-  return !followsDrag && addsDifference(runBeforeEdit.scenario, run.scenario)
+  return !followsDrag && changesDifferences(runBeforeEdit.scenario, run.scenario)
 }
 
 /** Returns the variants that the page is going to draw. Of three or four, an edit can bring another one into view. */

@@ -6,12 +6,12 @@
 
 import { chooseMainMeasure } from '../../../analysis/results/mainMeasure.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
-import { resultRangeOf } from '../../../analysis/results/resultRange.ts'
 import { storyIn } from '../../../analysis/results/story/story.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
+import { resultRangeOf } from '../../../analysis/results/text/resultRange.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
-import { enabledFaultsOf } from '../../../base/scenario/findPreset.ts'
+import { enabledFaultsOf, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type AppState, isDrag, type StoredRun } from '../state.ts'
@@ -40,15 +40,16 @@ export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compar
   // comes after the cursor, because that would give the outcome away.
   const isAxisFixed = isDrag(state.gesture) || state.playing || hidesFuture(state)
 
-  const mayShrink = !isAxisFixed && !hasUserZoomed && !isEqual(listFaultKinds(run), listFaultKinds(runBefore))
-  const shorterRange = mayShrink ? findShorterRange(run, compared, lengthOf(visible)) : undefined
+  const mayRefit = !isAxisFixed && !hasUserZoomed && !isEqual(listFaultKinds(run), listFaultKinds(runBefore))
+  const shorterRange = mayRefit ? findShorterRange(run, compared, lengthOf(visible)) : undefined
   if (shorterRange) return { range: shorterRange, opens: shorterRange }
 
   let instantsToShow: number[] = []
   if (!isAxisFixed) {
     // A user who has zoomed in is not taken to the result. But they still see a fault that they have just moved.
     const resultInstants = hasUserZoomed ? [] : listResultInstants(run, compared)
-    instantsToShow = [...resultInstants, ...listMovedFaultInstants(run, runBefore)]
+    const faultEnds = mayRefit ? listEndsOfOwnFaults(run, compared) : []
+    instantsToShow = [...resultInstants, ...faultEnds, ...listMovedFaultInstants(run, runBefore)]
   }
   const hiddenInstants = instantsToShow.filter((at) => at < visible.from || at > visible.to)
 
@@ -57,6 +58,12 @@ export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compar
   if (hiddenInstants.length === 0 && endWithoutChange <= visible.to) return {}
   const range = widenRange(visible, hiddenInstants, run.until)
   return hasUserZoomed ? { range } : { range, opens: range }
+}
+
+/** A user who builds a system wants to see all of a new fault, such as each step of a rolling restart. The lab knows its extent. */
+function listEndsOfOwnFaults(run: StoredRun, compared: Compared): number[] {
+  if (sourcePresetOf(run.scenario)) return []
+  return run.variants.flatMap(({ opens }, variant) => (compared.includes(variant) && opens?.faultsEndAt) || [])
 }
 
 /** Returns a range that also holds the instants. A side that moves gets a margin, within a run that ends at `runEndAt`. */

@@ -6,6 +6,7 @@
 // There are two ways to store a time range. `from` and `to` are a zoom of the user's. `range` is an axis that the page has
 // chosen, and kept over edits. In the app state, the range that the page has chosen is called `opens`.
 
+import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import {
@@ -98,13 +99,15 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   return keys
 }
 
-/** Returns the keys for what edits have left behind: the picture's measure and timers, and the baseline, as `was`. */
+/** Returns the keys for what edits have left behind: the picture's measure, timers and run, and the baseline, as `was`. */
 function writeEditKeys(state: AppState): View {
   const { run, draft, openings } = state
   // `openings` counts the scenarios that were opened. Right after one is opened, the run is still that of the one
   // before.
   const isRunOfThisScenario = run?.openings === openings
-  const questionKeys = isRunOfThisScenario ? writeQuestion(run, state.view.chosen.compared) : {}
+  const { compared, drawnRun } = state.view.chosen
+  const questionKeys: WritableView = isRunOfThisScenario ? writeQuestion(ownRunOf(run), compared) : {}
+  if (drawnRun > 0) questionKeys.drawnRun = drawnRun
   const baselineScenario = baselineScenarioIn(state)
   const was = baselineScenario && writeBaselineText(baselineScenario, draft.scenario)
   return was ? { ...questionKeys, was } : questionKeys

@@ -102,6 +102,11 @@ function viewAfterOpening({ view }: AppState, run: StoredRun): ViewAction {
   const change: ViewAction = { selected: selectionInNewRun(undefined, run, selected), picksRange: false }
   if (!range) return view.fitted.picksRange ? { ...change, ...chooseRange(run, view) } : change
 
+  // The stored axis suits the stored measure, which a more serious outcome can have replaced.
+  const storedMeasure = view.chosen.question?.measure
+  const hasOtherMeasure = storedMeasure !== undefined && storedMeasure !== run.question?.measure
+  if (hasOtherMeasure && hasAutomaticRange(view)) return { ...change, ...chooseRange(run, view) }
+
   // A live run is a healthy system that the user breaks in the Cluster tab, where the time range does not depend on the
   // result. A link to its timeline can still have that range, which is then replaced by one that fits the result.
   const isTimeline = tab === undefined

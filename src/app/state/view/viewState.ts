@@ -20,6 +20,8 @@ export type ChosenView = {
   readonly baselineScenario: Scenario | undefined
   /** What the picture is about. Undefined until the first run, unless the link names it. */
   readonly question: PictureQuestion | undefined
+  /** The index of the drawn run among those of the table. With 0, it is the scenario as it is. */
+  readonly drawnRun: number
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
   /** The range marked on the time axis, if any. */
@@ -105,6 +107,7 @@ export const initialView: ViewState = {
   chosen: {
     baselineScenario: undefined,
     question: undefined,
+    drawnRun: 0,
     range: undefined,
     brush: undefined,
     playhead: undefined,

@@ -1,7 +1,6 @@
 // The lanes that the page draws, cached per run.
 
 import { drawnVariants } from '../../../analysis/results/picture/drawnVariants.ts'
-import { withOtherRunsLanes } from '../../../analysis/results/picture/otherRunsLane.ts'
 import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/picture/timelineLanes.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
@@ -84,9 +83,6 @@ export function visibleLanes(state: AppState): TimelineLanes {
   cache.set(run, { inputs, key, baselineRun, lanes })
   return lanes
 }
-
-/** The same with the room for the other runs, which the page has and its images lack. */
-export const pageLanes = (state: AppState): TimelineLanes => withOtherRunsLanes(visibleLanes(state))
 
 /** A lane group per variant. */
 export const visibleLaneGroups = (state: AppState): readonly LaneGroup[] => visibleLanes(state).groups

@@ -92,7 +92,7 @@ export type Race = Range & {
 
 export type Lane = {
   /** Absent in a plain lane of spans, such as that of the faults. Each kind has its own drawing, and a height that does not depend on the run. */
-  readonly kind?: 'result' | 'runs' | 'timer' | 'events' | 'state'
+  readonly kind?: 'result' | 'timer' | 'events' | 'state'
   /** The forms of the lane's label or placeholder, from long to short. The first also serves a screen reader. */
   readonly captions?: readonly string[]
   readonly timer?: TimerMarks

@@ -122,7 +122,7 @@ const viewFields = {
   }),
   provisional: flag({ help: 'Whether the first edit that causes a problem replaces "question".' }),
   pinned: flag({
-    help: 'Whether the page opens with "question" even if your own variants differ only in another measure.',
+    help: 'Whether you have chosen the measure of "question". The page then keeps it, even if another outcome is more serious.',
   }),
   was: declareField<string>({
     help: 'The scenario before the edits, as the page writes it. It is ignored if it cannot be read.',
@@ -145,6 +145,12 @@ const viewFields = {
   }),
   draft: reviewDraft,
   moreLanes: flag({ help: 'Whether the timeline keeps the lanes that a low window would leave out.' }),
+  drawnRun: count({
+    name: 'The run',
+    help: 'The index of the run that is drawn, among those of the table of results. Default: 0, which is the scenario as it is.',
+    max: limits.tableRuns,
+    omit: 0,
+  }),
 }
 
 export type View = ValuesOf<typeof viewFields>

@@ -1,13 +1,15 @@
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'
+import type { Run } from '../../../analysis/results/run.ts'
 import { describeUntestedSides } from '../../../analysis/sweep/question.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
 import { isLengthOpen, runToOutcome } from '../openLength.ts'
+import type { Format } from '../output.ts'
 import { outputOf, outputOptions, runFormats } from '../output.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { analyze, simulate } from '../simulate.ts'
-import { asEditOf, withPageQuestion } from '../snapshot.ts'
+import { asEditOf, withChosenCase, withPageQuestion } from '../snapshot.ts'
 
 const CHARACTERS_PER_WRITE = 65_536
 const LONG_OUTPUT = 5_000_000
@@ -36,10 +38,11 @@ export const run: Command = {
       terminal,
     )
     const longer = format.showsOutcome && isLengthOpen(opened, values) ? runToOutcome(result, terminal) : undefined
-    const shown = format.showsPage ? withPageQuestion(result) : (longer ?? result)
+    const shown = chooseShownRun(longer ?? result, format)
     const analysis = values.quick ? undefined : await analyze(shown, terminal)
+    const drawn = format.showsPage ? withChosenCase({ ...shown, analysis }) : { ...shown, analysis }
     await writeParts(
-      await format.write({ ...shown, analysis }, { ...settings, defaultRun: longer && result }, terminal.screen),
+      await format.write(drawn, { ...settings, defaultRun: longer && result }, terminal.screen),
       terminal,
     )
     const untestedSides = describeUntestedSides(scenario, 'run')
@@ -50,6 +53,12 @@ export const run: Command = {
     }
     return EXIT.fine
   },
+}
+
+/** A picture has the page's question. The text has it only if the user has chosen its row in the page. */
+function chooseShownRun(run: Run, { showsPage, showsOutcome }: Pick<Format, 'showsPage' | 'showsOutcome'>): Run {
+  const hasChosenRow = showsOutcome && run.scenario.view?.pinned
+  return showsPage || hasChosenRow ? withPageQuestion(run) : run
 }
 
 /** Writes at the reader's pace, and stops when the reader closes the pipe. */

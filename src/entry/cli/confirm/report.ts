@@ -29,7 +29,7 @@ export function overallVerdict(variants: readonly ConfirmedVariant[]): 'agrees' 
 }
 
 const formatAmount = (run: Run, id: string, min: number, max = min): string =>
-  formatRange(labOf(run.scenario).measures[id], { min, max, median: min, runs: 1, isOpen: false })
+  formatRange(labOf(run.scenario).measures[id], { min, max, isOpen: false })
 
 function tableLines({ run, variants }: Confirmation): string {
   const differing = variants.flatMap(({ runs }) =>

@@ -10,7 +10,7 @@ import type { ProduceWorkload } from '../../shared/client/scenario/types.ts'
 import { requestForms, requestWorkload } from '../../shared/client/scenario/workloads.ts'
 import { timeoutMeasures } from '../../shared/client/timeoutMeasures.ts'
 import { lab as client } from '../lab.ts'
-import { requestMeasures } from '../measures.ts'
+import { requestMeasures, requestOutcomes } from '../measures.ts'
 import { callPresets } from './presets/calls.ts'
 import former from './presets/former.json' with { type: 'json' }
 import { idempotencePresets } from './presets/idempotence.ts'
@@ -33,6 +33,7 @@ export const lab: Lab = {
   switches: requestSwitches,
   javaSwitches: Object.keys(requestSwitches),
   measures: requestMeasures,
+  outcomes: requestOutcomes,
   extraMeasures: timeoutMeasures,
   wordings: requestWordings,
   inputs: (scenario) => [...requestInputs(scenario), ...brokerInputs(scenario)],

@@ -1,6 +1,6 @@
-import { render, screen } from '@testing-library/react'
+import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import Results from '../../../../src/app/sections/Results.tsx'
+import { ResultsPanel } from '../../../../src/app/results/table/ResultsPanel.tsx'
 import { setWorld } from '../../../../src/base/scenario/edit/edit.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
@@ -15,9 +15,10 @@ test.each([
   ['3.9', consumer, 'default.api.timeout.ms=60000. The limit for each attempt is request.timeout.ms=30000.'],
   ['1.1', consumer, 'Worst case: request.timeout.ms=305000.'],
   ['1.1', { ...consumer, calls: [{ at: 0, what: 'position' }] }, 'No setting limits how long a call can take.'],
-])('the detailed results of %s with %j have the worst case', async (kafka, workload, text) => {
+])('the other measures of %s with %j have the worst case', async (kafka, workload, text) => {
   const scenario = producerScenario({ calls: [send(0)], variants: [variant('A', kafka)] })
   openLab(workload ? setWorld(scenario, { workload }) : scenario)
-  render(<Results />)
+  render(<ResultsPanel />)
+  fireEvent.click(screen.getByRole('button', { name: 'Other measures' }))
   expect(await screen.findByText(/^(Worst case|No setting limits how long)/)).toHaveTextContent(text)
 })

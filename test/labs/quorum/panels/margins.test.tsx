@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import Results from '../../../../src/app/sections/Results.tsx'
+import { ResultsPanel } from '../../../../src/app/results/table/ResultsPanel.tsx'
 import { usePanels } from '../../../../src/app/state/panels.ts'
 import { appState } from '../../../../src/app/state/state.ts'
 import { fieldOf, kindOf, timeOf } from '../../../../src/base/core/trace/trace.ts'
@@ -15,7 +15,7 @@ await import('../../../support/results.ts')
 
 /** 4 variants with 200 ms latency and F = 1000: 3.9.1 and 4.4, each with no loss and with 1 lost response. */
 const enough = presetScenario('thousand-at-200')
-const [QUIET, LOST, , PRE_VOTE] = enough.variants.map(({ name }) => name) as [string, string, string, string]
+const [QUIET, LOST] = enough.variants.map(({ name }) => name)
 
 const of = (name: string) => within(screen.getByRole('region', { name: `Margins and elections, ${name}` }))
 
@@ -98,19 +98,18 @@ test('an election has a trigger, a winner and a reason', () => {
   expect(screen.getByText(/exchange messages with a majority of the voters/)).toBeInTheDocument()
 })
 
-test('the detailed results have the figure and the consequences', async () => {
+test('the other measures have the fetch timeouts and the margin', async () => {
   openLab(enough)
-  render(<Results />)
+  render(<ResultsPanel />)
+  await userEvent.click(screen.getByRole('button', { name: 'Other measures' }))
 
-  const card = await screen.findByRole('article', { name: PRE_VOTE })
-  expect(card.textContent).toContain('no elections')
-  const cellOf = (variant, measure) => {
-    const column = screen.getAllByRole('columnheader').findIndex(({ textContent }) => textContent === variant)
-    return screen.getByRole('row', { name: measure }).children[column]
-  }
-  expect(cellOf(PRE_VOTE, /^Fetch timeouts/)).toHaveTextContent(/^1$/)
-  expect(cellOf(QUIET, /margin|time left/i)).toHaveTextContent('100 ms')
-  expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election fewer')
+  const cellsOf = (name) =>
+    [...screen.getByRole('rowheader', { name }).parentElement.querySelectorAll('b')].map(
+      ({ textContent }) => textContent,
+    )
+  expect(cellsOf('Elections')).toEqual(['1', 'none'])
+  expect(cellsOf('Fetch timeouts')).toEqual(['1', '1'])
+  expect(cellsOf('Margin')).toEqual(['0', '0'])
 })
 
 test('a term of the formula leads to its field', async () => {

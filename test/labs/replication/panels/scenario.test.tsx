@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { listEvents, noFilter } from '../../../../src/app/events/eventList.ts'
 import Share from '../../../../src/app/frame/Share.tsx'
+import { ResultsPanel } from '../../../../src/app/results/table/ResultsPanel.tsx'
 import { Why } from '../../../../src/app/results/Why.tsx'
-import Results from '../../../../src/app/sections/Results.tsx'
 import { selectEvent } from '../../../../src/app/state/view/view.ts'
 import { kindOf } from '../../../../src/base/core/trace/trace.ts'
 import { Schedule } from '../../../../src/labs/replication/panels/Schedule.tsx'
@@ -50,11 +50,8 @@ test('a release that takes a number of replicas shows the one that is set', asyn
 })
 
 test('the results count lost records', () => {
-  render(<Results />)
-  const counts = screen
-    .getAllByRole('heading')
-    .flatMap(({ textContent }) => /(\w+) acknowledged records? lost$/.exec(textContent)?.[1] ?? [])
-  expect(counts).toEqual(['no', '1', '1', 'no'])
+  render(<ResultsPanel />)
+  expect(screen.getByRole('row', { name: /^Records lost/ })).toHaveTextContent(/^Records lost1 none/)
 })
 
 test('the drawer adds a step at the end', async () => {

@@ -25,10 +25,10 @@ export function forcedChoiceIn({ world }: Scenario): ForcedChoice | undefined {
   if (firstBrokers.length === 0 || initialBrokers(world).length <= 1) return undefined
   if (firstBrokers.length === 1) {
     const { name } = world.nodes[firstBrokers[0]]
-    const text = `This scenario forces the client to try ${name} first. A real client picks at random.`
+    const text = `This scenario forces the client to try ${name} first.`
     return { text, qualifier: `that try ${name} first`, release: withRandomOrder }
   }
-  const text = 'This scenario forces the order of the brokers. A real client picks at random.'
+  const text = 'This scenario forces the order of the brokers.'
   return { text, qualifier: 'that try the brokers in order', release: withRandomOrder }
 }
 

@@ -1,0 +1,99 @@
+// Sorts the runs of one variant by one measure, for a cell of the table, its histogram and the headline.
+//
+// For example, a client meets one offline broker among three. In 100 runs, it waits 6 ms in 66, and 8 s to 12 s in 34. The
+// typical run is the middle one, with 6 ms, and the worst has 12 s.
+
+import type { Measure, Reading } from '../../../base/core/measure.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { RepeatedRun } from '../analysis.ts'
+import type { Threshold } from '../compare.ts'
+import { thresholds } from '../compare.ts'
+import type { Run } from '../run.ts'
+import type { OutcomeAmount } from './amount.ts'
+import { amountOf, compareAmounts, ENDINGS, isHarm } from './amount.ts'
+import { hasOdds, ownRunOf, tableRunsIn } from './tableRuns.ts'
+
+export type MeasuredRun = OutcomeAmount & { readonly run: RepeatedRun; readonly reading: Reading | undefined }
+
+export type Distribution = {
+  /** From the best ending and the lowest value upward. There is at least one. */
+  readonly runs: readonly MeasuredRun[]
+  /** The median, which is always one of the runs. */
+  readonly typical: MeasuredRun
+  /** The runs in which the measure does harm, in the same order. */
+  readonly harmed: readonly MeasuredRun[]
+  /** The runs that go clearly worse than the others, and do harm. It is empty if all runs are of one kind. */
+  readonly unlucky: readonly MeasuredRun[]
+  /** False if an assumption of ours decides how many runs end in which way. A median or a share would then mean nothing. */
+  readonly hasOdds: boolean
+}
+
+/** Returns how a measure turns out in the table's runs of a variant. Undefined if it applies to none of them. */
+export function distributionOf(run: Run, id: string, variant: number): Distribution | undefined {
+  const measure = labOf(run.scenario).measures[id]
+  const tableRuns = tableRunsIn(run, variant)
+  if (tableRuns.every(({ readings }) => !readings[id])) return undefined
+
+  const ownReading = ownRunOf(run).readings[variant][id]
+  const runs = tableRuns
+    .map((each): MeasuredRun => {
+      const reading = withKnownEnd(each, each.readings[id], ownReading)
+      return { run: each, reading, ...amountOf(measure, reading) }
+    })
+    .sort((a, b) => ENDINGS.indexOf(a.ending) - ENDINGS.indexOf(b.ending) || a.value - b.value)
+  const typical = findMiddle(runs)
+  const harmed = runs.filter(({ reading }) => isHarm(measure, reading))
+
+  const unlucky = findUnluckyRuns(measure, runs)
+
+  const groups = [unlucky, runs.filter(({ ending }) => ending === typical.ending)]
+  const areOddsKnown = groups.every((group) =>
+    hasOdds(
+      group.map((each) => each.run),
+      tableRuns,
+    ),
+  )
+  return { runs, typical, harmed, unlucky, hasOdds: areOddsKnown }
+}
+
+/**
+ * Returns the runs above the gap that divides harmless ones from harmful ones. The limit from which a wait is a problem can
+ * cut through a group. For example, writes stop for up to 0.3 s in half of the runs, and for 1 s to 1.1 s in the others.
+ * Only a few of those count as a problem, but all of them are unlucky.
+ */
+function findUnluckyRuns(measure: Measure, runs: readonly MeasuredRun[]): readonly MeasuredRun[] {
+  if (measure.better === 'more') return []
+  const isWorse = (before: MeasuredRun, after: MeasuredRun, threshold: Threshold): boolean =>
+    compareAmounts(measure, before.reading, after.reading, threshold) === 'worse'
+  const isLongWait = (each: MeasuredRun): boolean =>
+    measure.unit === 'ms' && isWorse(runs[0], each, thresholds.otherCase)
+  const firstHarmed = runs.findIndex((each) => isHarm(measure, each.reading) || isLongWait(each))
+
+  for (let index = firstHarmed; index > 0; index--) {
+    if (isWorse(runs[index - 1], runs[index], thresholds.lucky)) return runs.slice(index)
+  }
+  return []
+}
+
+/** Returns the middle one of sorted runs. Of two in the middle, it is the worse one. */
+export const findMiddle = (runs: readonly MeasuredRun[]): MeasuredRun => runs[Math.floor(runs.length / 2)]
+
+/** Returns `3 of 50 runs`, or `some runs` if the odds are not known. */
+export function formatShare(some: readonly MeasuredRun[], { runs, hasOdds }: Distribution): string {
+  return hasOdds ? `${some.length} of ${runs.length} runs` : 'some runs'
+}
+
+/**
+ * Only the scenario's own run is followed until it is known never to end. Another case runs for as long after its faults,
+ * so the same goes for it if it has not settled either.
+ */
+function withKnownEnd(
+  { end }: RepeatedRun,
+  reading: Reading | undefined,
+  ownReading: Reading | undefined,
+): Reading | undefined {
+  if (!reading || !ownReading?.isEndless || end?.isSettled !== false) return reading
+  // Only a count has a noun.
+  const goesOn = reading.noun === undefined ? reading.atLeast : reading.endlessWording !== undefined
+  return goesOn ? { ...reading, isEndless: true } : reading
+}

@@ -1,0 +1,120 @@
+// Decides whether two variants really differ. Both have run in the same cases, which are seeds and fault times.
+//
+// A change also shifts the random timing, so a difference in one case says little. It is real if the same variant does
+// better too often for chance. For example, a quorum has no leader for 2 s to 5 s with one fetch timeout, and for 5 s to
+// 8 s with another. The ranges touch, but the first wins each of 50 cases. A rare difference is real too, if it is beyond
+// all runs of the other variant, as one run with lost records is next to 25 runs without.
+
+import type { Measure, Reading, Readings } from '../../../base/core/measure.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { RepeatedRun } from '../analysis.ts'
+import { compareReadings, type Threshold, thresholds } from '../compare.ts'
+import { endAlike, isBad, measuresBySeverity, rankSeverity } from '../measures.ts'
+import { isLeadUnproven } from './tableRuns.ts'
+
+/** The readings of one case, without and with the changes. */
+export type CasePair = readonly [before: Readings, after: Readings]
+
+type ReadingPair = readonly [before: Reading, after: Reading]
+
+/** A real difference in one measure. */
+export type RealEffect = {
+  readonly id: string
+  readonly direction: 'better' | 'worse'
+  /** The number of cases in which the changes move the measure in that direction. */
+  readonly count: number
+}
+
+/** A lead in won cases is no chance from this many standard deviations on. A fair coin reaches that in 1 of 100 series. */
+const CLEAR_LEAD = 2.5
+/** Two amounts count as equal within this fraction, because most changes move an event by a millisecond or two. */
+const EQUAL_FRACTION = 0.01
+
+/** The threshold within one case. It can be low, because a real difference must also repeat in other cases. */
+const UNEQUAL: Threshold = { factor: 1 + EQUAL_FRACTION, ms: 0 }
+
+/** Returns the measures that really differ, the most serious first. */
+export function findRealEffects(scenario: Scenario, cases: readonly CasePair[]): RealEffect[] {
+  const { measures } = labOf(scenario)
+  const ids = measuresBySeverity({ scenario, readings: cases.flat() })
+  const effects = ids.map((id) => findRealEffect(id, measures[id], pairReadings(cases, id, measures[id]), cases.length))
+  return effects.filter((effect) => effect !== undefined)
+}
+
+/** Returns whether each measure has the same value in each case. */
+export function areResultsEqual(scenario: Scenario, cases: readonly CasePair[]): boolean {
+  return Object.entries(labOf(scenario).measures).every(([id, measure]) =>
+    pairReadings(cases, id, measure).every(areEqual),
+  )
+}
+
+function areEqual([before, after]: ReadingPair): boolean {
+  if (before.severity !== after.severity || !endAlike(before, after)) return false
+  // The amounts of two waits that do not end are only the lengths of their runs.
+  if (before.atLeast || after.atLeast) return before.atLeast === after.atLeast
+  return Math.abs(before.value - after.value) <= EQUAL_FRACTION * Math.abs(before.value)
+}
+
+/** Returns a measure's readings in the cases in which it says something. The usual time between two records does not. */
+function pairReadings(cases: readonly CasePair[], id: string, { unit }: Measure): ReadingPair[] {
+  const isRoutine = (reading: Reading): boolean =>
+    reading.isHealthy === true || (unit === 'ms' && reading.severity === 'none')
+  const pairs: ReadingPair[] = []
+  for (const [{ [id]: before }, { [id]: after }] of cases) {
+    if (!before || !after) continue
+    if (!isRoutine(before) || !isRoutine(after)) pairs.push([before, after])
+  }
+  return pairs
+}
+
+function findRealEffect(
+  id: string,
+  measure: Measure,
+  pairs: readonly ReadingPair[],
+  caseCount: number,
+): RealEffect | undefined {
+  const directions = pairs.map(([before, after]) => compareReadings(measure, before, after, UNEQUAL))
+  const toEffect = (direction: RealEffect['direction']): RealEffect => ({
+    id,
+    direction,
+    count: directions.filter((each) => each === direction).length,
+  })
+  const [worse, better] = [toEffect('worse'), toEffect('better')]
+  const leader = better.count > worse.count ? better : worse
+  if (leader.count === 0) return undefined
+
+  const lead = Math.abs(better.count - worse.count)
+  if (lead === caseCount || lead >= CLEAR_LEAD * Math.sqrt(better.count + worse.count)) return leader
+
+  const allBefore = pairs.map(([before]) => before)
+  const allAfter = pairs.map(([, after]) => after)
+  if (hasOutlier(measure, allAfter, allBefore)) return worse
+  return hasOutlier(measure, allBefore, allAfter) ? better : undefined
+}
+
+/** Returns whether one of the readings is a problem, and far worse than each of the others. */
+function hasOutlier(measure: Measure, readings: readonly Reading[], others: readonly Reading[]): boolean {
+  function isFarWorse(reading: Reading, other: Reading): boolean {
+    if (compareReadings(measure, other, reading, thresholds.shown) !== 'worse') return false
+    if (rankSeverity(reading) > rankSeverity(other)) return true
+    return compareReadings(measure, other, reading, thresholds.otherCase) === 'worse'
+  }
+  return readings.some((reading) => isBad(reading) && others.every((other) => isFarWorse(reading, other)))
+}
+
+/** Returns the ids of the counts that two runs of the same case cannot be compared on. */
+export function listOpenCounts(scenario: Scenario, samples: readonly [RepeatedRun, RepeatedRun]): string[] {
+  const { measures } = labOf(scenario)
+  return Object.keys(measures).filter((id) => isLeadUnproven(samples, measures[id], id))
+}
+
+/** Returns the readings of a case with each open count as a tie. Both get the higher one, which the shorter run may still reach. */
+export function withOpenCountsTied(scenario: Scenario, samples: readonly [RepeatedRun, RepeatedRun]): CasePair {
+  const [before, after] = samples.map(({ readings }) => ({ ...readings }))
+  for (const id of listOpenCounts(scenario, samples)) {
+    if ((before[id]?.value ?? 0) < (after[id]?.value ?? 0)) before[id] = after[id]
+    else after[id] = before[id]
+  }
+  return [before, after]
+}

@@ -1,0 +1,50 @@
+// The cases in which all variants of a scenario are repeated for the table of results. A link names one by its index.
+//
+// Each variant has its own period of timers, over which its cases spread the start of the faults (cases.ts). For example,
+// heartbeats come every 3 s today, and every second with the proposal. Two runs can only be compared, or drawn together,
+// if their faults start at the same time. So both variants get the cases of the one with the longer period.
+
+import type { View } from '../../base/scenario/declared/view.ts'
+import { withSourcePreset } from '../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { variantAlone } from '../../base/scenario/variantWorld.ts'
+import { inCase } from '../results/analysis.ts'
+import type { LabModel } from '../results/labModel.ts'
+import type { Case } from './cases.ts'
+import { Cases } from './cases.ts'
+
+/** Returns the first cases of a scenario. The very first is the scenario as it is. */
+export function listSharedCases(model: LabModel, scenario: Scenario, count: number): Case[] {
+  return findWidestCases(listCasesByVariant(model, scenario)).first(count).slice(0, count)
+}
+
+/**
+ * Returns the scenario that draws a case of the table in all variants, or undefined if there is no such case. If the
+ * scenario forces an order, the case has Kafka's random one, as the table does.
+ */
+export function scenarioOfCase(model: LabModel, scenario: Scenario, index: number): Scenario | undefined {
+  const casesByVariant = listCasesByVariant(model, scenario)
+  const cases = findWidestCases(casesByVariant)
+  const testCase = cases.first(index + 1).at(index)
+  if (!testCase) return undefined
+
+  const released = model.forcedChoiceIn?.(scenario)?.release(scenario) ?? scenario
+  const movableFaults = [...new Set(casesByVariant.flatMap(({ movable }) => movable))]
+  const arrange = (each: Scenario): Scenario => cases.arranged(testCase, each, movableFaults)
+  return withSourcePreset(scenario, inCase(released, { ...testCase, arrange }))
+}
+
+/** A variant with a seed of its own gets the same other seeds as the rest. */
+function listCasesByVariant(model: LabModel, scenario: Scenario): Cases[] {
+  return scenario.variants.map(
+    (_, variant) => new Cases(model, { ...variantAlone(scenario, variant), seed: scenario.seed }),
+  )
+}
+
+const findWidestCases = (all: readonly Cases[]): Cases =>
+  all.reduce((widest, cases) => (cases.span > widest.span ? cases : widest))
+
+/** Returns the scenario of a case with the view that draws it. It is that case already, so the view must not name it again. */
+export function withViewOfCase(scenario: Scenario, { drawnRun: _drawnRun, was: _was, ...view }: View = {}): Scenario {
+  return { ...scenario, view }
+}

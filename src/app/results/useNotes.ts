@@ -1,0 +1,66 @@
+// Divides the notes of the page's run. The one that matters most has the line below the explanation, and the others stand
+// below the table of results.
+
+import { useMemo } from 'react'
+import type { Analysis } from '../../analysis/results/analysis.ts'
+import type { Note } from '../../analysis/results/notes/note.ts'
+import { COMPARISON, findOrdinaryNote, findUrgentNote, isMethod } from '../../analysis/results/notes/note.ts'
+import { notesOf } from '../../analysis/results/notes/notes.ts'
+import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
+import { nearestToExpiryOf } from '../../analysis/results/picture/shownPeriods.ts'
+import type { Compared } from '../../analysis/results/result.ts'
+import { useAnalysis } from '../state/analysis.ts'
+import { comparedIn } from '../state/results.ts'
+import type { StoredRun } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
+import { listLaneGroups } from '../state/view/question.ts'
+import { useTimeoutEdit } from './OtherSideLine.tsx'
+
+type PlacedNotes = {
+  /** The note of the line. Undefined if it has none, or if it has the drawback of an edit. */
+  readonly leading: Note | undefined
+  readonly others: readonly Note[]
+  /** Where the drawback of an edited timeout is stated. Undefined if no timeout is edited. */
+  readonly drawback: 'line' | 'table' | undefined
+}
+
+export function usePlacedNotes(run: StoredRun): PlacedNotes {
+  const notes = useNotes(run)
+  const hasDrawback = useTimeoutEdit() !== undefined
+  const urgentNote = findUrgentNote(notes)
+  const leading = urgentNote ?? (hasDrawback ? undefined : findOrdinaryNote(notes))
+  // The table of differences says what a proposal is.
+  const others = notes.filter((note) => note !== leading && (note.id !== COMPARISON || note.needsTrials))
+  if (!hasDrawback) return { leading, others, drawback: undefined }
+  return { leading, others, drawback: urgentNote ? 'table' : 'line' }
+}
+
+/** Returns all notes about the result. Those about the method are under "How this was simulated". */
+export function useNotes(run: StoredRun): readonly Note[] {
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
+  const analysis = useAnalysis((state) => state.analysis)
+  const was = useAppState((state) => state.baselineRun)
+  return useMemo(() => {
+    const notes = notesOf({ ...run, was, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared)
+    return notes.filter((note) => !isMethod(note))
+  }, [run, was, analysis, compared])
+}
+
+/** If the drawn run has more than this multiple of the worst run's margin, its lane does not show the risk. */
+const SIMILAR_MARGIN = 1.25
+
+/** A near miss needs no note if a lane already shows the time that its timer has left. */
+function withoutDrawnMisses(run: StoredRun, analysis: Analysis, compared: Compared): Analysis {
+  const answers = analysis.answers.map((answer, variant) => {
+    if (!answer.nearMisses?.length || !compared.includes(variant)) return answer
+    const groups = listLaneGroups(run)
+    const drawn = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], questionOf(run, groups))
+    if (!drawn) return answer
+    const left = drawn.period.deadline - drawn.period.endedAt
+    const nearMisses = answer.nearMisses.filter(
+      ({ key, margin }) => key !== drawn.timer.input || left > SIMILAR_MARGIN * margin,
+    )
+    return { ...answer, nearMisses }
+  })
+  return { ...analysis, answers }
+}

@@ -1,0 +1,224 @@
+// Comparisons whose answer needs more than one outcome, or more than one run. Each case has what the page shows once the other
+// runs have arrived: the headline, the line below the explanation, and the table.
+
+import { expect, test } from 'vitest'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { findOrdinaryNote, findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { outcomeTextOf } from '../../../src/analysis/results/outcomes/outcomeText.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { edit } from '../../../src/app/state/edits.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { visibleRange } from '../../../src/app/state/view/view.ts'
+import { addFault } from '../../../src/base/scenario/edit/edit.ts'
+import { withProposal } from '../../support/proposals.ts'
+import { withTable } from '../../support/results.ts'
+import { readScreen } from './screen.ts'
+import { openLinked, openNew } from './session.ts'
+
+function answerOf({ run: drawnRun, compared }): string {
+  const run = withTable(drawnRun, compared)
+  const notes = notesOf(run, compared)
+  const note = findUrgentNote(notes) ?? findOrdinaryNote(notes)
+  const { caption, rows, sentences } = outcomeTextOf(run, compared)
+  const lines = [
+    headlineText(headlineOf(run, compared)),
+    ...textsOf(note ? [note] : []),
+    `${caption}:`,
+    ...rows.map((row) => row.join(' | ')),
+    ...sentences,
+  ]
+  return normalizeSpaces(lines.join('\n'))
+}
+
+const answerTo = async (link: string): Promise<string> => answerOf(await openLinked(link))
+
+test('an upgrade that ends unnecessary elections does not look worse', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.return.1&title=My+controllers&until=auto&nodes=5&latency=1&f1=cut-link,3,2000-12000&variants=2&v1.name=Today&v2.kafka=4.1&v2.name=Proposal&preset=new&question=timeouts,fetch,election.b8065fb8',
+    ),
+  ).toMatchInlineSnapshot(`
+    "The quorum holds 6 unnecessary elections today, but no elections with Kafka 4.1
+    Typical result and range in 50 runs:
+    Outcome | Today | Proposal
+    Elections | 6 (5 to 7) | none, better
+    No working leader | 1 ms (1 to 1329 ms) | none, better"
+  `))
+
+test('an upgrade lists the default that decides an outcome', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.broker-dies.1&title=My+cluster&partitions=3&rate=5&consumers=3&firstBroker=1&f1=black-hole,1,10000&variants=2&v1.kafka=2.8&v1.name=Today&v2.kafka=4.1&v2.name=Proposal&preset=new&question=unread,broker-session,request&v1.min.insync.replicas=.3d20dbe0',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Usually, the group has 2 rebalances today, but no rebalances with the proposal
+    Writes stop for 30 s in 1 of 3 partitions, both today and with the proposal.
+    Typical result and range in 23 runs:
+    Outcome | Today | Proposal
+    Writes stop | 30 s (22 to 30 s) | 30 s
+    Reads stop | 31 s (27 to 33 s) | 31 s (31 to 57 s, worse)
+    Processed twice | 5 (0 to 53) | none, better (but 1 in 1 of 23 runs)
+    Rebalances | 2 (1 to 2) | none, better (but 2 in 1 of 23 runs)
+    No record is lost, no record is skipped, no send fails, the consumers keep up, no record is duplicated, and sending does not block.
+    The variants have different defaults for acks (1 and all) and session.timeout.ms (10000 and 45000)."
+  `))
+
+test('a lucky run does not hide the usual wait', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.librdkafka.1&title=My+cluster&until=auto&partitions=3&rate=5&consumers=2&firstBroker=1&f1=black-hole,1,10000&v1.kafka=4.1&v1.name=Today&v2.kafka=4.1&v2.name=Proposal&preset=new&question=outage,broker-session,request&v1.min.insync.replicas=&v2.min.insync.replicas=.99d36db3',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Usually, writes stop for 30 s today, and for 61 s with librdkafka
+    The picture shows an unusual run, in which writes stop for 37 s with the proposal.
+    Typical result and range in 27 runs:
+    Outcome | Today | Proposal
+    Writes stop | 30 s | 61 s, worse (33 to 61 s)
+    Reads stop | 31 s | 61 s, worse (54 to 62 s)
+    Processed twice | none | 153, worse (0 to 169)
+    Rebalances | none | 1, worse (0 to 1)
+    No record is lost, no record is skipped, no send fails, the consumers keep up, no record is duplicated, and sending does not block.
+    The variants have different defaults for socket.timeout.ms (30000 and 60000)."
+  `))
+
+test('a lucky run of today does not hide the gain of a proposal', async () =>
+  expect(
+    await answerTo(
+      '#c1.z.zZhNCsJADIWvIq7r0gsILgVBPYAyXYgFZcCFQu_ul5eI_RnQhYK7oZ1JSpO8fJm-HFm7MrLqCNLqNkHn4UzNqQPdme6vKPO_6k55_Pq-crAeiv0HwtGXizdlVC6LTrhoaETMmyjfnutLA7wbIDpr5rQ0YrYuGvSZ0-Z4dzeaJhzmnChJmT1jyS4eBfwGTAdzqcnRXk--B7tmWFgz508JFhYuMFLsUk1uzwlTo6pQUxSjvvKVcBxy8o3KaLuQ4CKi9wI3xdJY665ErPkLV5jxCmEZJF6YtmIyH88JVohEUIzptIXbJwKJUp0wOcT5ypN9RkYbNFUBslWV6gYoIcZt-wA.c2b87c54',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Usually, writes stop for 60 s today, and for 10 s with the proposal
+    The picture shows an unusual run, in which writes stop for 37 s today.
+    Typical result and range in 13 runs:
+    Outcome | Today | Proposal
+    Writes stop | 60 s (33 to 61 s) | 10 s, better (10 to 11 s)
+    No record is lost, no send fails, no record is duplicated, and sending does not block."
+  `))
+
+test('a group that falls behind in both variants says so', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.my-crash.1&title=My+consumer+group&partitions=9&rate=50&timePerRecord=50&variants=2&v1.kafka=3.9&v1.name=Today&v2.kafka=3.9&v2.name=Proposal&v2.clients.consumers=librdkafka&v2.session.timeout.ms=6000&preset=new&range=1811,64713&question=unread,session,poll.9e54399b',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Reading stops for 46 s today, and for 7.6 s with the proposal
+    The result is still not final after 35 min: the lag keeps growing.
+    Typical result and range in 11 runs:
+    Outcome | Today | Proposal
+    Lag grows per minute | 610 (609 to 612) | 603, better (602 to 604)
+    Reading stops | 46 s (44 to 46 s) | 6.5 s, better (4.1 to 9 s)
+    Processed twice | 39 (9 to 81) | 34 (2 to 80)
+    Rebalances | 1 | 1
+    Consumers time out | 1 | 1
+    Other consumers stop | 1.1 s (186 ms to 2.3 s) | 904 ms (4 ms to 1.8 s)
+    No record is skipped.
+    The variants have different defaults for partition.assignment.strategy (RangeAssignor and range,roundrobin)."
+  `))
+
+const EQUAL_BY_LUCK =
+  '#c1.e.enough.2&faults=4&f2=stop,1,0-1200&f3=shut-down,3,560&f4=cut-link,2,0-370&preset=enough&range=0,2040&question=elections,fetch,request&was=enough.2.60d51c02'
+
+test('variants of an example that are equal only by luck differ in the table', async () =>
+  expect(await answerTo(EQUAL_BY_LUCK)).toMatchInlineSnapshot(`
+    "In both variants, the quorum holds 1 election
+    The quorum has no leader for 1.4 s with Kafka 3.9.1, and for 1.8 s with Kafka 4.4.
+    Typical result and range in 100 runs:
+    Outcome | Kafka 3.9.1 | Kafka 4.4
+    Elections | 2 (1 to 3) | 1, better (1 to 3)
+    No working leader | 2.4 s (1.4 s to over 6 s) | 3.3 s, worse (1.8 s to over 6 s)"
+  `))
+
+test('a note says that the variants of an example are equal only by luck', async () => {
+  const { run, compared } = await openLinked(EQUAL_BY_LUCK)
+  expect(textsOf(notesOf(withTable(run, compared), compared))).toContain(
+    'This run is an unusual one. Usually, the quorum holds 2 elections with Kafka 3.9.1.',
+  )
+})
+
+test('static membership shows its gain and its cost', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.restart.2&title=My+consumer+group&until=auto&nodes=3&partitions=4&f1.downtime=35000&v1.name=Today&v2.name=Proposal&preset=new.edf0b0d5',
+    ),
+  ).toMatchInlineSnapshot(`
+    "With group.instance.id=per-consumer, reading stops for 35 s instead of 2.2 s on 2 partitions, but the group has no rebalances
+    The simulation gives each consumer its own group.instance.id. Real consumers that share the same ID force each other out of the group.
+    Typical result and range in 100 runs:
+    Outcome | Today | Proposal
+    Reading stops | 2.1 s (167 ms to 3 s) | 35 s, worse
+    Rebalances | 6 | none, better
+    Other consumers stop | 1 s (33 ms to 2.7 s) | none, better
+    No record is skipped, the lag does not keep growing, no record is processed twice, and no consumer times out."
+  `))
+
+test('a count that depends on the moment of a crash has its range', async () =>
+  expect(
+    await answerTo('#c1.e.my-crash.2&title=My+consumer+group&partitions=4&preset=new&range=0,60000.55d3f678'),
+  ).toMatchInlineSnapshot(`
+    "Reading stops for 47 s on 1 partition
+    Typical result and range in 100 runs:
+    Outcome | Kafka 4.4
+    Reading stops | 46 s (43 to 48 s)
+    Processed twice | 27 (1 to 100)
+    Rebalances | 1
+    Consumers time out | 1
+    Other consumers stop | 988 ms (15 ms to 3 s)
+    No record is skipped, and the lag does not keep growing."
+  `))
+
+test('a slow batch that the drawn run misses has its usual effect', async () =>
+  expect(
+    await answerTo(
+      '#c1.e.my-crash.1&title=My+consumer+group&seed=29&nodes=5&partitions=4&rate=3&f1=slow-batch,1,16914&preset=new&range=0,360000&question=unread,session,poll.c4892965',
+    ),
+  ).toMatchInlineSnapshot(`
+    "Usually, reading stops for 302 s on 1 partition
+    The picture shows an unusual run, in which every partition is always read.
+    Typical result and range in 100 runs:
+    Outcome | Kafka 4.4
+    Reading stops | 302 s (0 to 303 s)
+    Processed twice | 2 (0 to 4)
+    Rebalances | 1 (0 to 1)
+    Consumers time out | 1 (0 to 1)
+    Other consumers stop | 1.5 s (0 to 2.9 s)
+    No record is skipped, and the lag does not keep growing."
+  `))
+
+test('a new cluster without a fault is about its writes', async () =>
+  expect(answerOf(await openNew('failover'))).toMatchInlineSnapshot(`
+    "Writes do not stop
+    Nothing fails yet. Add a fault to see what it does.
+    Typical result and range in 100 runs:
+    Outcome | Kafka 4.4
+    Writes stop | none
+    No record is lost, no send fails, no record is duplicated, and sending does not block."
+  `))
+
+test('a rolling restart is about its pause, and the picture has all three restarts', async () => {
+  await openNew('failover')
+  edit((scenario) => addFault(scenario, { kind: 'rolling restart', node: 0, at: 10_000, on: true }))
+  expect(answerOf(readScreen())).toMatchInlineSnapshot(`
+    "Writes stop for 934 ms
+    Typical result and range in 50 runs:
+    Outcome | Kafka 4.4
+    Writes stop | 934 ms (0 to 1.1 s)
+    No record is lost, no send fails, no record is duplicated, and sending does not block."
+  `)
+  expect(visibleRange(appState()).to).toBeGreaterThan(45_000)
+})
+
+test.each([0, 1])('a client that starts has one headline, whichever broker is offline: %i', async (node) => {
+  await openNew('client')
+  edit((scenario) => addFault(scenario, { kind: 'black hole', node, at: 0, on: true }))
+  expect(answerOf(readScreen())).toMatch(/^In about one start in three, the client waits 1[01] s for metadata\n/)
+})
+
+test('no verdict about the forced order denies what the random order shows', async () => {
+  await openNew('client')
+  edit((scenario) => addFault(scenario, { kind: 'black hole', node: 1, at: 0, on: true }))
+  edit((scenario) => withProposal(scenario, { 'socket.connection.setup.timeout.ms': 2000 }))
+  const screen = readScreen()
+  expect(answerOf(screen)).toMatch(/Metadata wait .*better/)
+  expect(withTable(screen.run, screen.compared).analysis.verdict).toBe('')
+})

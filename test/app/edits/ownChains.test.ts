@@ -1,0 +1,120 @@
+// Makes seeded random chains that begin with New: other sizes, a fault, a proposal, and sometimes a further edit. It checks
+// the laws of the table of results on the last screen, and also after edits of the gallery's examples.
+//
+// To read what the page says after each chain, name a file: CHAINS_FILE=chains.txt npx vitest run test/app/edits/ownChains
+
+import { appendFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { reportOf } from '../../../src/analysis/export/report.ts'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
+import { COMPARISON, isMethod } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { histogramOf } from '../../../src/analysis/results/outcomes/histogram.ts'
+import { orderForTable, outcomeTableOf } from '../../../src/analysis/results/outcomes/outcomeTable.ts'
+import { formatOutcomeCell, outcomeLines, outcomeTextOf } from '../../../src/analysis/results/outcomes/outcomeText.ts'
+import { changesDifferences } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { chooseRow } from '../../../src/app/state/chooseRow.ts'
+import { drawTableRun } from '../../../src/app/state/run.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { linkOf } from '../../../src/app/state/view/storedView.ts'
+import { uniform } from '../../../src/base/core/random.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { cardIds } from '../../support/examples.ts'
+import { SEED } from '../../support/propertySeed.ts'
+import { sampledRuns } from '../../support/sample.ts'
+import { brokenOutcomeLawsOf, cellsUnlikeTheirCases, withTableRuns } from './outcomeLaws.ts'
+import { addAnyFault, describeSystem, makeEdit, makeProposal, NEW_LABS } from './randomEdits.ts'
+import { readScreen } from './screen.ts'
+import { openExample, openLinked, openNew } from './session.ts'
+
+const numbersUpTo = (all: number): number[] => Array.from({ length: sampledRuns(all) }, (_, n) => n + 1)
+
+function rollOf(name: string, number: number): () => number {
+  let rolls = 0
+  return () => uniform(SEED, name, String(number), rolls++)
+}
+
+function formatTable(run, compared): string {
+  const notes = notesOf(run, compared).filter((note) => !isMethod(note) && note.id !== COMPARISON)
+  const table = outcomeLines(outcomeTextOf(run, compared), 200)
+  const lines = [
+    headlineText(headlineOf(run, compared)),
+    ...table,
+    ...notes.map(({ id, text }) => `(${id}) ${toPlainText(text)}`),
+  ]
+  return `${lines.join('\n')}\n#${linkOf(appState())}\n\n`
+}
+
+const figuresOf = (run, compared): string[][] =>
+  outcomeTableOf(run, orderForTable(run, compared)).rows.map(({ id, cells }) => [id, ...cells.map(formatOutcomeCell)])
+
+/** Chooses a row and one of its bars, and then opens the link of that screen. */
+async function expectChoicesKeepTheTable(roll: () => number, run, compared): Promise<void> {
+  const { scenario } = appState().draft
+  const figures = figuresOf(run, compared)
+  const { rows } = outcomeTableOf(run, orderForTable(run, compared))
+  const row = rows[Math.floor(roll() * rows.length)]
+  chooseRow(row.id)
+  expect(chooseMainMeasure(appState().run)).toBe(row.id)
+
+  const line = histogramOf(run, row)?.lines.at(-1)
+  const bar = line?.bars[Math.floor(roll() * line.bars.length)]
+  if (bar) drawTableRun(bar.caseIndex)
+  const drawn = appState().run
+  expect(appState().draft.scenario).toBe(scenario)
+  if (
+    bar &&
+    !drawn.readings[line.variant][row.id]?.atLeast &&
+    !run.analysis.tableRuns.variants[line.variant].some(({ end }) => end?.isSettled === false)
+  ) {
+    const { lines } = histogramOf({ ...drawn, analysis: run.analysis }, row)
+    expect(lines.at(-1).drawnPosition).toBe(bar.position)
+  }
+
+  const received = await openLinked(linkOf(appState()))
+  expect(appState().draft.scenario).toEqual(scenario)
+  expect(received.run.traces.map(({ digest }) => digest)).toEqual(drawn.traces.map(({ digest }) => digest))
+  expect(chooseMainMeasure(received.run)).toBe(row.id)
+  // A measure that is no outcome has a row only while it is chosen.
+  const keptFigures = figures.filter(([id]) => id === row.id || id !== chooseMainMeasure(run))
+  expect(figuresOf(withTableRuns(received.run), compared)).toEqual(expect.arrayContaining(keptFigures))
+}
+
+test.each(numbersUpTo(120))('chain %i from New keeps the laws of the table', async (number) => {
+  const roll = rollOf('own chain', number)
+  const lab = NEW_LABS[number % NEW_LABS.length]
+  await openNew(lab)
+  const edits = [describeSystem(roll), addAnyFault(roll)]
+  if (roll() < 0.3) edits.push(makeEdit(roll))
+  edits.push(makeProposal(roll))
+  if (roll() < 0.25) edits.push(makeProposal(roll))
+
+  const { compared } = readScreen()
+  const run = withTableRuns(appState().run)
+  const report = `## ${number}. ${lab}: ${edits.join('; ')}\n${formatTable(run, compared)}`
+  if (process.env.CHAINS_FILE) appendFileSync(process.env.CHAINS_FILE, report)
+
+  expect([...brokenOutcomeLawsOf(run, compared), ...cellsUnlikeTheirCases(run, compared)], report).toEqual([])
+  // The last edit has added a difference, unless it has only changed the value of one.
+  const isNewDifference = changesDifferences(appState().past.at(-1).draft.scenario, run.scenario)
+  if (isNewDifference) expect(chooseMainMeasure(run), report).toBe(reportOf(runScenario(run.scenario)).measure)
+  await expectChoicesKeepTheTable(roll, run, compared)
+})
+
+test.each(numbersUpTo(46))('chain %i of an example keeps the laws of the table', async (number) => {
+  const roll = rollOf('example chain', number)
+  // The stride reaches each lab even in a small sample.
+  const id = cardIds[(5 * number) % cardIds.length]
+  await openExample(id)
+  const edits = [makeEdit(roll), makeEdit(roll)]
+
+  const { compared, was } = readScreen()
+  const run = withTableRuns({ ...appState().run, was })
+  const report = `## ${number}. ${id}: ${edits.join('; ')}\n${formatTable(run, compared)}`
+  if (process.env.CHAINS_FILE) appendFileSync(process.env.CHAINS_FILE, report)
+
+  expect(brokenOutcomeLawsOf(run, compared), report).toEqual([])
+  await expectChoicesKeepTheTable(roll, run, compared)
+})
