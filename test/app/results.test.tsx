@@ -112,20 +112,12 @@ test('Why shows the event, the deciding setting and the causes back to the fault
   expect(causes()[0]).toHaveTextContent(/Brokers 1 and 2 are offline/)
 })
 
-test('Why shows fault, timer and effect of a step, and the details add the rest with sources', async () => {
+test('a step of Why opens its causes, its setting and Kafka’s rule', async () => {
   render(<Why />)
   await user().click(screen.getByRole('button', { name: /^The kernel gives up/ }))
-  const sentences = () => causes().map((cause) => cause.textContent)
-  const short = sentences()
-  expect(causes().map(({ dataset }) => dataset.role)).toEqual(['fault', 'timer', 'effect'])
-  expect(document.querySelector('.source')).toBeNull()
-  await user().click(screen.getByRole('button', { name: /more causes?/ }))
-  expect(sentences().join()).toMatch(
-    /^Fault: broker \d.*opens a connection.*SYNs to broker \d are lost.*kernel gives up/,
-  )
+  expect(causes().at(-1)).toHaveTextContent(/^The kernel gives up/)
+  expect(document.querySelector('.deciding')).toHaveTextContent('tcp_syn_retries=6')
   expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
-  await user().click(screen.getByRole('button', { name: 'Hide details' }))
-  expect(sentences()).toEqual(short)
 })
 
 test('Why leads from a step to its event, and back to the story of the same variant', async () => {

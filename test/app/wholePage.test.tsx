@@ -53,12 +53,11 @@ describe('Connections', () => {
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
     await userEvent.click(screen.getAllByRole('button', { name: /^The kernel gives up/ })[0])
-    expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel gives up connecting')
-    await click(/more causes/)
+    expect(part('.chain [data-role=expiry]')).toHaveTextContent('The kernel gives up')
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')
-    expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
+    expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Brokers 1 and 2 are offline')
     await userEvent.click(document.querySelectorAll('.result-figure')[1])
-    expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
+    expect(part('.deciding')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
   })
 
   test('disabling the faults removes the wait, and at most 4 variants can be added', async () => {

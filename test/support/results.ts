@@ -11,9 +11,11 @@ import { chooseCompared, comparedOf } from '../../src/analysis/results/mainMeasu
 import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
 import { SECOND_RESULT, textsOf } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
-import { type Compared, textOfLink } from '../../src/analysis/results/result.ts'
+import type { Compared } from '../../src/analysis/results/result.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
+import { findCauseChain, findDecidingSetting } from '../../src/analysis/results/story/causeChain.ts'
+import { describeBriefly } from '../../src/analysis/results/story/sentences.ts'
 import { detailsOf } from '../../src/analysis/results/text/details.ts'
 import { initialEvent } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
@@ -111,13 +113,14 @@ export const lanesOfRun = (trace: Trace, input: object) => buildLanes(engineFor(
 
 export const sentence = (trace: Trace, event: EventIndex) => modelOf(trace).events.sentence(trace, event)
 
-/** The causes in a client's trace do not depend on its scenario. */
-export const ANY_SCENARIO = { variants: [] }
+/** The event and its causes, the newest first, each with the sentence that Why shows for it. */
+export function causesOf(trace: Trace, event: EventIndex) {
+  const run = { model: modelOf(trace), traces: [trace] }
+  return findCauseChain(run, 0, event).map((cause) => ({ event: cause, text: describeBriefly(run, 0, cause) }))
+}
 
-export const causesOf = (trace: Trace, event: EventIndex, scenario = ANY_SCENARIO, variant = 0) =>
-  modelOf(trace)
-    .events.causes(trace, event, scenario as Scenario, variant)
-    .map((link) => ({ ...link, description: textOfLink(link) }))
-
-export const decidedBy = (trace: Trace, event: EventIndex, scenario: Scenario, variant: number) =>
-  modelOf(trace).events.decided(trace, event, scenario, variant)
+/** The setting that Why names for an event, as `key=value`. */
+export function decidedBy(trace: Trace, event: EventIndex, scenario: Scenario, variant: number): string | undefined {
+  const setting = findDecidingSetting({ model: modelOf(trace), scenario, traces: { [variant]: trace } }, variant, event)
+  return setting && `${setting.key}=${setting.value}`
+}

@@ -5,6 +5,7 @@ import { toMermaid } from '../../src/analysis/export/mermaid.ts'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
+import { findDecidingSetting } from '../../src/analysis/results/story/causeChain.ts'
 import { storyOf } from '../../src/analysis/results/story/story.ts'
 import { detailsOf } from '../../src/analysis/results/text/details.ts'
 import { transcriptLines } from '../../src/analysis/results/text/transcript.ts'
@@ -38,18 +39,16 @@ function typicalEvents(trace): EventIndex[] {
   return [...groups.values()].flat()
 }
 
-function eventTexts({ model: { events }, scenario, traces }: Run, variant: number, event: EventIndex) {
-  const trace = traces[variant]
-  const { setting, description = [], lead } = events.decided(trace, event, scenario, variant)
+function eventTexts(run: Run, variant: number, event: EventIndex) {
+  const { events } = run.model
+  const trace = run.traces[variant]
+  const setting = findDecidingSetting(run, variant, event)
   const { text, effect, companion } = events.milestoneOf(trace, event) ?? {}
   return {
     event: [events.sentence(trace, event), events.symptomOf?.(trace, event), events.snapText?.(trace, event)],
     milestone: [text, effect, companion?.text, events.notableOf?.(trace, event)],
     [`rule ${ruleOf(trace, event).id}`]: events.ruleText(trace, event),
-    decided: [setting && `${setting.key}=${setting.value} ${setting.origin}`, toPlainText(description), lead],
-    causes: events
-      .causes(trace, event, scenario, variant)
-      .map(({ description, details = [], source }) => [toPlainText(description), toPlainText(details), source]),
+    decided: setting && `${setting.key}=${setting.value} ${setting.origin}`,
   }
 }
 

@@ -2,9 +2,11 @@
 
 import { withVariantSizes } from '../../analysis/results/comparison/sizedModel.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
+import { settingValue } from '../../analysis/results/settingValue.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { remarksOn } from '../../base/scenario/faultRemarks.ts'
 import { endOf, type Scenario } from '../../base/scenario/scenario.ts'
+import { keyInForce } from '../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../simulation/group/input/world.ts'
 import { COORDINATOR_SUBJECT } from '../../simulation/group/trace/events.ts'
 import { groupMachines } from '../shared/group/events/machines.ts'
@@ -50,6 +52,8 @@ export const model: LabModel = withVariantSizes({
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
   explanations,
+  settingInForce: (scenario, variant, key) =>
+    settingValue(scenario, variant, keyInForce(key, groupWorldOf(scenario, variant))),
   answers,
   notes,
   verification(scenario) {

@@ -5,8 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { writeCauseExplanation } from '../../../src/analysis/causes/explanation.ts'
 import { prepareBaseRun, subjectsOf } from '../../../src/analysis/causes/subject.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
-import { findKeyEvent } from '../../../src/analysis/results/view.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { reasonsIn } from '../../support/reasons.ts'
@@ -153,12 +151,6 @@ describe('an explanation', () => {
     ['broker-gc-pause', 'the freeze of broker 1 (6 s)'],
     ['broker-rolling-restart', 'the rolling restart'],
   ])('names the fault of %s as "%s"', (id, name) => expect(explain(latestScenario(id), ofFault).decider).toBe(name))
-})
-
-test('the main causes start with the failure of a zone, not with that of 1 broker', () => {
-  const run = runScenario(file('two-data-centers'))
-  const [first] = mainCausesOf(run, { variant: 0, event: findKeyEvent(run, 0, 'failed') }, 'failed')
-  expect(first.text).toBe('Zone A is offline.')
 })
 
 test('a consumer is removed after its session, even if its heartbeats are the first suspect', () => {

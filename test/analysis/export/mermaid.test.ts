@@ -21,7 +21,7 @@ const messagesIn = (lines: readonly string[]): string[] => lines.filter((line) =
 const expectedLines = {
   'two-dead-of-three': [
     '[client]-x[broker 2]: 1000 ms: SYN, retry 1 (lost)',
-    'Note over [client]: 131,000 ms: The kernel gives up connecting to broker 2. Before Linux 6.5, it gave up after 127 s (tcp_syn_retries=6).',
+    'Note over [client]: 131,000 ms: The kernel gives up connecting to broker 2 (ETIMEDOUT, tcp_syn_retries=6).',
     '[broker 3]-->>[client]: 20,301 ms: Metadata response',
   ],
   'mute-broker': [

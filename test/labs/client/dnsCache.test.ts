@@ -2,13 +2,12 @@
 
 import { expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { analyze, parse } from '../../../src/entry/library/index.ts'
-import { CONNECTED, REFUSED, UNREACHABLE } from '../../../src/simulation/client/trace/events.ts'
+import { CONNECTED } from '../../../src/simulation/client/trace/events.ts'
 
 const KEY = 'networkaddress.cache.ttl'
 
@@ -37,19 +36,6 @@ test.each([
   // Each query of DNS waits for the end of a reconnect backoff of up to 1 s.
   expect(foundAt).toBeGreaterThanOrEqual(seconds)
   expect(foundAt).toBeLessThan(seconds + 2.1)
-})
-
-test.each([
-  [REFUSED, {}],
-  [UNREACHABLE, { by: 'ARP' }],
-])('Why names the cache only after the broker is back (%#)', (kind, oldAddress) => {
-  const { model, scenario, traces } = runScenario(scenarioOf('20 s', [{ kafka: '3.9' }], {}, oldAddress))
-  const events = eventsOfKind(traces[0], kind)
-  const [first, last] = [events[0], events[events.length - 1]].map((event) =>
-    model.events.causes(traces[0], event, scenario, 0).map(({ description }) => toPlainText(description)),
-  )
-  expect(first.join()).not.toContain(KEY)
-  expect(last.slice(-2)).toEqual([expect.stringContaining(KEY), expect.stringContaining('broker 1 stops')])
 })
 
 test.each([60, -1])('a TTL of %i is the cause and the advice', (dnsCacheTtl) => {

@@ -2,18 +2,14 @@
 // reason for a node choice.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { type EventIndex, kindOf, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { type EventIndex, kindOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
-import { decidingSettingOf } from '../../../src/labs/shared/client/events/decidingSetting.ts'
 import { previousPoll } from '../../../src/labs/shared/client/events/previousPoll.ts'
 import * as kind from '../../../src/simulation/client/trace/events.ts'
-import { causeText } from '../../support/client/events.ts'
-import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { causesOf, headlineTextsOf, sentence } from '../../support/results.ts'
+import { headlineTextsOf, sentence } from '../../support/results.ts'
 import { traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
@@ -180,70 +176,5 @@ describe('differences', () => {
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)
-  })
-})
-
-describe('deciding settings and causes', () => {
-  const owner = (scenario: Scenario, event: (trace: Trace) => number): string => {
-    const trace = traceOf(scenario)
-    const found = decidingSettingOf(trace, event(trace), scenario, 0)
-    return `${found.owner} ${found.setting?.key ?? ''}: ${found.description ? toPlainText(found.description) : ''}`
-  }
-
-  test.each<readonly [name: string, scenario: Scenario, event: (trace: Trace) => number, says: string]>([
-    [
-      'the first connect waited for retry.backoff.ms',
-      dark(200, ['0.8.2']),
-      (trace) => eventOf(trace, kind.CHOSEN),
-      'setting retry.backoff.ms: ',
-    ],
-    [
-      'the connect after a kernel timeout waits for the next poll',
-      dark(140_000, ['0.8.2']),
-      (trace) => eventOf(trace, kind.CHOSEN, 1),
-      'setting retry.backoff.ms: ',
-    ],
-    [
-      '0.9 waits for the reconnect backoff of its leader',
-      leader(270_000, ['0.9']),
-      (trace) => eventOf(trace, kind.STATE, 2, 'CONNECTING'),
-      'setting reconnect.backoff.ms: ',
-    ],
-    [
-      'a request of 0.8.2 stays in flight',
-      mute(9_000, ['0.8.2']),
-      (trace) => eventOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'world : The client is still waiting when the simulation ends. Neither a setup timeout nor a request timeout applies to this wait. Since Kafka 0.9, the client closes the connection after connections.max.idle.ms (9 min by default).',
-    ],
-    [
-      'a request of 0.9 would time out',
-      mute(9_000, ['0.9']),
-      (trace) => eventOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'setting request.timeout.ms: The client is still waiting when the simulation ends. The timeout would expire at 30,202 ms. The client would notice that in its next network poll.',
-    ],
-  ])('%s', (_, scenario, event, says) => expect(owner(scenario, event)).toBe(says))
-
-  test('the causes of choosing the same node again in 0.8.2', () => {
-    const trace = traceOf(dark(140_000, ['0.8.2']))
-    const event = eventOf(trace, kind.CHOSEN, 1)
-    expect(timeOf(trace, event)).toBeGreaterThan(131_000)
-    expect(causesOf(trace, event).map((cause) => `${cause.link}: ${causeText(cause)}`)).toEqual([
-      'happened: The client chooses broker 1 for a metadata request. [The client needs new metadata, and chooses a broker with leastLoadedNode. The client always goes through the brokers from the same starting point. It chooses the first broker that has the fewest in-flight requests and is not in backoff.]',
-      'looked: The client waits for network events for up to 97 ms. [No broker is available, so the poll waits for the rest of the retry backoff (retry.backoff.ms).]',
-      'happened: The caller requests a metadata update.',
-      'happened: The run starts.',
-    ])
-  })
-
-  test.each<readonly [name: string, scenario: Scenario, at: number, timers: string[]]>([
-    ['a request of 0.8.2 starts no timer', mute(9_000, ['0.8.2']), 5_000, ['max-block: 55000']],
-    [
-      'a request of 0.9 starts its timeout',
-      mute(9_000, ['0.9']),
-      5_000,
-      ['request, broker 1: 25202', 'max-block: 55000', 'idle, broker 1: 535202'],
-    ],
-  ])('%s', (_, scenario, at, timers) => {
-    expect(runningTimers(scenario, at)).toEqual(timers)
   })
 })

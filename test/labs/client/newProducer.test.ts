@@ -3,7 +3,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shortResultsOf } from '../../../src/analysis/results/headline/shortResults.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { setWorld } from '../../../src/base/scenario/edit/edit.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
@@ -72,7 +71,7 @@ test('every event has a sentence and causes', () => {
       const causes = findProducerIdEvents(trace).steps.flatMap((event) => causesOf(trace, event))
       const all = [
         ...texts(scenario),
-        ...causes.map(({ description }) => toPlainText(description)),
+        ...causes.map(({ text }) => text),
         ...Array.from({ length: trace.eventCount }, (_, event) => sentence(trace, event)),
       ]
       expect(all.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
@@ -125,19 +124,19 @@ test('an ID that arrives with the metadata is not the reason', () => {
 test('causes and timers explain a late ID', () => {
   const trace = traceOf(twoDead)
   const { event = 0 } = firstEventOf(runOf(twoDead), [0]) ?? {}
-  expect(causesOf(trace, event).map(({ description }) => toPlainText(description))).toMatchInlineSnapshot(`
+  expect(causesOf(trace, event).map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "The producer gets its producer ID from broker 3 (node 3).",
-      "INIT_PRODUCER_ID request 4 to broker 3 (node 3) gets a response.",
+      "Broker 3 (node 3) receives INIT_PRODUCER_ID request 4.",
       "The client sends INIT_PRODUCER_ID request 4 to broker 3 (node 3).",
       "The producer’s Sender thread sleeps for 100 ms before it requests the producer ID again (retry.backoff.ms).",
       "The producer chooses to ask broker 3 (node 3) for a producer ID.",
       "The producer’s Sender thread sleeps for 100 ms (retry.backoff.ms).",
-      "The attempt to reach broker 2 times out after 10,007 ms.",
-      "The client waits for network events for up to 10 s.",
-      "7 SYNs to broker 2 are lost.",
-      "The client opens a connection to broker 2.",
-      "Fault: broker 2 is offline.",
+      "The connection to broker 2 changes from CONNECTING to DISCONNECTED.",
+      "The setup timeout of 10 s has expired, so the client disconnects from broker 2.",
+      "SYN 7 to broker 2 is lost.",
+      "SYN 6 to broker 2 is lost.",
+      "Broker 2 is offline.",
     ]
   `)
   expect(runningTimers(twoDead, 5000)).toContain('request: 25000')

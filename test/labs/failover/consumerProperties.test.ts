@@ -11,6 +11,7 @@ import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts
 import { DELIVERED } from '../../../src/simulation/cluster/trace/consumerEvents.ts'
 import { HIGH_WATERMARK } from '../../../src/simulation/cluster/trace/events.ts'
 import { reasonsOfTrace } from '../../support/reasons.ts'
+import { causesOf } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { randomSetupWithConsumers, seeds } from './random.ts'
 import { run } from './run.ts'
@@ -50,7 +51,7 @@ test.each(seeds(Number(process.env.CONSUMER_CASES ?? sampledRuns(60))))('scenari
       .map((event) => model.events.sentence(trace, event) || 'undefined'),
     ...Object.entries(readings).map(([id, { event }]) => [
       reasonsOfTrace({ trace, scenario, readings }, id).map(({ text }) => text),
-      event > 0 && model.events.causes(trace, event, scenario, 0),
+      event > 0 && causesOf(trace, event),
     ]),
     [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)].map(
       ({ labels }) => labels,

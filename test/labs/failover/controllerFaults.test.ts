@@ -12,7 +12,8 @@ import { controllerStatesOf } from '../../../src/labs/failover/results/controlle
 import { progressOf } from '../../../src/labs/failover/results/readings.ts'
 import { failoverInputs } from '../../../src/labs/failover/scenario/inputs.ts'
 import { simulateFailover } from '../../../src/simulation/cluster/simulation.ts'
-import { QUORUM } from '../../../src/simulation/cluster/trace/events.ts'
+import { QUORUM, SESSION } from '../../../src/simulation/cluster/trace/events.ts'
+import { causesOf } from '../../support/results.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { fault, read, run } from './run.ts'
@@ -41,11 +42,11 @@ test('writes continue without a controller', () => {
 })
 
 test('a broker that is killed with the controller is fenced a whole session after the election', () => {
-  const { sessions, trace, scenario, readings } = run({ workload: ELECTION, faults: [fault('kill', 0, 5000), kill()] })
+  const { sessions, trace } = run({ workload: ELECTION, faults: [fault('kill', 0, 5000), kill()] })
   expect(sessions('fenced')).toEqual([16_001])
   expect(eventsOfKind(trace, FAULT).map((event) => subjectAt(trace, event).kind)).toEqual(['broker', 'controller'])
-  const causes = model.events.causes(trace, readings.outage.event, scenario, 0)
-  expect(causes.map(({ event }) => model.events.sentence(trace, event))).toContain('A controller is killed.')
+  const fencing = eventsOfKind(trace, SESSION).find((event) => timeOf(trace, event) === 16_001)
+  expect(causesOf(trace, fencing).map(({ text }) => text)).toContainEqual(expect.stringMatching(/active/))
 })
 
 test.each([

@@ -10,6 +10,7 @@ import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts
 import { APPENDED, KNOWN_AGAIN } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
 import { reasonsOfTrace } from '../../support/reasons.ts'
+import { causesOf, decidedBy } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, seeds } from './random.ts'
 import { fault, run } from './run.ts'
@@ -110,11 +111,7 @@ describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
     const lanes = [buildLanes(engine.lanes(trace, input).builder).state, ...model.nodeStates(trace, scenario, 0)]
     const drawn = lanes.flatMap(({ tracks }) => tracks.flatMap(({ event }) => [...event].filter((each) => each >= 0)))
     for (const event of new Set([...drawn, ...seeds(20).map((n) => Math.floor((n * trace.eventCount) / 21))])) {
-      const texts = [
-        model.events.sentence(trace, event),
-        model.events.causes(trace, event, scenario, 0),
-        model.events.decided(trace, event, scenario, 0),
-      ]
+      const texts = [model.events.sentence(trace, event), causesOf(trace, event), decidedBy(trace, event, scenario, 0)]
       expect(texts[0]).toMatch(/^\S.*\.$/)
       expect(JSON.stringify(texts)).not.toMatch(/undefined|NaN/)
     }

@@ -3,6 +3,7 @@
 import { effectOfSetting } from '../../../src/base/kafka/settings/effects.ts'
 import { headlineNotesOf } from '../../../src/tools/review/headline/notes.ts'
 import { reasonsOfTrace } from '../../support/reasons.ts'
+import { causesOf } from '../../support/results.ts'
 import '../../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -108,10 +109,7 @@ test.each(seeds(sampledRuns(120)))('group %i recovers, and its texts name nothin
   const [[trace], [{ unread, lag }]] = [traces, readings]
   expect([trace.ended, Boolean(unread.atLeast), lag.isHealthy]).toEqual(['until', false, true])
   const texts = JSON.stringify([
-    seeds(trace.eventCount - 1).map((event) => [
-      model.events.sentence(trace, event),
-      model.events.causes(trace, event, scenario, 0),
-    ]),
+    seeds(trace.eventCount - 1).map((event) => [model.events.sentence(trace, event), causesOf(trace, event)]),
     Object.keys(readings[0]).map((id) =>
       reasonsOfTrace({ trace, scenario, readings: readings[0] }, id).map(({ text }) => text),
     ),

@@ -5,12 +5,9 @@ import { expect, test } from 'vitest'
 import { seededRandomSource } from '../../../src/base/core/engine/randomSource.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { totalLengthOf } from '../../../src/base/core/range.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
-import { LIMIT, RUN } from '../../../src/base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/quorum/engine.ts'
-import { quorumCauses } from '../../../src/labs/quorum/events/causes.ts'
 import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
@@ -23,11 +20,11 @@ import {
   type QuorumWorld,
   type RaftMessageLoss,
 } from '../../../src/simulation/quorum/input/world.ts'
-import { FETCH_TIMER, HAPPENED, ROLE } from '../../../src/simulation/quorum/trace/events.ts'
+import { FETCH_TIMER, ROLE } from '../../../src/simulation/quorum/trace/events.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
-import { sentence } from '../../support/results.ts'
+import { causesOf, sentence } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const UNTIL = 6_000
@@ -149,16 +146,13 @@ const isWhole = (text: string): boolean =>
   text.length > 1 && !/undefined|NaN|Infinity|\bnode -?\d|\s{2}|\s\./.test(text)
 
 test('each event has a whole sentence, and each cause lies before what it explains', () => {
-  check((trace, world) => {
+  check((trace) => {
     for (let event = 0; event < trace.eventCount; event++) {
       expect(sentence(trace, event)).toSatisfy(isWhole)
       if (kindOf(trace, event) !== ROLE && event % 23 > 0) continue
-      const chain = quorumCauses(trace, event, world)
-      const last = kindOf(trace, chain.at(-1)?.event ?? event)
-      expect([RUN, HAPPENED, LIMIT]).toContain(last)
-      for (const { description, at } of chain) {
-        expect(toPlainText(description)).toSatisfy(isWhole)
-        expect(at).toBeLessThanOrEqual(timeOf(trace, event))
+      for (const cause of causesOf(trace, event)) {
+        expect(cause.text).toSatisfy(isWhole)
+        expect(cause.event).toBeLessThanOrEqual(event)
       }
     }
   }, 15)

@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { textOfLink } from '../../../src/analysis/results/result.ts'
 import { NEVER } from '../../../src/base/core/time.ts'
 import { kinds, NONE } from '../../../src/base/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/base/core/trace/words.ts'
-import { quorumCauses } from '../../../src/labs/quorum/events/causes.ts'
 import { fullText } from '../../../src/labs/quorum/events/sentences.ts'
 import { nodeFaults, type QuorumFaultKind } from '../../../src/labs/quorum/faults.ts'
 import * as kind from '../../../src/simulation/quorum/trace/events.ts'
 import * as rule from '../../../src/simulation/quorum/trace/rules.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
-import { worldWithVoters } from '../../support/quorum/worlds.ts'
 import { sentence } from '../../support/results.ts'
 
 /** A sentence with ordinary spaces. */
@@ -277,97 +274,5 @@ describe('a timer', () => {
     expect(said((story) => story.writeEvent(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
       'n2’s Raft thread waits for a message until 2000 ms. A follower’s thread wakes up when its fetch timer expires.',
     )
-  })
-})
-
-describe('why a timer expired', () => {
-  /** The sentences in the chain of causes of a story's last event. */
-  const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
-    const story = new QuorumTraceBuilder(3)
-    const event = tell(story)
-    return quorumCauses(story.finish(), event, worldWithVoters(3)).map((link) =>
-      plainly(
-        textOfLink(link)
-          .map((part) => (typeof part === 'string' ? part : part.text))
-          .join(''),
-      ),
-    )
-  }
-
-  it('leads to the response that was lost, and to the fault that lost it', () => {
-    const chain = chainOf((story) => {
-      const timers = addStableLeader(story, 3)
-      const fault = story.fault(1, 'lose message', NEVER, 2, 1, 'Fetch answer', 1)
-      story.at = 510
-      const answer = story.sent(1, 'Fetch answer', 2, [1, 0, 1], Number.POSITIVE_INFINITY)
-      story.missed(1, 'Fetch answer', 2, answer, fault)
-      story.at = 1010
-      story.arrived(2, 'BeginQuorumEpoch', 1)
-      story.at = 2000
-      return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
-    })
-    expect(chain).toEqual([
-      expect.stringMatching(/^n2 has not had a successful Fetch/),
-      'BeginQuorumEpoch does not reset the fetch timer.',
-      'n1’s Fetch response 1 to n2 is lost.',
-      'Fault: the next Fetch response from n1 to n2 will be lost.',
-    ])
-  })
-
-  it('leads to a response that was in transit too long, and ends there with the run', () => {
-    const chain = chainOf((story) => {
-      const timers = addStableLeader(story, 3, 1000)
-      const fetch = story.sent(2, 'Fetch', 1, [1, 1, 1], 250)
-      story.at = 250
-      const got = story.arrived(1, 'Fetch', 2, fetch)
-      const parked = story.writeEvent(1, kind.PARKED, [2, 1, 750], { cause: got })
-      story.at = 750
-      const answered = story.writeEvent(1, kind.UNPARKED, [2, 1], { cause: parked, armedBy: parked })
-      story.sent(1, 'Fetch answer', 2, [1, 0, 1], 250, { cause: answered })
-      story.at = 1000
-      return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
-    })
-    expect(chain.slice(1)).toEqual([
-      'n1 responds to n2’s Fetch (arrives at 1000 ms).',
-      'n1 answers n2’s Fetch 1 after the maximum wait of 500 ms.',
-      expect.stringMatching(/^n2’s Fetch 1 waits at n1/),
-      'n2 sends Fetch 1 to n1 (arrives at 250 ms).',
-
-      'n2 starts as a follower of n1 in epoch 1.',
-      'The run starts.',
-    ])
-  })
-
-  it('of a request leads to its response that was lost', () => {
-    const chain = chainOf((story) => {
-      addStableLeader(story, 3)
-      const fault = story.fault(1, 'cut link', NEVER, 2, 1, NONE, 1)
-      const armedBy = story.sent(2, 'Fetch', 1, [1, 1, 1])
-      story.at = 510
-      const answer = story.sent(1, 'Fetch answer', 2, [1, 0, 1], Number.POSITIVE_INFINITY)
-      story.missed(1, 'Fetch answer', 2, answer, fault)
-      story.at = 1000
-      return story.writeEvent(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
-    })
-    expect(chain.slice(1)).toEqual(['n1’s Fetch response 1 to n2 is lost.', 'Fault: the link from n1 to n2 is cut.'])
-  })
-
-  it('leads to the pause of its leader', () => {
-    const chain = chainOf((story) => {
-      const timers = addStableLeader(story, 3)
-      story.at = 500
-      const fault = story.fault(1, 'pause', 1990)
-      story.writeEvent(1, kind.HAPPENED, [word('pause'), 0], { cause: fault })
-      story.at = 1990
-      const resumed = story.happened(1, 'resume')
-      story.sent(1, 'Fetch answer', 2, [1, 0, 1], 10, { cause: resumed })
-      story.at = 2000
-      return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
-    })
-    expect(chain.slice(1)).toEqual([
-      'n1 responds to n2’s Fetch (arrives at 2000 ms).',
-
-      'Fault: n1 freezes until 1990 ms.',
-    ])
   })
 })

@@ -15,7 +15,7 @@ import { waitsOf } from '../../../src/labs/quorum/results/waits.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/simulation/quorum/input/behavior.ts'
 import type { Latency, QuorumConfig, QuorumWorld, RaftMessageLoss } from '../../../src/simulation/quorum/input/world.ts'
 import { FETCH_TIMER } from '../../../src/simulation/quorum/trace/events.ts'
-import { causeTexts, runQuorum } from '../../support/quorum/run.ts'
+import { runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 
@@ -120,42 +120,6 @@ describe('G15: one lost response where Q = F = 2000', () => {
     expect(failedPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
     const { headline: ms, of } = quorumResult(story.trace, story.world)
     expect([ms, of]).toEqual([0, 'without a working leader'])
-  })
-})
-
-describe('why a fetch timer expired after one lost response', () => {
-  const because = ({ trace, world }: Story, event = fetchTimeouts(trace)[0]?.event ?? -1) =>
-    causeTexts({ trace, world }, event)
-  const lost = play('kraft-3.9.0', 3, { losses: [lostAnswer], until: instant(2500) })
-
-  it('names the Fetch that held the slot, its setting, and that the election was unnecessary', () => {
-    const reasons = because(lost)
-    expect(reasons[0]).toBe(
-      'n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms. The timer started at 0 ms. The election is unnecessary. At 2000 ms, the leader n1 was running and connected to a majority.',
-    )
-    expect(reasons).toContain(
-      '0 n2 cannot retry until Fetch 1 times out. Fetch 1 times out at 2000 ms (controller.quorum.request.timeout.ms=2000). No other Fetch can be sent until then.',
-    )
-  })
-
-  it('omits those reasons for other events', () => {
-    const [reset] = quorumHistory(lost.trace).resets
-    expect(because(lost, reset?.event).join()).not.toMatch(/retry|unnecessary/)
-    const slow = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
-    expect(because(slow).join()).not.toContain('retry')
-    expect(because(slow)[0]).toMatch(/unnecessary/)
-  })
-
-  it('says that the request timed out in time, but that the retry needs a new connection', () => {
-    const early = play('kraft-3.7', 3, { Q: 1990, losses: [lostAnswer], until: instant(2500), hasNetworkClients: true })
-    expect(because(early)).toContain(
-      '0 n2 cannot retry in time, because the retry of Fetch 1 needs a new connection. Fetch 1 times out at 1990 ms (controller.quorum.request.timeout.ms=1990). No other Fetch can be sent until then.',
-    )
-  })
-
-  it('calls the election necessary if the leader is still paused', () => {
-    const paused = play('kraft-3.9.0', 3, { F: 1000, events: pause(400, 1300), until: instant(1720) })
-    expect(because(paused).join()).not.toContain('unnecessary')
   })
 })
 

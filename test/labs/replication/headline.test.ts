@@ -94,10 +94,7 @@ test('any two variants and any schedule have well-formed texts that report a los
         stated.some((trace) => lostRecords(trace).length > 0),
       )
       const event = firstEventOf(run)
-      if (event)
-        expect(model.events.causes(traces[event.variant], event.event, scenario, event.variant)[0].event).toBe(
-          event.event,
-        )
+      if (event) expect(model.events.causes(traces[event.variant], event.event)[0]).toBe(event.event)
     },
   )
   fc.assert(property, { numRuns: sampledRuns(150) })

@@ -20,8 +20,8 @@ test('a loss is not attributed to an older truncation of another record', () => 
   expect(toPlainText(modelOf(scenario).resultOf(trace, scenario, 0).facts[0])).toMatch(
     /m1 is lost at step 9\. A is elected without it in a clean election\.$/,
   )
-  const causes = modelOf({ lab: 'replication' }).events.causes(trace, lastEventOfKind(trace, ACKED_LOST), scenario, 0)
-  expect(causes.map(({ event }) => event)).not.toContain(lastEventOfKind(trace, LOG_CUT))
+  const causes = modelOf({ lab: 'replication' }).events.causes(trace, lastEventOfKind(trace, ACKED_LOST))
+  expect(causes).not.toContain(lastEventOfKind(trace, LOG_CUT))
 })
 
 test.each([

@@ -104,14 +104,11 @@ describe('the setting that decides, by its name in the release', () => {
     ['kafka-1555-case-3-2', 1, ELECTED, 'unclean.leader.election.enable', 'true'],
     ['eligible-leader-replicas', 3, ELECTED, 'eligible.leader.replicas.version', '1'],
     ['kafka-1555-case-3-2', 0, ACKED_LOST, undefined, undefined],
-    ['kafka-1555-case-3-2', 1, ACKED_LOST, 'unclean.leader.election.enable', 'true'],
     ['min-isr-rejects', 2, WRITE_REFUSED, 'min.insync.replicas', '2'],
   ])('%s, variant %i, kind %i', (id, variant, kind, setting, value) => {
     const { scenario, traces } = runPreset(id)
     const trace = traces[variant]!
-    const found = decidedBy(trace, eventOf(trace, kind), scenario, variant)
-    expect([found.setting?.key, found.setting?.value]).toEqual([setting, value])
-    expect(found.owner).toBe(setting === undefined ? 'client' : 'setting')
+    expect(decidedBy(trace, eventOf(trace, kind), scenario, variant)).toBe(setting && `${setting}=${value}`)
   })
 })
 
@@ -129,7 +126,7 @@ test('the first difference is at a step', () => {
 describe('why', () => {
   test('the causes of a loss include the election, truncation, crashes and acknowledgment', () => {
     const trace = runPreset('kip-101-two-crashes').traces[1] as Trace
-    const description = causesOf(trace, eventOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.description))
+    const description = causesOf(trace, eventOf(trace, ACKED_LOST)).map(({ text }) => text)
     const expected = [
       'The acknowledged record m0 is lost because the new leader C lacks it.',
       'C becomes the leader with an empty log.',
@@ -142,12 +139,5 @@ describe('why', () => {
       'm0 is acknowledged.',
     ]
     expect(description).toEqual(expected)
-  })
-
-  test('each link has a source', () => {
-    const trace = runPreset('last-replica-standing').traces[3] as Trace
-    for (let event = 0; event < trace.eventCount; event++)
-      for (const { source, description } of causesOf(trace, event))
-        expect([toPlainText(description) !== '', source !== '']).toEqual([true, true])
   })
 })

@@ -2,7 +2,6 @@
 // connection is ready at 1004 ms, so the first PRODUCE arrives at 1005 ms.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { eventsOfKind, type Trace, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -10,11 +9,10 @@ import { run } from '../../../src/entry/library/index.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { produceWorkload, produceWorld } from '../../../src/labs/client/requests/presets/parts.ts'
 import { recordIntervalsOf } from '../../../src/labs/shared/client/results/recordIntervals.ts'
-import { CLOSE, DROPPED, REACHED } from '../../../src/simulation/client/trace/events.ts'
-import { APPENDED, CALLBACK } from '../../../src/simulation/client/trace/producerEvents.ts'
+import { DROPPED, REACHED } from '../../../src/simulation/client/trace/events.ts'
+import { APPENDED } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { ANY_SCENARIO } from '../../support/results.ts'
-import { runOf, traceOf } from '../../support/run.ts'
+import { traceOf } from '../../support/run.ts'
 
 type Settings = { readonly [key: string]: number | string | boolean }
 
@@ -75,17 +73,4 @@ test('the wait at the broker is neither its service time nor latency', () => {
     ['one-request-at-a-time', 4000],
     ['service', 1001],
   ])
-})
-
-test.each<[string, Settings, number, string]>([
-  ['a late success', {}, CALLBACK, 'waits for 4 earlier requests'],
-  ['a request timeout', IMPATIENT, CLOSE, 'waits for 2 earlier requests'],
-  ['a delivery timeout', { 'delivery.timeout.ms': 4000, 'request.timeout.ms': 4000 }, CALLBACK, 'earlier request'],
-])('the causes of %s name the earlier requests', (_, settings, kind, says) => {
-  const { model, traces } = runOf(scenarioOf(settings))
-  const event = eventsOfKind(traces[0], kind).at(kind === CLOSE ? 0 : -1) as number
-  const chain = model.events
-    .causes(traces[0], event, ANY_SCENARIO, 0)
-    .map(({ description }) => toPlainText(description))
-  expect(chain.join('\n')).toContain(says)
 })

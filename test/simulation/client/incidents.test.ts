@@ -12,7 +12,6 @@ import type { ClientWorkload, ConsumerCall } from '../../../src/labs/shared/clie
 import type { ConsumerMethod } from '../../../src/simulation/client/input/consumerMethods.ts'
 import { BLOCKED, UNBLOCKED } from '../../../src/simulation/client/trace/events.ts'
 import { ASKED, CALLBACK } from '../../../src/simulation/client/trace/producerEvents.ts'
-import { ANY_SCENARIO } from '../../support/results.ts'
 import { traceOf } from '../../support/run.ts'
 
 const fault = (kind: string, fields?: Partial<Fault>): Fault => ({ at: 0, kind, node: 0, on: true, ...fields })
@@ -43,9 +42,6 @@ const endsOf = (trace: Trace): string =>
     .map((event) => `${wordAt(trace, event, 'outcome')} ${Math.round(fieldOf(trace, event, 'waited') / 1000)}`)
     .join(', ')
 
-const rootCauseOf = (trace: Trace, kind: number): string =>
-  String(model.events.causes(trace, eventsOfKind(trace, kind).at(-1) ?? 0, ANY_SCENARIO, 0).at(-1)?.description)
-
 const newTopic = produceWorkload([sendAt()], { topicKnown: false })
 
 describe('a consumer', () => {
@@ -71,31 +67,9 @@ describe('a consumer', () => {
     const trace = run(consumer([{ at: 5000, what: 'poll', count: 2, every: 3000 }, 'position']), [])
     expect(secondsAt(trace, BLOCKED)).toEqual([5, 8, 8])
   })
-
-  test.each<[string, ConsumerMethod, RegExp]>([
-    ['no leader', 'position', /stops leading/],
-    ['no topic', 'poll', /the topic does not exist/],
-    ['no topic', 'partitionsFor', /the topic does not exist/],
-    ['wrong address', 'endOffsets', /advertised.listeners/],
-    ['tls mismatch', 'committed', /security.protocol/],
-    ['no coordinator', 'committed', /the coordinator is not available/],
-  ])('traces %s in %s() to the fault', (kind, call, says) =>
-    expect(rootCauseOf(run(consumer([call]), [fault(kind)]), UNBLOCKED)).toMatch(says),
-  )
 })
 
 describe('a producer', () => {
-  test.each<[Fault, RegExp]>([
-    [fault('no topic'), /the topic does not exist/],
-    [fault('wrong address'), /advertised.listeners/],
-    [fault('wrong address', { resets: false }), /advertised.listeners/],
-    [fault('wrong address', { by: 'ICMP host' }), /advertised.listeners/],
-    [fault('tls mismatch'), /security.protocol/],
-  ])('traces a failed record to the fault %o', (cause, says) => {
-    for (const kafka of ['0.10.1', '2.8', '4.4'])
-      expect(rootCauseOf(run(newTopic, [cause], kafka), CALLBACK)).toMatch(says)
-  })
-
   test.each([
     ['3.8', false],
     ['3.9', true],

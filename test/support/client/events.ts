@@ -1,13 +1,10 @@
 // Helpers for tests of explanations.
 
-import type { CauseLink } from '../../../src/analysis/results/result.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { kinds } from '../../../src/base/core/trace/eventKinds.ts'
 import { type EventIndex, fieldAt, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { words } from '../../../src/base/core/trace/words.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import * as kind from '../../../src/simulation/client/trace/events.ts'
-import { causesOf } from '../results.ts'
 import { clientScenario, fault } from './scenario.ts'
 
 /** The first event of a kind. If `word` is given, the event's first word field must match it. */
@@ -19,13 +16,6 @@ export function eventOf(trace: Trace, what: number, word?: string): EventIndex {
   }
   throw new Error(`no such event: ${kinds[what]?.name} ${word ?? ''}`)
 }
-
-/** The sentence of a cause, with its details in brackets. */
-export const causeText = ({ description, details }: CauseLink): string =>
-  `${toPlainText(description)}${details ? ` [${toPlainText(details)}]` : ''}`
-
-export const chain = (trace: Trace, event: EventIndex): string[] =>
-  causesOf(trace, event).map((cause) => `${cause.at} ${cause.link}: ${causeText(cause)}`)
 
 export const dark = (kafka: string, until: number): Scenario =>
   clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })

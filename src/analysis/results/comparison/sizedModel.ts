@@ -33,12 +33,14 @@ function sizeThird<Part, Result>(
 
 export function withVariantSizes(model: LabModel): LabModel {
   const { settingMarks, timers, unmetPremise, checksOf, waits, notes, keyEvent, nodeStates, exchangeOf, events } = model
+  const { settingInForce } = model
   return {
     ...model,
     compile: sizeFirst(model.compile),
     resultOf: sizeSecond(model.resultOf),
     machines: sizeSecond(model.machines),
     ...(settingMarks && { settingMarks: sizeFirst(settingMarks) }),
+    ...(settingInForce && { settingInForce: sizeFirst(settingInForce) }),
     ...(timers && { timers: sizeFirst(timers) }),
     ...(unmetPremise && { unmetPremise: sizeFirst(unmetPremise) }),
     ...(checksOf && { checksOf: sizeSecond(checksOf) }),
@@ -47,12 +49,7 @@ export function withVariantSizes(model: LabModel): LabModel {
     ...(keyEvent && { keyEvent: sizeSecond(keyEvent) }),
     ...(nodeStates && { nodeStates: sizeSecond(nodeStates) }),
     ...(exchangeOf && { exchangeOf: sizeThird(exchangeOf) }),
-    events: {
-      ...events,
-      causes: sizeThird(events.causes),
-      decided: sizeThird(events.decided),
-      sequence: sizeSecond(events.sequence),
-    },
+    events: { ...events, sequence: sizeSecond(events.sequence) },
     describe: (scenario) => (comparesSizes(scenario) ? describeEach(model, scenario) : model.describe(scenario)),
     faultRemarks: (scenario) =>
       comparesSizes(scenario) ? remarkOnEach(model, scenario) : (model.faultRemarks?.(scenario) ?? []),

@@ -19,6 +19,8 @@ import { isBefore, type StorySubject } from './storySubject.ts'
 const MAX_FOLLOWED_PORTIONS = 4
 /** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
 const MIN_INTERVAL_SHARE = 0.3
+/** The harm with which a part of the wait begins is a milestone if the part takes at least this share. */
+const MIN_HARM_SHARE = 0.1
 /** A result that links to no event is explained by the first milestones of the run, up to this many. */
 const MAX_FIRST_MILESTONES = 12
 
@@ -46,7 +48,34 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
 
   // The ends of the other parts can be milestones too, but their causes are not followed.
   const partEndEvents = parts.map((part) => part.event)
-  return [...intervalEnds, ...causes, ...toCauseMilestones(subject, partEndEvents)]
+  return [...intervalEnds, ...causes, ...toCauseMilestones(subject, partEndEvents), ...findHarmsAtPartStarts(subject)]
+}
+
+/** Returns the harms with which parts of the wait begin, such as a leader that starts to reject writes. */
+function findHarmsAtPartStarts({ milestones, parts }: StorySubject): Milestone[] {
+  const longParts = parts.filter((part) => lengthOf(part) >= MIN_HARM_SHARE * totalLengthOf(parts))
+  const atStarts = longParts.flatMap(({ from }) => [...milestones.between(from, from)])
+  return atStarts.filter(({ role }) => role === 'harm')
+}
+
+/**
+ * Returns an expiry of each timeout that the explanation names, so that the line and Why agree. It is the last one up to the
+ * explained episode, or else the first one. A timeout that is `told` already is left out.
+ */
+export function findNamedExpiries(
+  { milestones, makeup, namedTimers }: StorySubject,
+  told: readonly Milestone[],
+  outcome: Milestone | undefined,
+): Milestone[] {
+  const explainedAt = makeup.at(0)?.episodes[0].to ?? 0
+  const named: Milestone[] = []
+  for (const timerId of namedTimers) {
+    if (told.some(({ timed }) => timed?.timer.id === timerId)) continue
+    const expiries = milestones.expiries.filter((each) => each.timed.timer.id === timerId && isBefore(each, outcome))
+    const expiry = expiries.findLast(({ at }) => at <= explainedAt) ?? expiries.at(0)
+    if (expiry) named.push(expiry)
+  }
+  return named
 }
 
 /** Returns the milestones in the chain of causes of an event, which includes the event itself. */

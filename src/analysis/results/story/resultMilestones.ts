@@ -16,7 +16,13 @@ import { questionOf } from '../picture/pictureQuestion.ts'
 import { isStopped, waitsIn } from '../run.ts'
 import type { ShownRun } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
-import { findCauses, findMilestonesLeadingTo, findRelevantFaults, findTriggers } from './causeMilestones.ts'
+import {
+  findCauses,
+  findMilestonesLeadingTo,
+  findNamedExpiries,
+  findRelevantFaults,
+  findTriggers,
+} from './causeMilestones.ts'
 import { findAvoidedProblem, findExpiriesDuringNearMiss, findOtherHarm } from './harmlessMilestones.ts'
 import { eventAt, inOrder, type Milestone, milestonesIn } from './milestones.ts'
 import { findEndingExpiry, findErrorDuringWait, findLaterDisruptions, findOutcome } from './outcomeMilestones.ts'
@@ -50,13 +56,23 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measureId: st
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measureId)?.parts ?? []
   const drawn = drawnRunOf(run, variant, measureId)
   const makeup = isStopped(run, variant) ? [] : makeupOf(run.model, drawn)
-  const explained = writtenExplanationOf(run, variant, measureId)?.portions ?? []
-  const explainedEvents = explained.map(({ episodes }) => episodes[0].event).filter((event) => event > 0)
-  const subject = { run, variant, measureId, trace, milestones: milestonesIn(run, variant), parts, makeup }
+  const { portions = [], timers: namedTimers = [] } = writtenExplanationOf(run, variant, measureId) ?? {}
+  const explainedEvents = portions.map(({ episodes }) => episodes[0].event).filter((event) => event > 0)
+  const milestones = milestonesIn(run, variant)
+  const subject = { run, variant, measureId, trace, milestones, parts, makeup, namedTimers }
+
   // A lab can choose the steps of a story itself.
   const outline = run.model.outlineOf?.(drawn, explainedEvents)
   const selected = outline ? followOutline(subject, outline) : selectFromRun(subject)
-  return withFirstCheckAction(subject, selected)
+  return withFirstCheckAction(subject, withNamedExpiries(subject, selected))
+}
+
+/** Adds the timeouts that the explanation blames, if the story lacks them. */
+function withNamedExpiries(subject: StorySubject, selected: ResultMilestones): ResultMilestones {
+  const { all, needed, outcome } = selected
+  const isNew = (expiry: Milestone): boolean => all.every(({ event }) => event !== expiry.event)
+  const expiries = findNamedExpiries(subject, all, outcome).filter(isNew)
+  return { ...selected, all: [...all, ...expiries].sort(inOrder), needed: new Set([...needed, ...expiries]) }
 }
 
 /** Returns the milestones of the ending, together with its causes and the faults that matter. */
@@ -123,11 +139,11 @@ function listCauses(subject: StorySubject, ending: Ending): Milestone[] {
 }
 
 /** Returns the events that are told together with these milestones, such as the first write of a duplicate. */
-function listCompanions({ trace }: StorySubject, milestones: readonly Milestone[]): Milestone[] {
+function listCompanions(subject: StorySubject, milestones: readonly Milestone[]): Milestone[] {
   return milestones
     .map((milestone) => milestone.companion)
     .filter((companion) => companion !== undefined)
-    .map(({ event, text }) => ({ ...eventAt(trace, event), role: 'change', text }))
+    .map((companion) => toMilestone(subject, companion))
 }
 
 /** Keeps the last milestone of each event. One without an event, and a timer that just misses its limit, stand alone. */
@@ -163,7 +179,7 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
 }
 
 /**
- * Returns the milestone for a step of the lab's outline. That is the event's usual one, unless the lab gives it its own
+ * Returns the milestone for a step of the lab's outline, or for a companion. That is the event's usual one, unless the lab gives it its own
  * text.
  */
 function toMilestone({ trace, milestones }: StorySubject, { event, text }: OutlineStep): Milestone {

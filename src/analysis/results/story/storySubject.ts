@@ -18,6 +18,8 @@ export type StorySubject = {
   readonly parts: readonly WaitPart[]
   /** What the result is made of, the main portion first. The line below the headline is about the same portions. */
   readonly makeup: readonly Portion[]
+  /** The ids of the timers that this line names. */
+  readonly namedTimers: readonly string[]
 }
 
 /** Returns whether a milestone comes before another. Without that other one, nothing is too late. */

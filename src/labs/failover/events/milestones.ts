@@ -37,14 +37,16 @@ const REJECTION_ENDS: LabMilestone = {
 /** Returns, by their index, the events with which a leader starts or stops rejecting writes. */
 const rejectionsIn = memoize((trace: Trace): ReadonlyMap<number, LabMilestone> => {
   const milestones = new Map<number, LabMilestone>()
-  const rejecting = new Set<number>()
+  const startByPartition = new Map<number, EventIndex>()
   for (const eventIndex of eventsOfKind(trace, kind.WRITES)) {
     const [partition, event] = [fieldOf(trace, eventIndex, 'partition'), eventBehindWrites(trace, eventIndex)]
-    const wasRejecting = rejecting.delete(partition)
-    if (wasRejecting && hasRule(trace, event, rule.FOLLOWER_JOINS) && wordAt(trace, eventIndex, 'state') === 'writable')
-      milestones.set(event, REJECTION_ENDS)
-    if (wordAt(trace, eventIndex, 'state') !== 'too few replicas') continue
-    rejecting.add(partition)
+    const state = wordAt(trace, eventIndex, 'state')
+    const start = startByPartition.get(partition)
+    startByPartition.delete(partition)
+    if (start !== undefined && hasRule(trace, event, rule.FOLLOWER_JOINS) && state === 'writable')
+      milestones.set(event, { ...REJECTION_ENDS, companion: { event: start } })
+    if (state !== 'too few replicas') continue
+    startByPartition.set(partition, start ?? event)
     // A removal for lagging is told as the expiry of its timer.
     if (!hasRule(trace, event, rule.FOLLOWER_LAGS)) milestones.set(event, REJECTION_STARTS)
   }
@@ -83,7 +85,8 @@ export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | und
       return { role: isOfTopic ? 'election' : 'change', ...(has(rule.CLEAN_ELECTION) && { text }) }
     }
     case kind.QUORUM:
-      if (has(rule.CONTROLLER_ELECTED)) return { role: 'election', effect: 'another controller becomes active' }
+      if (has(rule.CONTROLLER_ELECTED))
+        return { role: 'election', expiryText: 'The remaining controllers have elected a new active controller.' }
       return { role: lacksMajority(trace, event) ? 'harm' : 'change' }
     case kind.PROCESS:
       if (has(rule.REGISTRATION_TIMEOUT) || has(rule.SHUTDOWN_TIMEOUT)) return { role: 'expiry' }

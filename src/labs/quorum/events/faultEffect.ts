@@ -24,7 +24,7 @@ import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from '../trace/queries.ts'
 
 /** Returns the FAULT event that has dropped the message of this event, or `NO_EVENT` if there is none. */
-export function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
+function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
   if (kindOf(trace, event) !== MISSED) return NO_EVENT
   const recordedFault = armedByOf(trace, event)
   if (!hasKind(trace, recordedFault, FAULT)) return NO_EVENT

@@ -7,12 +7,13 @@
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
   type EventIndex,
   eventsOfKind,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   NO_EVENT,
@@ -106,12 +107,20 @@ function describeTransition(trace: Trace, event: EventIndex): LabMilestone | und
   if (isCausedByTimeout) {
     // If a candidate times out in an epoch with several candidates and no winner, the story also tells the split vote.
     const earlierCandidates = findLosingCandidates(trace, event).filter((candidate) => candidate.event < event)
-    const companion = describeSplitVote(trace, earlierCandidates)
+    const companion = describeSplitVote(trace, earlierCandidates) ?? describeResetBlocker(trace, event)
     return { role: 'expiry', effect: describeTimeoutEffect(from, to), companion }
   }
 
   const isRoutine = to === from || to === 'Unattached' || isFirstJoin(trace, event)
   return isRoutine ? undefined : { role: 'change' }
+}
+
+/** Returns the lost message or the waiting Fetch because of which a fetch timer expires at this event, if there is one. */
+function describeResetBlocker(trace: Trace, expiryEvent: EventIndex): LabMilestone['companion'] {
+  if (!hasRule(trace, expiryEvent, FETCH_TIMED_OUT)) return undefined
+  const event = findResetBlocker(trace, expiryEvent)
+  if (hasKind(trace, event, MISSED)) return { event }
+  return hasKind(trace, event, PARKED) ? { event, text: describeWaitingFetch(trace, event)?.text } : undefined
 }
 
 /** Returns what a node does when a timeout takes it from one state to another. The clause follows "expires, so". */
@@ -123,11 +132,11 @@ function describeTimeoutEffect(from: string, to: string): string {
   return 'it looks for a leader in the next epoch'
 }
 
-/** Returns whether a node learns of the first leader before any fault. That is the routine start of a quorum. */
+/** Returns whether a node learns of the first leader without waiting for the end of a fault. That is the routine start of a quorum. */
 function isFirstJoin(trace: Trace, event: EventIndex): boolean {
   const learnsOfLeader = wordAt(trace, event, 'from') === 'Unattached' && wordAt(trace, event, 'to') === 'Follower'
   if (!learnsOfLeader || fieldOf(trace, event, 'epoch') !== 1) return false
-  return eventsOfKind(trace, FAULT).every((faultEvent) => faultEvent > event)
+  return eventsOfKind(trace, HEALED).every((repairEvent) => repairEvent > event)
 }
 
 /** Returns all candidates of an epoch that nobody wins, if the node of the event is one of them until this event. */

@@ -345,7 +345,7 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-export const eventText = (trace: Trace, event: EventIndex): QuorumEventText =>
+const eventText = (trace: Trace, event: EventIndex): QuorumEventText =>
   describers.get(kindOf(trace, event))?.(trace, event) ?? ['']
 
 /** Describes an event without its time and its details. */

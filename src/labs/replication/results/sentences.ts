@@ -17,7 +17,7 @@ import { eventText, type PartitionEventText } from '../../../simulation/replicat
 
 export const INITIAL_STATE_TEXT = 'A is the leader, and all replicas are in sync with empty logs.'
 
-export function describeEvent(trace: Trace, event: EventIndex): PartitionEventText {
+function describeEvent(trace: Trace, event: EventIndex): PartitionEventText {
   const what = kindOf(trace, event)
   if (what === RUN) return [INITIAL_STATE_TEXT]
   if (what === LIMIT) return [describeLimitReached(trace, event)]

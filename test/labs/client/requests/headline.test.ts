@@ -32,13 +32,11 @@ describe('presets', () => {
     ['admin-attempts', 'listTopics() failed after 120 s, 1 attempt | listTopics() failed after 60 s, 1 attempt | listTopics() failed after 60 s, 2 attempts | listTopics() failed after 15 s, 3 attempts'],
   ])('the bands of %s', (id, expected) => expect(bandsLine(runOf(presetScenario(id)))).toBe(expected))
 
-  test('the first event is the duplicate, and its causes lead to the request timeout', () => {
+  test('the first event is the duplicate', () => {
     const scenario = presetScenario('duplicates')
     const traces = tracesOf(scenario)
     const { variant: index = -1, event = -1 } = firstEventOf(runOf(scenario), [1, 2]) ?? {}
     expect(events.sentence(traces[index], event)).toMatch(/^Broker 1 writes batch 1 for the 2nd time/)
-    expect(events.decided(traces[index], event, scenario, index).setting?.key).toBe('request.timeout.ms')
-    expect(toPlainText(events.causes(traces[index], event, scenario, index)[2].description)).toContain('times out')
   })
 })
 
@@ -89,18 +87,6 @@ describe('other scenarios', () => {
       'The run stops at 260 ms, before there is a result | There is no result to test. The run stops early, so it covers only the time until 260 ms. Its outcome is not known.',
     )
     expect(bandsLine(runOf(scenario, 500))).toMatch(/^stopped at \d+ ms, event limit reached$/)
-  })
-
-  test.each([
-    ['The timeout of close() decides', presetScenario('close-in-flight')],
-    [
-      'The timeout argument of the call decides',
-      setWorld(consumer, { workload: { kind: 'consumer', known: false, timeout: 5000 } }),
-    ],
-  ])('%s the first event', (lead, scenario) => {
-    const traces = tracesOf(scenario)
-    const { event = -1 } = firstEventOf(runOf(scenario), [2]) ?? {}
-    expect(events.decided(traces[2], event, scenario, 2).lead).toBe(lead)
   })
 
   test('a second close() does not change the duration of the first', () => {

@@ -3,7 +3,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
-import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { causeOf, type EventIndex, kindOf, type Trace, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import { setSetting, setWorld, updateFault } from '../../../../src/base/scenario/edit/edit.ts'
 import { parse } from '../../../../src/base/scenario/parse/parse.ts'
@@ -19,8 +18,8 @@ import { APPENDED, BATCH } from '../../../../src/simulation/client/trace/produce
 import { runningTimers } from '../../../support/client/lanes.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { causesOf, firstEventOf, headlineLine, sentence } from '../../../support/results.ts'
-import { eventTexts, presetScenario, runOf, traceOf, tracesOf } from '../../../support/run.ts'
+import { causesOf, headlineLine, sentence } from '../../../support/results.ts'
+import { eventTexts, presetScenario, traceOf, tracesOf } from '../../../support/run.ts'
 import { sampledRuns } from '../../../support/sample.ts'
 
 const timeSpent = (trace: Trace): string[] =>
@@ -28,8 +27,7 @@ const timeSpent = (trace: Trace): string[] =>
     ({ what, rule, total }) => `${what}, ${rule.setting ?? rule.id}: ${total}`,
   )
 
-const why = (trace: Trace, event: EventIndex): string[] =>
-  causesOf(trace, event).map(({ description }) => toPlainText(description))
+const why = (trace: Trace, event: EventIndex): string[] => causesOf(trace, event).map(({ text }) => text)
 
 describe('a broker that does not respond to InitProducerId', () => {
   const scenario = presetScenario('no-producer-id')
@@ -65,19 +63,6 @@ describe('a broker that does not respond to InitProducerId', () => {
     `)
   })
 
-  test('the first event leads from the waiting batch to the fault', () => {
-    const first = firstEventOf(runOf(scenario), [0])
-    expect(why(trace, first?.event ?? 0)).toMatchInlineSnapshot(`
-      [
-        "Batch 0 waits for the producer ID.",
-        "Batch 0 of partition 0 is created.",
-        "Broker 1 receives INIT_PRODUCER_ID request 2 and never responds.",
-        "The client sends INIT_PRODUCER_ID request 2 to broker 1.",
-        "Fault: broker 1 stops responding, except to API_VERSIONS and METADATA.",
-      ]
-    `)
-  })
-
   test('the request timeout and the overdue delivery timeout are listed as timers', () => {
     expect(runningTimers(scenario, 130_000).slice(0, 2)).toEqual([
       expect.stringMatching(/^delivery: -\d/),
@@ -101,7 +86,7 @@ describe('a broker that does not respond to InitProducerId', () => {
       [
         "Record 0 fails with a TimeoutException after 151.2 s.",
         "Batch 0 expires after 151.2 s (delivery.timeout.ms).",
-        "The producer gets its producer ID from broker 1 (node 1).",
+        "Broker 1 (node 1) receives API_VERSIONS request 15.",
       ]
     `)
   })

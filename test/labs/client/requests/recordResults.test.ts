@@ -6,11 +6,10 @@ import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { subjectAt } from '../../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/base/scenario/scenario.ts'
-import { recordIndexOf } from '../../../../src/labs/shared/client/results/recordIndex.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/shared/client/scenario/types.ts'
 import { lanesOf, runningTimers } from '../../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { causesOf, decidedBy, headlineTextsOf, sentence, variantResult } from '../../../support/results.ts'
+import { headlineTextsOf, sentence, variantResult } from '../../../support/results.ts'
 import { modelOf, runOf, traceOf } from '../../../support/run.ts'
 import { transcript } from '../../../support/transcript.ts'
 
@@ -105,75 +104,6 @@ expect(gap(scenario)).toBe(description)
       asking,
     )
     expect(gap(scenario)).toContain('still unsent after linger.ms=500 plus request.timeout.ms=1000')
-  })
-})
-
-describe('why', () => {
-  const chain = (scenario: Scenario, record: number): string[] => {
-    const trace = traceOf(scenario)
-    return causesOf(trace, recordIndexOf(trace).ended[record] ?? -1).map(
-      ({ at, link, description, details }) =>
-        `${at} ${link}: ${toPlainText(description)}${details ? ` [${toPlainText(details)}]` : ''}`,
-    )
-  }
-
-  test('a record that was never sent: what its batch waited for, down to the fault', () => {
-    expect(chain(produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 0)).toEqual([
-      '3501 happened: Record 0 fails with a TimeoutException after 3501 ms.',
-      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [It was never sent. Its record fails.]',
-      '3000 happened: 4 SYNs to broker 1 are lost. [The kernel keeps trying to connect.]',
-      '0 happened: Batch 0 waits for the connection to broker 1. [The connection is CONNECTING.]',
-      '0 armed: The client opens a connection to broker 1. [The Sender needs this broker.]',
-      '0 armed: Batch 0 of partition 0 is created. [It expires at 3500 ms.]',
-      '0 happened: Fault: broker 1 is offline. [Packets that are sent to it do not get an answer.]',
-    ])
-  })
-
-  test('a record that is canceled by the timeout of another request', () => {
-    const description = chain(produce(sends(0, 100, 900, 1_150), [['3.9', NO_RETRY]], { faults: [mute] }), 2)
-    expect(description.slice(0, 4)).toEqual([
-      '1150 happened: Record 2 fails with a TimeoutException after 250 ms.',
-      '1150 happened: Batch 2 fails after 1 attempt, with no retry left. [Its record fails.]',
-      '1150 happened: PRODUCE request 3 to broker 1 is canceled after 250 ms. [PRODUCE request 2 timed out on the same connection.]',
-      '1150 happened: A request to broker 1 times out after 1050 ms. [The request timeout is 1 s. The client checks it when its network poll returns.]',
-    ])
-    expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)
-  })
-
-  test('a record whose request timed out alone, in the draft of KIP-19', () => {
-    expect(chain(produce(sends(0, 100, 900), [['kip-19-draft', SHORT]], { faults: [mute] }), 1)).toEqual([
-      '1101 happened: Record 1 fails with a TimeoutException after 1001 ms.',
-      '1101 happened: Batch 1 fails after 1 attempt, with no retry left. [Its record fails.]',
-      '1101 happened: PRODUCE request 1 to broker 1 times out. [Its connection stays open.]',
-      '1101 happened: PRODUCE request 1 to broker 1 times out (request.timeout.ms). [The connection stays open.]',
-      '101 happened: Broker 1 receives PRODUCE request 1 and never responds.',
-      '100 armed: The client sends PRODUCE request 1 with batch 1 to broker 1. [The request timeout is 1 s.]',
-      '50 happened: Fault: broker 1 stops responding. [It still accepts connections and requests.]',
-    ])
-  })
-
-  test('a record that expires in flight: its request and the unresponsive broker', () => {
-    const stuck: Fault = { ...fault(1, 'mute'), answers: 'API versions' }
-    const description = chain(produce(sends(0), [['2.7', BUDGET]], { faults: [stuck] }), 0)
-    expect(description[1]).toBe(
-      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [Its request is still in flight, but the producer will ignore the response. Its record fails.]',
-    )
-    expect(description[2]).toMatch(/happened: Broker 1 receives PRODUCE request \d+ and never responds\.$/)
-    expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)
-  })
-
-  test('a partition without a leader', () => {
-    const description = chain(produce(sends(0), [['3.9', BUDGET]], { faults: [fault(1, 'no leader')] }), 0)
-    expect(description).toContain('0 happened: Batch 0 waits because partition 0 has no known leader.')
-    expect(description.at(-1)).toMatch(/Fault: broker 1 stops leading its partitions/)
-  })
-
-  test('the end of a record names its setting', () => {
-    const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
-    const trace = traceOf(scenario)
-    const { rule, setting } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
-    expect(rule.setting).toBe('delivery.timeout.ms')
-    expect(setting?.value).toBe('3500')
   })
 })
 

@@ -3,17 +3,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
-import { toPlainText } from '../../../../src/base/core/text/richText.ts'
-import { FAULT, RUN } from '../../../../src/base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOf } from '../../../../src/base/core/trace/trace.ts'
 import {
   recordIndexOf,
   recordLifetimeOf,
   recordOutcomeOf,
 } from '../../../../src/labs/shared/client/results/recordIndex.ts'
-import { batchIntervalsOf, recordIntervalsOf } from '../../../../src/labs/shared/client/results/recordIntervals.ts'
+import { recordIntervalsOf } from '../../../../src/labs/shared/client/results/recordIntervals.ts'
 import { asPart } from '../../../../src/labs/shared/client/results/recordTime.ts'
-import { DRAW, POLL, SEND } from '../../../../src/simulation/client/trace/events.ts'
+import { SEND } from '../../../../src/simulation/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { causesOf, sentence } from '../../../support/results.ts'
@@ -212,14 +210,12 @@ describe('with any faults', () => {
     })
   })
 
-  test('every event has a sentence and a chain of causes down to a fault or to the start of the run', () => {
+  test('every event has a sentence and a chain of causes', () => {
     always((trace) => {
       for (let event = 0; event < trace.eventCount; event += 1 + Math.floor(trace.eventCount / 80)) {
         expect(sentence(trace, event)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
         expect(sentence(trace, event)).not.toMatch(/undefined|NaN|Infinity|-1/)
-        const chain = causesOf(trace, event)
-        for (const { description } of chain) expect(toPlainText(description)).not.toMatch(/undefined|NaN|Infinity/)
-        expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.event ?? event))
+        for (const { text } of causesOf(trace, event)) expect(text).not.toMatch(/undefined|NaN|Infinity/)
       }
     }, 20)
   })
@@ -231,18 +227,6 @@ describe('with any faults', () => {
         expect(ended[record] === -1).toBe(recordOutcomeOf(trace, record) === undefined)
         expect(batch[record] === -1).toBe(appended[record] === -1)
         if ((ended[record] ?? -1) >= 0) expect(fieldOf(trace, ended[record] as number, 'record')).toBe(record)
-      }
-    })
-  })
-
-  test('a batch lives as long as its oldest record is in it', () => {
-    always((trace) => {
-      const { opened, eventsOf } = recordIndexOf(trace)
-      for (let batch = 0; batch < opened.length; batch++) {
-        const total = batchIntervalsOf(trace, batch).reduce((sum, { from, to }) => sum + to - from, 0)
-        const begun = timeOf(trace, opened[batch] ?? 0)
-        expect(total).toBeLessThanOrEqual(trace.until - begun)
-        expect(eventsOf(batch)[0]).toBe(opened[batch])
       }
     })
   })

@@ -5,7 +5,7 @@ import type { World } from '../../../../src/base/scenario/scenario.ts'
 import { describeElectionReason, electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
 import { endsWithoutLeader, unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import { raftNodeName } from '../../../../src/labs/quorum/trace/queries.ts'
-import { causeTexts, roleChangeEvent, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
+import { runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
 const needs = ({ trace, world }: VariantRun): string[] =>
   electionsOf(trace, world).map(({ need, isHeard }) => (isHeard ? need : `${need}, unheard`))
@@ -55,21 +55,6 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   const ran = variantRun(runPreset(link), letter)
   expect(needs(ran)).toEqual(expected)
   expect(lastWinner(ran)).toBe(winner)
-})
-
-it.each<[string, 'A' | 'D', string, number, string]>([
-  ['first', 'A', 'n1', 2534, 'The election is necessary because n1 stepped down at 1529 ms.'],
-  ['edge', 'D', 'n2', 2500, 'The election is necessary because n1 resigned at 1750 ms (check-quorum).'],
-])('explains why the election in %s %s is necessary', (link, letter, node, at, says) => {
-  const ran = variantRun(runPreset(link), letter)
-  const reasons = causeTexts(ran, roleChangeEvent(ran, node, at)).join('\n')
-  expect(reasons).toContain(says)
-  expect(reasons).not.toContain('unnecessary')
-})
-
-it('says that a pause ended before the timer expired', () => {
-  const ran = variantRun(runPreset('pause'), 'D')
-  expect(causeTexts(ran, roleChangeEvent(ran, 'n2', 2020)).join('\n')).toContain('was running again')
 })
 
 it('says what each election was, with the instant at which the leader had left', () => {

@@ -72,8 +72,7 @@ test('causes link to their steps', async () => {
   selectEvent(1, lost)
   expect(await screen.findByRole('heading', { name: /acknowledged record m0 is lost/ })).toBeVisible()
   expect(document.querySelector('.chain [aria-current] .time')).toHaveTextContent('step 8')
-  await userEvent.click(screen.getByRole('button', { name: /more causes?$|^Details/ }))
-  expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
+  expect(screen.getByRole('button', { name: /^C truncates its log.*step 6/ })).toBeVisible()
 })
 
 const topicsOf = (lab: string): readonly string[] => modelOf({ lab }).events.topics

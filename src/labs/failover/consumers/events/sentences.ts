@@ -111,7 +111,7 @@ const describers = new Map<number, EventDescriber>([
   [own.READS, describeReads],
 ])
 
-export const isGroupEvent = (trace: Trace, event: EventIndex): boolean => subjectAt(trace, event).kind === 'node'
+const isGroupEvent = (trace: Trace, event: EventIndex): boolean => subjectAt(trace, event).kind === 'node'
 
 export const textOfEvent: EventDescriber = (trace, event) =>
   isGroupEvent(trace, event)

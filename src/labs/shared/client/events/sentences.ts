@@ -160,7 +160,7 @@ function describeMetadata(trace: Trace, event: EventIndex): string {
  * The backoff after a failed metadata update. Since 3.7 each check draws new jitter, so the event only has the value
  * before jitter.
  */
-export function metadataBackoffText(trace: Trace, failed: number): string {
+function metadataBackoffText(trace: Trace, failed: number): string {
   const nominal = fieldOf(trace, failed, 'retryAt') - timeOf(trace, failed)
   for (let event = failed + 1; event < trace.eventCount && kindOf(trace, event) !== kind.POLL; event++) {
     const isDrawn = kindOf(trace, event) === kind.DRAW && wordAt(trace, event, 'name') === 'metadata'
@@ -176,7 +176,7 @@ const brokersOf = (trace: Trace, event: EventIndex): string[] =>
     .map((node) => trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`)
 
 /** What the node of a CHOSEN event is for. */
-export const purposeOfChoice = (trace: Trace, event: EventIndex): string =>
+const purposeOfChoice = (trace: Trace, event: EventIndex): string =>
   hasRule(trace, event, CHOSEN_UNTRIED) || hasRule(trace, event, CHOSEN_AT_RANDOM)
     ? 'a connection attempt'
     : 'a metadata request'
