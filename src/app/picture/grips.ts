@@ -35,7 +35,7 @@ export type Grips = {
   /** The present values, if they can be ahead of the run. Undefined while the run is of another scenario. */
   scenario?(): Scenario | undefined
   /** The variants that a grip changes. By default, only its own. */
-  variantsOf?(input: Input, variant: number, gesture: Gesture): readonly number[]
+  variantsOf?(input: Input, variant: number, gesture?: Gesture): readonly number[]
   /** The other setting that keeps the timer shorter than its value, if there is one. */
   capOf?(input: Input, variant: number): TimerSetting['cap']
   /** Called when a gesture has ended. */
@@ -67,7 +67,8 @@ export function createGripActions(readPicture: () => PictureState): GripActions 
       const grip = findGrip(readPicture(), variant, key)
       if (!grip || grip.drawnValue <= 0) return undefined
       const { grips, setting, drawnValue } = grip
-      return { ...setting, drawnValue, cap: grips.capOf?.(setting.input, variant) }
+      const isShared = (grips.variantsOf?.(setting.input, variant).length ?? 1) > 1
+      return { ...setting, drawnValue, isShared, cap: grips.capOf?.(setting.input, variant) }
     },
     set(variant, key, wantedValue, gesture) {
       const grip = findGrip(readPicture(), variant, key)

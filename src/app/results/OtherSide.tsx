@@ -11,7 +11,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useExperiment } from '../frame/useExperiment.ts'
 import { type AppState, isDrag, useAppState } from '../state/state.ts'
-import { BothSidesLink } from '../sweep/BothSidesLink.tsx'
+import { BOTH_SIDES_LABEL, BothSidesLink } from '../sweep/BothSidesLink.tsx'
 import { openWithWayBack } from '../sweep/openRun.ts'
 
 export function OtherSide({
@@ -44,6 +44,7 @@ export function OtherSide({
         scenario={run.scenario}
         timeout={timeoutEdit.sides.timeout}
         variant={timeoutEdit.variant}
+        label={text ? BOTH_SIDES_LABEL : 'What if your edited timeout is shorter or longer?'}
         onOpen={(chart) => openWithWayBack(chart, 'Your edit')}
       />
     </small>

@@ -138,6 +138,8 @@ export type Reading<WordingId extends string = string> = {
 export type Scope = {
   readonly longest: number
   readonly shorter: number
+  /** The longest of those shorter waits, in ms. */
+  readonly shorterMs?: number
   readonly total: number
   /** Records for further partitions wait about as long, because the producer's buffer or a connection is full. */
   readonly holdsUpOthers?: true
@@ -202,3 +204,10 @@ export const describeFailedWait = (
 
 /** The true value of a rough count can be this many times smaller or larger. */
 export const ROUGH_FACTOR = 10
+
+/** Returns whether what a reading measures occurs in its run. A count also occurs if another measure has its severity. */
+export function occurs(reading: Reading | undefined): boolean {
+  if (!reading) return false
+  // Only a count has a noun.
+  return reading.noun === undefined ? reading.severity !== 'none' : reading.value > 0
+}

@@ -162,5 +162,7 @@ test('a consumer is removed after its session, even if its heartbeats are the fi
   })
   const [{ suspects, text }] = reasonsOf(scenario, 'rebalances')
   expect(suspects[0]).toBe('heartbeat.interval.ms')
-  expect(text).toBe('The coordinator removes consumer 1 after session.timeout.ms=8000 without a heartbeat.')
+  expect(text).toBe(
+    'The coordinator removes consumer 1 after session.timeout.ms=8000 without a heartbeat. The group then has to rebalance.',
+  )
 })

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 import { scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
-import { fallbackExplanationOf } from '../../../src/analysis/results/explanations/fallback.ts'
 import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
 import { storyIn } from '../../../src/analysis/results/story/story.ts'
 import { whyOf } from '../../../src/analysis/results/story/why.ts'
@@ -34,12 +33,6 @@ test.each([
         .join(' '),
     ),
   ).toContain(words)
-})
-
-test('the fallback names an attempt that outlasts the fault', () => {
-  const run = runOf('c1.zone-fails.2', 'fault.2.end=30s', 'consumer.request.timeout.ms=5000')
-  const { text } = fallbackExplanationOf(run, [0, 1], 1)
-  expect(normalizeSpaces(text)).toMatch(/^At 30 s, .* setup timeout expires at 36 s/)
 })
 
 test('stories share only their beginning', () => {

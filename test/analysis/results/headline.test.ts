@@ -96,7 +96,7 @@ test('the result of a large system has its scope', () => {
     workload: { partitions: 300, rate: '20000/s' },
   }
   expect(headlineTextsOf(fromJson({ lab: 'failover', until: '60s', world })).sentence).toMatch(
-    / in 10 of 300 partitions \(20 more wait less\)$/,
+    / in 10 of 300 partitions \(up to 9.4\ss in 20 more\)$/,
   )
 })
 

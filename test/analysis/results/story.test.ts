@@ -7,6 +7,7 @@ import { maxStepsIn, storyMeasureOf, storyOf } from '../../../src/analysis/resul
 import { formatInstantColumn } from '../../../src/analysis/results/text/instantText.ts'
 import { collectCauseEvents, initialEvent } from '../../../src/analysis/results/view.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
+import { occurs } from '../../../src/base/core/measure.ts'
 import { lengthOf, totalLengthOf } from '../../../src/base/core/range.ts'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
 import { declarationOf, hasKind, timeOf } from '../../../src/base/core/trace/trace.ts'
@@ -50,7 +51,8 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
 
     const parts = partsOf(waitsIn(run, variant), measure)
     const reading = run.readings[variant][measure]
-    if (reading?.value > 0 && (reading.event > 0 || parts.length > 0) && !reading.atLeast) expect(outcome).toBeDefined()
+    if (occurs(reading) && reading.value > 0 && (reading.event > 0 || parts.length > 0) && !reading.atLeast)
+      expect(outcome).toBeDefined()
     if (!outcome) continue
     expect(eventIndexes).toContain(outcome.event)
     if (
@@ -93,7 +95,9 @@ test('faults that start in one step also end in one', () => {
   const faults = scenario.world.faults.map((fault) => ({ ...fault, until: 135_000 }))
   const run = withLanes(runOf({ ...scenario, world: { ...scenario.world, faults } }))
   const { steps } = storyOf(run, 0, storyMeasureOf(run, chooseCompared(run)))
-  expect(steps.filter(({ role }) => role === 'repair')).toMatchObject([{ at: 135_000, text: 'Both faults end.' }])
+  expect(steps.filter(({ role }) => role === 'repair')).toMatchObject([
+    { at: 135_000, text: 'The outage ends for broker 1 and broker 2.' },
+  ])
 })
 
 test('reads that wait for 2 clients have one story, which names both', () =>

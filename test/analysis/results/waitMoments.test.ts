@@ -1,10 +1,8 @@
 // Laws: the sentence, the bar, the lanes and Why agree on what ends a wait.
 
-import { fallbackExplanationOf } from '../../../src/analysis/results/explanations/fallback.ts'
 import { explanationLinesOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { waitEndingOf } from '../../../src/analysis/results/picture/waitEnding.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
-import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
@@ -31,15 +29,6 @@ const examples = [
     'At 50 s, broker 1 is back online. The wait ends only after the kernel’s next retransmission at 54 s.',
   ],
 ]
-
-const cure = [
-  edited('c1.twice.3', 'request.timeout.ms=60000'),
-  'The response arrives after 39 s, within the request timeout of 60 s.',
-]
-
-test.each([...examples, cure])('the fallback tells how the wait of an edited example ends %#', (scenario, text) => {
-  expect(normalizeSpaces(fallbackExplanationOf(pictureIn(scenario).run, [0, 1], 1).text)).toContain(text)
-})
 
 test('a timeout does not end a wait that goes on for something else', () => {
   // Reads stop for 14 s with each value, because the rebalance ends only after the leaders have moved.

@@ -117,13 +117,9 @@ test.each([
   [
     'twice.3',
     'request.timeout.ms=60000',
-    /^Drawback: if a connection is dropped silently, a record now waits 6\d s instead of 3\d s\. The headline is about a different case, in which .+\.$/,
+    /^Drawback: if a connection is dropped silently, a record now waits 6\d s instead of 3\d s\.$/,
   ],
-  [
-    'not-leaving.1',
-    `${SESSION}=600000`,
-    /^Drawback: if .* after 60\d s instead of 4\d s\. The headline is about a different case, in which consumer 2 closes without leaving for 10 s\.$/,
-  ],
+  ['not-leaving.1', `${SESSION}=600000`, /^Drawback: if .* after 60\d s instead of 4\d s\.$/],
 ])('in %s, %s has its other side', (link, set, sentence) => {
   const [edit] = findTimeoutEdits(edited(link, set), edited(link))
   expect(normalizeSpaces(perform(describeOtherSide(modelOf(edit.after), edit)))).toMatch(sentence)

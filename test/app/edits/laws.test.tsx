@@ -3,6 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { documents } from '../../../src/analysis/documents/documents.ts'
+import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { cardIds } from '../../support/examples.ts'
 import { labs } from '../../support/labs.ts'
@@ -11,12 +12,18 @@ import { brokenLawsOf } from './laws.ts'
 import { formatScreen, readScreen } from './screen.ts'
 import { openExample, tryEdit } from './session.ts'
 
+/** A line without a variant is about all of them. */
+const lacksLine = ({ run, explanations, compared }): boolean =>
+  headlineVariantsOf(run, compared).some(({ index }) =>
+    explanations.every(({ variant }) => variant && variant.index !== index),
+  )
+
 function summarize(name, before, after) {
   return {
     name,
     text: formatScreen(name, after),
     problems: brokenLawsOf(before, after).map((problem) => `${name}: ${problem}`),
-    hasFallback: after.explanations.some(({ isFallback }) => isFallback),
+    lacksLine: lacksLine(after),
   }
 }
 
@@ -41,13 +48,13 @@ describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => 
     expect(summaries.flatMap(({ problems }) => problems)).toEqual([])
   })
 
-  test('at most 1 of 20 edits needs the fallback, and none in the example of a document', async () => {
+  test('at most 1 of 20 edits lacks an explanation, and none in the example of a document', async () => {
     for (const id of ids) {
       const summaries = await firstEditsOf(id)
-      const fallbacks = summaries.filter(({ hasFallback }) => hasFallback).map(({ name }) => name)
+      const unexplained = summaries.filter((summary) => summary.lacksLine).map(({ name }) => name)
       const isOfDocument = documents.some(({ example }) => example === id)
       const allowed = isOfDocument ? 0 : Math.floor(summaries.length / 20)
-      expect(fallbacks.slice(allowed), id).toEqual([])
+      expect(unexplained.slice(allowed), id).toEqual([])
     }
   })
 })

@@ -169,8 +169,7 @@ function brokenTexts({ title, headline, explanations, why }: Screen): string[] {
     /undefined|NaN|Infinity|\[object/.test(text),
   )
   const problems = broken.map((text) => `A value is missing: ${text}`)
-  if (sentences.length === 0 || !sentences.every((text) => /\S\.$/.test(text)))
-    problems.push(`An explanation is no sentence: ${sentences}`)
+  if (!sentences.every((text) => /\S\.$/.test(text))) problems.push(`An explanation is no sentence: ${sentences}`)
   // A note in the headline can quote a fault.
   if (/(?<!the fault )“/.test(headline)) problems.push(`A variant has a quoted name: ${headline}`)
   return problems

@@ -40,7 +40,7 @@ function formatStep({ time, text, repeats, omitted }): string {
 }
 
 function formatExplanation(line): string {
-  return `${line.isFallback ? 'Fallback:' : 'Explains:'} ${toPlainText(formatExplanationLine(line))}`
+  return `Explains: ${toPlainText(formatExplanationLine(line))}`
 }
 
 /** Returns the screen as text, below a heading that names the edit. */

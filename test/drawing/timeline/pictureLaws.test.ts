@@ -40,7 +40,14 @@ test.each(sampledInputs(timedExamples))('$id keeps its lanes, its sums and its l
     const hasSameNodes = scenario.world.nodes.length === preset.scenario.world.nodes.length
     // Without consumers, nothing is read. The page then asks another question.
     const hasMeasure = edited.run.readings.some((readings) => readings[first.question.measure])
-    if (hasMeasure)
+    // A timer that does not run has no lane.
+    const runsAllTimers = first.variants.every((variant) =>
+      first.groups[variant].lanes.every(
+        ({ timer }) =>
+          !timer?.periods.length || edited.groups[variant].periods.some((period) => period.timer === timer.id),
+      ),
+    )
+    if (hasMeasure && runsAllTimers)
       expect(shapeOf(edited, hasSameNodes), `${name}, ${reproductionOf(scenario)}`).toEqual(
         shapeOf(first, hasSameNodes),
       )

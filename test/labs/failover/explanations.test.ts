@@ -83,7 +83,7 @@ test.each([
   ['although it lacks the newest records', 'lost', { faults: [fault('kill', 1, 1000, 25_000), fault('kill', 0, 15_000)], workload: { replicas: 2 }, config: { 'unclean.leader.election.enable': true } }],
   ['Only the producer has trouble reaching broker 1', 'outage', { faults: [fault('mute', 0, 5000, 20_000)] }],
   ['no timeout of its own for a connection attempt', 'outage', { kafka: '2.5', faults: [fault('cut link', 0, 5000)], config: { 'request.timeout.ms': 2000 } }],
-  ['retries=0 does not allow another attempt', 'failed', { faults: [freeze], config: { retries: 0, 'enable.idempotence': false } }],
+  ['With retries=0, the producer has no further attempt', 'failed', { faults: [freeze], config: { retries: 0, 'enable.idempotence': false } }],
   ['fill buffer.memory=100000', 'blocked', { faults: [freeze], workload: { recordSize: 10_000 }, config: { 'buffer.memory': 100_000 } }],
   ['does not notice that its records never reach a leader', 'lost', { faults: [offline], config: { acks: '0' } }],
   ['With acks=0, a record counts as sent', 'outage', { faults: [fault('pause', 0, 5000, 7000)], config: { acks: '0' } }],

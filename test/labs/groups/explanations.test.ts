@@ -36,7 +36,7 @@ test.each([
   ['consumer-deployment', 1, 'rebalances', 'one rebalance is enough for 10 consumers'],
   ['consumer-deployment', 1, 'unread', 'waits for the initial delay'],
   ['processed-twice', 0, 'duplicates', 'Auto-commit runs every 5 s'],
-  ['processed-twice', 0, 'skipped', 'No consumer crashes with a record'],
+  ['processed-twice', 0, 'skipped', 'commit a record only after they have processed it'],
   ['slow-batch', 0, 'duplicates', 'only a batch that was not committed'],
   ['slow-member', 1, 'rebalances', 'A cooperative group needs two rebalances'],
   ['slow-member', 2, 'stopped', 'With the consumer protocol'],

@@ -49,7 +49,7 @@ test.each([
 // biome-ignore format: a case is one line.
 test.each([
   ['a leader cannot keep its role after a restart', withFaults([fault('stop', 0, 700, 1000)])],
-  ['cannot commit records until a majority fetches', withFaults([fault('cut link', 0, 0, 1900)])],
+  ['still waits for a Fetch response, because a message was lost', withFaults([fault('cut link', 0, 0, 1900)])],
   ['its successor does not win at once', withFaults([fault('cut link', 0, 3000), fault('shut down', 0, 3000)])],
   ['The run ends before that.', withFaults([fault('stop', 0, 1000)], '4.4', 1500)],
   ['only one is running', withFaults([fault('pause', 1, 0), fault('pause', 2, 0)], '4.4', 1500)],

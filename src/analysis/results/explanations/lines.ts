@@ -1,16 +1,15 @@
 // Chooses the lines below the headline. The headline says what happened, and these lines say why:
 //
 //   Writes stop for 15 s
-//   At 14 s, broker 2 becomes the leader of partition 0. The wait ends only after the second request timeout expires at 20 s.
+//   A frozen broker keeps its connections open, so the producer does not see an error.
 //
-// The text comes from the first of three sources that has one:
+// The text comes from the first of two sources that has one:
 //
 //   1. The answer of the preset, if the run still bears it out (presetAnswer.ts). It is one line for all variants.
 //   2. A written explanation, in which the lab's table describes most of the variant's result (reasons.ts).
-//   3. A fallback that is put together from the events of the run, as in the example (fallback.ts).
 //
-// With the last two, each compared variant has its own line, unless their texts are equal. In the user's own comparison,
-// that includes texts which differ only in the value of a compared time.
+// With the second, each compared variant has its own line, unless their texts are equal. In the user's own comparison, that
+// includes texts which differ only in the value of a compared time. A variant for which no entry fits has no line.
 
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { changesBetween } from '../comparison/changes.ts'
@@ -22,8 +21,6 @@ import { gradeDifference, isBad, measuresBySeverity, NOT_DIFFERENT, rankSeverity
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
-import type { ShownRun } from '../view.ts'
-import { fallbackExplanationOf } from './fallback.ts'
 import { answerOf, answerWithQuestionOf } from './presetAnswer.ts'
 import type { ResultExplanation } from './reasons.ts'
 import type { WrittenExplanation } from './table.ts'
@@ -32,43 +29,30 @@ import { writtenExplanationOf } from './written.ts'
 export type ExplanationLine = WrittenExplanation & {
   /** The variant that the line is about. Undefined if it is about all compared variants. */
   readonly variant?: ComparedVariant | undefined
-  /** No entry of the lab's table fits, so the text only says how the wait ended. */
-  readonly isFallback?: boolean
 }
 
-/** Returns the lines for the page and its images. There is always at least one. */
-export function explanationLinesOf(run: ShownRun, compared: Compared): ExplanationLine[] {
+/** Returns the lines for the page and its images. The list can be empty. */
+export function explanationLinesOf(run: Run, compared: Compared): ExplanationLine[] {
   const answer = answerWithQuestionOf(run, compared)
-  if (answer) return [{ text: answer }]
-
-  const shared = findSharedExplanation(run, compared)
-  if (shared) return [shared]
-  const lines = headlineVariantsOf(run, compared).map((variant): ExplanationLine => {
-    const written = explainHeadlineIn(run, compared, variant.index)
-    if (written) return { ...written, variant }
-    const fallback = fallbackExplanationOf(run, compared, variant.index)
-    return { ...fallback, variant, isFallback: true }
-  })
-  return mergeEqualLines(lines)
+  return answer ? [{ text: answer }] : listWrittenLines(run, compared)
 }
 
-/**
- * Returns the lines for a report, as plain text. They have no fallback, because a report also has the cause that trials
- * have found. So the list can be empty.
- */
+/** Returns the lines for a report, as plain text. The list can be empty. */
 export function writtenTextsOf(run: Run, compared: Compared): string[] {
   const answer = answerOf(run, compared)
-  if (answer) return [answer]
+  return answer ? [answer] : listWrittenLines(run, compared).map((line) => toPlainText(formatExplanationLine(line)))
+}
 
+function listWrittenLines(run: Run, compared: Compared): ExplanationLine[] {
   const shared = findSharedExplanation(run, compared)
-  if (shared) return [shared.text]
-  const lines = headlineVariantsOf(run, compared).map((variant) => {
-    const text = explainHeadlineIn(run, compared, variant.index)?.text ?? ''
-    return { text, variant }
-  })
+  if (shared) return [shared]
+  const lines = headlineVariantsOf(run, compared).map((variant) => ({
+    text: '',
+    ...explainHeadlineIn(run, compared, variant.index),
+    variant,
+  }))
   // Empty lines are dropped last, so that a text about only one of two variants keeps that variant's name.
-  const linesWithText = mergeEqualLines(lines).filter(({ text }) => text !== '')
-  return linesWithText.map((line) => toPlainText(formatExplanationLine(line)))
+  return mergeEqualLines(lines).filter(({ text }) => text !== '')
 }
 
 /** Returns the lab's explanations that those lines consist of, so that the rest of a report need not repeat them. */

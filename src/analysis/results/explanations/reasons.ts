@@ -1,5 +1,6 @@
 // Asks a lab's table why a variant has its result. The line below the headline, Why, and the search for a cause all start here.
 
+import { occurs } from '../../../base/core/measure.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { LabModel } from '../labModel.ts'
 import { findMakeup, type Portion } from './makeup.ts'
@@ -24,21 +25,23 @@ const getMakeups = memoize((_: DrawnRun['readings']) => new Map<string, readonly
 /** Returns the portions of a result, the main one first. */
 export function makeupOf({ explanations }: LabModel, drawn: DrawnRun): readonly Portion[] {
   const known = getMakeups(drawn.readings)
-  const makeup = known.get(drawn.measure) ?? findMakeup(explanations.episodesOf(explanations.factsOf(drawn)))
+  const { portions } = explanations.byMeasure[drawn.measure] ?? {}
+  const makeup = known.get(drawn.measure) ?? findMakeup(portions?.episodesOf(explanations.factsOf(drawn)) ?? [])
   known.set(drawn.measure, makeup)
   return makeup
 }
 
 /** Returns the explanation of a result. Returns undefined if the table's sentences describe less than half of it. */
 export function explainResult(model: LabModel, drawn: DrawnRun): ResultExplanation | undefined {
-  const table = model.explanations
-  const facts = table.factsOf(drawn)
+  const entries = model.explanations.byMeasure[drawn.measure]
+  if (!entries) return undefined
+  const facts = model.explanations.factsOf(drawn)
   const [first, ...others] = makeupOf(model, drawn)
   if (!first) {
-    const whole = table.explainWhole(facts)
+    const whole = occurs(drawn.readings[drawn.measure]) ? entries.present?.(facts) : entries.absent(facts)
     return whole && { ...whole, portions: [] }
   }
-  const main = table.explainPortion(facts, first)
+  const main = entries.portions?.explain(facts, first)
   if (!main) return undefined
 
   const portions = [first, ...others.filter((portion) => covers(main, portion))]
@@ -46,7 +49,7 @@ export function explainResult(model: LabModel, drawn: DrawnRun): ResultExplanati
   for (const portion of others) {
     if (portions.includes(portion) || sentences.length > MAX_MENTIONS) continue
     const isNeeded = coveredShareOf(portions) < MIN_COVERED_SHARE
-    const mention = isNeeded || isWorthMentioning(portion) ? table.mention(facts, portion) : undefined
+    const mention = isNeeded || isWorthMentioning(portion) ? entries.portions?.mention(facts, portion) : undefined
     if (!mention) continue
     portions.push(portion)
     sentences.push(mention)
@@ -72,7 +75,7 @@ export function listReasons(model: LabModel, drawn: DrawnRun): SuspectedReason[]
   const table = model.explanations
   const facts = table.factsOf(drawn)
   const problems = makeupOf(model, drawn).filter(({ main }) => !main.isOrdinary)
-  const ofPortions = problems.map((portion) => table.explainPortion(facts, portion))
+  const ofPortions = problems.map((portion) => table.byMeasure[drawn.measure]?.portions?.explain(facts, portion))
   return [explainResult(model, drawn), ...ofPortions, ...table.listSideReasons(facts)]
     .filter((explanation) => explanation !== undefined)
     .map((explanation) => withSuspects(model, drawn, explanation))

@@ -9,12 +9,14 @@
 //
 // The conditions read the trace, and need no trials. So the page draws the explanation together with the picture.
 //
+// Each measure has its own entries: for when it occurs, and for when it does not. If none fits, the page says nothing.
+//
 // An entry does not choose what to explain. It gets the largest portion of the result (makeup.ts), and takes its numbers and
 // its fault from that. It also names the inputs to suspect, which the search for a cause then tests.
 
 import type { Readings } from '../../../base/core/measure.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Episode, Portion } from './makeup.ts'
 
@@ -64,21 +66,45 @@ export type WrittenExplanation = {
   readonly gist?: string
   /** It starts with the fault, so that needs no sentence of its own. */
   readonly namesFault?: boolean
+  /** Events that the text describes, and that Why would otherwise leave out. */
+  readonly steps?: readonly OutlineStep[]
+  /** The step with which Why ends, if the event of the reading does not say what the harm is. */
+  readonly ending?: OutlineStep
 }
+
+/** An event that a story tells. Without a text, it has the sentence of its milestone. A minor step needs spare room. */
+export type OutlineStep = { readonly event: EventIndex; readonly text?: string | undefined; readonly isMinor?: boolean }
+
+/** A time that the user has changed in this variant, by the id of its input. */
+export type ChangedTime = { readonly id: string; readonly isShorter: boolean }
 
 /** How a lab explains its results. `Facts` is what it has read from a `DrawnRun`, and `Own` is its kind of episode. */
 export type ExplanationTable<Facts = unknown, Own extends Episode = Episode> = {
   factsOf(drawn: DrawnRun): Facts
-  /** The episodes of the measure, which together cover its value. Empty if that is 0, or cannot be divided. */
-  episodesOf(facts: Facts): readonly Own[]
-  /** Puts one portion of the result into words. Undefined if no entry fits. */
-  explainPortion(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
-  /** A short sentence about a portion that is not the first. It follows the explanation of the first. */
-  mention(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
-  /** Explains a result without episodes, which usually means to say why it does not occur. */
-  explainWhole(facts: Facts): WrittenExplanation | undefined
+  readonly byMeasure: { readonly [measure: string]: MeasureExplanations<Facts, Own> | undefined }
+  /** A sentence on how a changed time acts in this variant. It is asked for only if the explanation does not name that time. */
+  explainChange?(facts: Facts, change: ChangedTime): WrittenExplanation | undefined
   /** What else can take part in the result. Such a text is shown only if trials confirm one of its suspects. */
   listSideReasons(facts: Facts): readonly (WrittenExplanation | undefined)[]
+}
+
+/** The entries of one measure. Each function returns undefined if no entry fits. */
+export type MeasureExplanations<Facts, Own extends Episode = Episode> = {
+  readonly portions?: PortionExplanations<Facts, Own>
+  /** Says why the measure occurs, if it has no episodes. */
+  present?(facts: Facts): WrittenExplanation | undefined
+  /** Says why the measure does not occur. */
+  absent(facts: Facts): WrittenExplanation | undefined
+}
+
+/** Explains a result that can have several causes in one run. */
+export type PortionExplanations<Facts, Own extends Episode = Episode> = {
+  /** The episodes of the measure, which together cover its value. Empty if that is 0, or cannot be divided. */
+  episodesOf(facts: Facts): readonly Own[]
+  /** Puts one portion of the result into words. */
+  explain(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
+  /** A short sentence about a portion that is not the first. It follows the explanation of the first. */
+  mention(facts: Facts, portion: Portion<Own>): WrittenExplanation | undefined
 }
 
 /** Returns undefined if the entry does not fit the run. `Facts` is what the lab has read from a `DrawnRun`. */
@@ -94,4 +120,17 @@ export function findExplanation<Facts>(
     if (explanation) return explanation
   }
   return undefined
+}
+
+/** Returns one entry that tries these in order. */
+export function firstOf<Facts>(...entries: readonly ExplanationEntry<Facts>[]): ExplanationEntry<Facts> {
+  return (facts) => findExplanation(entries, facts)
+}
+
+/** Returns an explanation with one more sentence, which says what follows from it for the explained measure. */
+export function withConclusion(
+  explanation: WrittenExplanation | undefined,
+  conclusion: string,
+): WrittenExplanation | undefined {
+  return explanation && { ...explanation, text: `${explanation.text} ${conclusion}` }
 }

@@ -3,12 +3,13 @@
 //
 //   Writes never resume in 1 of 4 partitions
 //   Writes stop for 10 s with a crash, and for 31 s with a freeze, in 2 of 6 partitions
-//   Writes stop for 10 s in 3 of 6 partitions with a crash, and for 31 s in 1 of 6 (2 more wait less) with a freeze
+//   Writes stop for 10 s in 3 of 6 partitions with a crash, and for 31 s in 1 of 6 (up to 9 s in 2 more) with a freeze
 //
 // The last line counts the shorter waits too. Without them, the crash would seem to affect more partitions.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { Reading, Scope } from '../../../base/core/measure.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { Results } from '../measures.ts'
 import type { Sentence } from './clauses.ts'
@@ -28,18 +29,21 @@ export function withScopes(
   const scopes = variants.map(({ index }) => scopeOf(index))
   const first = scopes.at(0)
   const second = scopes.at(-1)
-  const isShared = first !== undefined && isEqual(first, second)
+  const isShared = first !== undefined && isEqual({ ...first, shorterMs: 0 }, { ...second, shorterMs: 0 })
   const isOfLargeTopic = isShared && first.total >= MANY_PARTITIONS
   if (!isOfLargeTopic && !variants.some(({ index }) => sparesPartitions(readings[index][id]))) return sentence
 
   if (variants.length === 1) return insertScopes(sentence, scopeOf)
   const isPair = new Set(listStatedVariants(sentence)).size > 1
-  if (isShared) return [...sentence, `${isPair ? ',' : ''} in ${describeScope(first)}`]
+  if (isShared) {
+    const shorterMs = Math.max(...scopes.map((scope) => scope?.shorterMs ?? 0))
+    return [...sentence, `${isPair ? ',' : ''} in ${describeScope({ ...first, shorterMs })}`]
+  }
   if (isPair || !first || !second) return insertScopes(sentence, scopeOf)
 
   // One amount stands for both variants. If as many partitions have it in each, their shorter waits are only a detail.
-  const isLongestShared = isEqual({ ...first, shorter: 0 }, { ...second, shorter: 0 })
-  if (isLongestShared) return [...sentence, ` in ${describeScope({ ...first, shorter: 0 })}`]
+  const isLongestShared = isEqual(withoutShorter(first), withoutShorter(second))
+  if (isLongestShared) return [...sentence, ` in ${describeScope(withoutShorter(first))}`]
   const [a, b] = variants
   return [...sentence, `, in ${describeScope(first)} ${a.phrase} and in ${describeScope(second, '')} ${b.phrase}`]
 }
@@ -70,11 +74,13 @@ function insertScopes(sentence: Sentence, scopeOf: (variant: number) => Scope | 
   return parts
 }
 
-/** Returns `all 6 partitions`, `1 of 6 partitions`, or `1 of 6 partitions (2 more wait less)`. */
-function describeScope({ longest, shorter, total, holdsUpOthers }: Scope, noun = ' partitions'): string {
+/** Returns `all 6 partitions`, `1 of 6 partitions`, or `1 of 6 partitions (up to 9 s in 2 more)`. */
+function describeScope({ longest, shorter, shorterMs = 0, total, holdsUpOthers }: Scope, noun = ' partitions'): string {
   if (longest === total) return total === 2 ? `both${noun}` : `all ${formatNumber(total)}${noun}`
   const share = `${formatNumber(longest)} of ${formatNumber(total)}${noun}`
   if (holdsUpOthers) return `${share} (others wait behind them)`
   if (shorter === 0) return share
-  return shorter === 1 ? `${share} (1 more waits less)` : `${share} (${formatNumber(shorter)} more wait less)`
+  return `${share} (up to ${formatResultDuration(shorterMs)} in ${formatNumber(shorter)} more)`
 }
+
+const withoutShorter = (scope: Scope): Scope => ({ ...scope, shorter: 0, shorterMs: 0 })

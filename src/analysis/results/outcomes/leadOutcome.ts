@@ -5,7 +5,7 @@
 // serious one. If the variants had the same results, the headline would be about the outage, which is their worst harm.
 
 import type { OutcomeMeasure, Reading } from '../../../base/core/measure.ts'
-import { severities } from '../../../base/core/measure.ts'
+import { occurs, severities } from '../../../base/core/measure.ts'
 import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { rankEnding, thresholds } from '../compare.ts'
@@ -64,12 +64,10 @@ export function listOccurringOutcomes({ scenario, readings }: Results, variants:
     .sort((a, b) => rankWorst(b) - rankWorst(a))
 }
 
-/** Returns whether an outcome occurs in a run. A count also occurs if another measure has its severity. */
+/** Returns whether an outcome occurs in a run. */
 export function hasOutcome({ leastSeverity }: OutcomeMeasure, reading: Reading | undefined): boolean {
-  if (!reading) return false
   if (leastSeverity) return rankSeverity(reading) >= severities.indexOf(leastSeverity)
-  // Only a count has a noun.
-  return reading.noun === undefined ? reading.severity !== 'none' : reading.value > 0
+  return occurs(reading)
 }
 
 /** Returns how a measure moves from the first variant of a pair to the second in the drawn run. Undefined for a tie. */

@@ -4,7 +4,10 @@ import { formatDuration, formatResultDuration } from '../../../base/core/text/du
 import { capitalize, formatTimes } from '../../../base/core/text/grammar.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { CaptionSlots } from './captionSlots.ts'
-import { NEGLIGIBLE_SHARE, type ShownTimer } from './shownPeriods.ts'
+import type { ShownTimer } from './shownPeriods.ts'
+
+/** An expiry that is noticed later than this share of its limit says so in its caption. A smaller delay is in the tooltip. */
+const NOTABLE_LATE_SHARE = 0.25
 
 /** Returns the captions for the expiries of a lane, with their consequence or with the attempt that follows them. */
 export function expiryCaptionsOf(slots: CaptionSlots, shown: ShownTimer): string[] {
@@ -24,11 +27,14 @@ export function expiryCaptionsOf(slots: CaptionSlots, shown: ShownTimer): string
   return [`${longest}: ${outcome}`, `${brief}: ${error ?? outcome}`, ...forms]
 }
 
-function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: TimerPeriod): string[] {
+const isNoticedLate = ({ armedAt, deadline, endedAt }: TimerPeriod): boolean =>
+  endedAt - deadline > NOTABLE_LATE_SHARE * (deadline - armedAt)
+
+function captionsOfOne(slots: CaptionSlots, period: TimerPeriod): string[] {
+  const { armedAt, deadline, endedAt } = period
   const { limit, formula, nodes, runsOnNodes, where, isExact } = slots
-  const lateMs = endedAt - deadline
-  if (lateMs > NEGLIGIBLE_SHARE * (deadline - armedAt)) {
-    const late = formatResultDuration(lateMs, isExact)
+  if (isNoticedLate(period)) {
+    const late = formatResultDuration(endedAt - deadline, isExact)
     return [
       `Times out after ${limit}${formula}${where}, but Kafka notices that only ${late} later`,
       `Limit of ${limit}, noticed ${late} late`,

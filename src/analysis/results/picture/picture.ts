@@ -1,9 +1,11 @@
 // The lanes of a timed lab's picture: for each variant its result, its timers and its state. Which lanes there are
 // follows from the question alone (the measure and the timers to draw), so an edit changes only lengths and figures.
+// The exception is a timer that does not run at all, which has no lane.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../base/core/timerOutline.ts'
+import type { Timer } from '../../../base/core/timers.ts'
 import { type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
@@ -74,13 +76,17 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
     timerLaneOf(run, variant, each, highlighted, at)
   const checkedLanes = ({ timer }: ShownTimer): Lane[] => checkedLanesOf(timer, { run, variant, at })
   const isClaim = question.moments !== undefined
-  const asked = shown.flatMap((each) => [
+  // A claim names each of its timers, also to show that it does not run.
+  const drawn = isClaim ? shown : shown.filter(hasSomethingToShow)
+  const asked = drawn.flatMap((each) => [
     ...(isClaim ? checkedLanes(each) : []),
     laneOfTimer({ ...each, resultError }, strong),
   ])
   const unfoldedChecks = choice.allTimers && !isClaim ? shown.flatMap(checkedLanes) : []
   // A picture that stops at `at` must not reveal which timers will run later.
   const idle = at === Infinity ? rest.filter(({ all }) => all.length === 0) : []
+  const hidden = choice.allTimers ? shown.filter((timer) => !drawn.includes(timer)) : []
+  const idleTimers = inOutlineOrder([...hidden, ...idle].map(({ timer }) => timer))
   const added = rest
     .filter((timer) => !idle.includes(timer))
     .map((timer): Lane => ({ ...laneOfTimer(timer, strongOfAll), isUnfolded: true }))
@@ -90,13 +96,18 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
     ...(state ? [{ ...state, kind: 'state' } as const] : []),
     ...unfoldedChecks.map((lane): Lane => ({ ...lane, isUnfolded: true })),
     ...withOutlineMarks(added, asked),
-    ...(idle.length > 0 ? [idleLaneOf(idle)] : []),
+    ...(idleTimers.length > 0 ? [idleLaneOf(idleTimers)] : []),
   ]
 }
 
+/** Returns whether a timer runs in the variant, or the lab can say why it does not. */
+function hasSomethingToShow({ timer, all }: ShownTimer): boolean {
+  return all.length > 0 || timer.checks !== undefined || Boolean(timer.absence ?? timer.withoutPeriod)
+}
+
 /** One shared line for all timers that never run. Its shorter captions name fewer of them. */
-function idleLaneOf(idle: readonly ShownTimer[]): Lane {
-  const names = idle.map(({ timer }) => termOf(timer))
+function idleLaneOf(idle: readonly Timer[]): Lane {
+  const names = idle.map((timer) => termOf(timer))
   const captions = names.map((_, omitted) =>
     formatList(omitted === 0 ? names : [...names.slice(0, -omitted), `${omitted} more`]),
   )

@@ -63,13 +63,13 @@ function findHarmsAtPartStarts({ milestones, parts }: StorySubject): Milestone[]
  * explained episode, or else the first one. A timeout that is `told` already is left out.
  */
 export function findNamedExpiries(
-  { milestones, makeup, namedTimers }: StorySubject,
+  { milestones, makeup, explanation }: StorySubject,
   told: readonly Milestone[],
   outcome: Milestone | undefined,
 ): Milestone[] {
   const explainedAt = makeup.at(0)?.episodes[0].to ?? 0
   const named: Milestone[] = []
-  for (const timerId of namedTimers) {
+  for (const timerId of explanation?.timers ?? []) {
     if (told.some(({ timed }) => timed?.timer.id === timerId)) continue
     const expiries = milestones.expiries.filter((each) => each.timed.timer.id === timerId && isBefore(each, outcome))
     const expiry = expiries.findLast(({ at }) => at <= explainedAt) ?? expiries.at(0)

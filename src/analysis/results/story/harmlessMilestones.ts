@@ -15,6 +15,8 @@ import type { StorySubject } from './storySubject.ts'
 
 /** A timer that starts again within this share of its limit, as with each heartbeat, is not worth a step. */
 const ROUTINE_SHARE = 0.1
+/** A timer that uses less of its limit is worth a step only if it explains something. */
+const NEAR_SHARE = 0.5
 
 /** Returns the worst failure or loss that any measure of the variant reports. */
 export function findOtherHarm({ run, variant, milestones }: StorySubject): Milestone | undefined {
@@ -65,7 +67,7 @@ function findLatestProblemStart({ run, measureId }: StorySubject): number {
 }
 
 /** Returns the end of the period in the picture that comes closest to its deadline without expiring, if it is worth telling. */
-function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Milestone | undefined {
+function findNearMiss({ run, variant, measureId, milestones, explanation }: StorySubject): Milestone | undefined {
   const groups = run.variants.map(({ group }) => group)
   // The question names the measure and the timers that the picture draws. Only those timers are considered.
   const question = { ...questionOf(run, groups), measure: measureId }
@@ -77,6 +79,16 @@ function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Mi
   // the fetch timeout.
   const isRoutineReset = end === 'reset' && endedAt - armedAt < ROUTINE_SHARE * (deadline - armedAt)
   if (isRoutineReset && !nearest.timer.racesWith) return undefined
+  const { id } = nearest.timer
+  const isNear = endedAt - armedAt >= NEAR_SHARE * (deadline - armedAt)
+  const isNamed = explanation?.timers?.includes(id)
+  const expiresElsewhere = groups.some(
+    ({ periods = [] }, other) =>
+      other !== variant && periods.some((each) => each.timer === id && each.end === 'expired'),
+  )
+  const isCompared = expiresElsewhere && (end !== 'reset' || nearest.timer.racesWith !== undefined)
+  if (!isNear && !isNamed && !isCompared) return undefined
+
   // What happens before the first fault says nothing about that fault.
   const firstFaultAt = milestones.faults.at(0)?.at ?? 0
   if (endedAt < firstFaultAt) return undefined

@@ -3,6 +3,7 @@
 // The outcome of a count is its first event, such as the first of 12 rebalances. The outcome of a wait is the event
 // that ends it, such as the acknowledgment of a record after 31 s.
 
+import { occurs } from '../../../base/core/measure.ts'
 import { type EventIndex, firstEventFrom, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { waitEndingOf } from '../picture/waitEnding.ts'
@@ -16,11 +17,19 @@ const MAX_FOLLOWED_REPEATS = 8
 
 /** Returns the outcome, or undefined if the count is 0 or the wait has not ended. */
 export function findOutcome(subject: StorySubject): Milestone | undefined {
-  const { run, measureId, trace, milestones } = subject
+  const { run, measureId, trace, milestones, explanation } = subject
+  if (explanation?.ending)
+    return { ...eventAt(trace, explanation.ending.event), role: 'harm', text: explanation.ending.text }
   const isCount = labOf(run.scenario).measures[measureId].unit === 'count'
   const event = isCount ? findEventOfCount(subject) : findEndOfWait(subject)
-  if (event === undefined) return undefined
+  if (event === undefined || isRoutineEnd(subject, event)) return undefined
   return milestones.ofEvent(event) ?? { ...eventAt(trace, event), role: 'end' }
+}
+
+/** The longest of many ordinary waits can be the first one of a run. If no fault precedes it, it says nothing. */
+function isRoutineEnd({ run, variant, measureId, trace, milestones }: StorySubject, event: EventIndex): boolean {
+  const firstFaultAt = milestones.faults.at(0)?.at ?? Infinity
+  return !occurs(run.readings[variant][measureId]) && timeOf(trace, event) < firstFaultAt
 }
 
 /** Returns the event that the measure's reading links to, if it has one. Event 0 is only the start of the run. */

@@ -7,10 +7,10 @@
 
 import { labOf } from '../../../base/scenario/labs.ts'
 import { makeupOf } from '../explanations/reasons.ts'
+import type { OutlineStep } from '../explanations/table.ts'
 import { drawnRunOf, writtenExplanationOf } from '../explanations/written.ts'
 import { addedLossOf } from '../headline/losses.ts'
-import type { OutlineStep } from '../labModel.ts'
-import { isProblem } from '../measures.ts'
+import { isBad, isProblem } from '../measures.ts'
 import { checksIn } from '../picture/checkLanes.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
 import { isStopped, waitsIn } from '../run.ts'
@@ -56,23 +56,26 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measureId: st
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measureId)?.parts ?? []
   const drawn = drawnRunOf(run, variant, measureId)
   const makeup = isStopped(run, variant) ? [] : makeupOf(run.model, drawn)
-  const { portions = [], timers: namedTimers = [] } = writtenExplanationOf(run, variant, measureId) ?? {}
+  const explanation = writtenExplanationOf(run, variant, measureId)
+  const portions = explanation?.portions ?? []
   const explainedEvents = portions.map(({ episodes }) => episodes[0].event).filter((event) => event > 0)
   const milestones = milestonesIn(run, variant)
-  const subject = { run, variant, measureId, trace, milestones, parts, makeup, namedTimers }
+  const subject = { run, variant, measureId, trace, milestones, parts, makeup, explanation }
 
   // A lab can choose the steps of a story itself.
   const outline = run.model.outlineOf?.(drawn, explainedEvents)
   const selected = outline ? followOutline(subject, outline) : selectFromRun(subject)
-  return withFirstCheckAction(subject, withNamedExpiries(subject, selected))
+  return withFirstCheckAction(subject, withExplainedSteps(subject, selected))
 }
 
-/** Adds the timeouts that the explanation blames, if the story lacks them. */
-function withNamedExpiries(subject: StorySubject, selected: ResultMilestones): ResultMilestones {
+/** Adds the events that the explanation describes and the timeouts that it blames, if the story lacks them. */
+function withExplainedSteps(subject: StorySubject, selected: ResultMilestones): ResultMilestones {
   const { all, needed, outcome } = selected
-  const isNew = (expiry: Milestone): boolean => all.every(({ event }) => event !== expiry.event)
-  const expiries = findNamedExpiries(subject, all, outcome).filter(isNew)
-  return { ...selected, all: [...all, ...expiries].sort(inOrder), needed: new Set([...needed, ...expiries]) }
+  const steps = (subject.explanation?.steps ?? []).map((step) => toMilestone(subject, step))
+  const expiries = findNamedExpiries(subject, [...all, ...steps], outcome)
+  const isNew = (milestone: Milestone): boolean => all.every(({ event }) => event !== milestone.event)
+  const added = [...steps, ...expiries].filter(isNew)
+  return { ...selected, all: [...all, ...added].sort(inOrder), needed: new Set([...needed, ...added]) }
 }
 
 /** Returns the milestones of the ending, together with its causes and the faults that matter. */
@@ -81,7 +84,10 @@ function selectFromRun(subject: StorySubject): ResultMilestones {
   const { outcome, explained } = ending
   const needed = listNeeded(subject, ending)
   const causes = listCauses(subject, ending)
-  const storyEndAt = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
+  // A result that no fault precedes still has to say that there is one.
+  const followsFault = outcome !== undefined && subject.milestones.faults.some(({ at }) => at <= outcome.at)
+  const endsEarly = followsFault || isBad(subject.run.readings[subject.variant][subject.measureId])
+  const storyEndAt = outcome && endsEarly ? Math.max(...needed.map(({ at }) => at)) : Infinity
   const faults = findRelevantFaults(subject, causes, storyEndAt)
   const all = removeDuplicates([...causes, ...listCompanions(subject, causes), ...faults, ...needed])
   return { all: all.sort(inOrder), outcome, explained, needed: new Set(needed), parts: subject.parts }
@@ -94,9 +100,11 @@ function findEnding(subject: StorySubject): Ending {
   const laterDisruptions = findLaterDisruptions(subject, outcome)
   const lastOutcome = laterDisruptions.at(-1) ?? outcome
 
-  if (isProblem(labOf(run.scenario).measures[measureId], run.readings[variant][measureId])) {
-    // If the headline adds that records fail or are lost, so does the story.
-    const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
+  const measure = labOf(run.scenario).measures[measureId]
+  const isCounted = measure.unit === 'count' && outcome !== undefined
+  if (isCounted || isProblem(measure, run.readings[variant][measureId])) {
+    // If the headline adds that records fail or are lost, so does the story of a wait.
+    const addsLoss = !isCounted && !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
     const otherHarm = addsLoss ? findOtherHarm(subject) : undefined
     return { outcome, laterDisruptions, explained: lastOutcome, otherHarm, otherEndings: otherHarm ? [otherHarm] : [] }
   }

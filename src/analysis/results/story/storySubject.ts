@@ -3,6 +3,7 @@
 
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Portion } from '../explanations/makeup.ts'
+import type { WrittenExplanation } from '../explanations/table.ts'
 import type { ShownRun } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { inOrder, type Milestone, type Milestones } from './milestones.ts'
@@ -18,8 +19,8 @@ export type StorySubject = {
   readonly parts: readonly WaitPart[]
   /** What the result is made of, the main portion first. The line below the headline is about the same portions. */
   readonly makeup: readonly Portion[]
-  /** The ids of the timers that this line names. */
-  readonly namedTimers: readonly string[]
+  /** The text of that line, with the timers and the events that it names. */
+  readonly explanation: WrittenExplanation | undefined
 }
 
 /** Returns whether a milestone comes before another. Without that other one, nothing is too late. */

@@ -16,8 +16,8 @@ import type { LabModel } from '../../results/labModel.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, runJobs } from '../../trials/check.ts'
 import { findDelayBound, findHarmfulRun } from './longestDelay.ts'
-import { FAILURE, inFailure, listEnabledFaults, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
-import { describeHarm, describeSurvival, failureClauseOf, nameFaults } from './situationWords.ts'
+import { FAILURE, inFailure, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
+import { describeHarm, describeSurvival, failureClauseOf } from './situationWords.ts'
 import type { Sides } from './tradeOff.ts'
 
 /** A change of one timeout in one variant. */
@@ -132,17 +132,5 @@ function* describeEffectOnFailure(model: LabModel, edit: TimeoutEdit): Experimen
   const textAfter = formatResultDuration(waitAfter.value)
   if (textBefore === textAfter) return undefined
   const change = sides.tradeOff.words.waitChanges(failureClauseOf(sides), textAfter, textBefore)
-  const verdict = waitAfter.value > waitBefore.value ? `Drawback: ${change}.` : `Benefit: ${change}.`
-  return [verdict, ...contrastWithPicture(after)].join(' ')
-}
-
-/** Returns the sentence that says why the headline has another wait than the tested failure, if the scenario has faults. */
-function contrastWithPicture(system: Scenario): string[] {
-  const faults = listEnabledFaults(system)
-  if (faults.length === 0) return []
-  const clause = nameFaults(system, faults)
-  // That a fault ends can be the whole difference, such as between a crash and a restart.
-  const [{ at, until }] = faults
-  if (faults.length > 1 || until === undefined) return [`The headline is about a different case, in which ${clause}.`]
-  return [`The headline is about a different case, in which ${clause} for ${formatResultDuration(until - at)}.`]
+  return waitAfter.value > waitBefore.value ? `Drawback: ${change}.` : `Benefit: ${change}.`
 }

@@ -15,6 +15,8 @@ export type TimerSetting = {
   readonly lengths?: readonly number[] | undefined
   /** A sentence about the settings because of which Kafka has raised this one to `value`. */
   readonly raised?: string | undefined
+  /** The grip also changes the setting in other variants. */
+  readonly isShared?: boolean
   /** A sentence about the setting that keeps the timer shorter, and the edit that raises it. */
   readonly cap?: { readonly says: string; raise(): void } | undefined
 }

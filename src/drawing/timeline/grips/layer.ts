@@ -167,8 +167,9 @@ export class TimerGripLayer implements TimelineLayer {
     const { note } = this
     note.hidden = !grip
     if (!grip) return
-    const { key, value, cap, raised } = grip.setting
-    const text = `${key}=${value}\n${this.status.textContent || (cap?.says ?? raised ?? '')}`.trim()
+    const { key, value, cap, raised, isShared } = grip.setting
+    const remark = cap?.says ?? raised ?? (isShared ? 'Also changes the other variants with this value.' : '')
+    const text = `${key}=${value}\n${this.status.textContent || remark}`.trim()
     if (note.firstChild?.textContent !== text) note.replaceChildren(text, ...(cap ? [this.offer] : []))
     // The note moves from the grip's right to its left along the axis, so that it stays inside the timeline.
     const x = left + grip.x

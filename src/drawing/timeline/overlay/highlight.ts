@@ -2,6 +2,8 @@
 // shows the selected mark if it was clicked or the playhead has the focus, until the user presses Escape.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
@@ -135,7 +137,7 @@ export class MarkHighlighter {
     const { left, top } = body.getBoundingClientRect()
     const { title, lines } = tooltip(group, event)
     const period = groups[group].lanes[lane].timer?.periods[index]
-    const own = period ? [`Runs on: ${period.node}`, `Waits for: ${period.waitsFor}`] : []
+    const own = period ? describePeriod(period) : []
     renderTooltip(tip, { title, lines: [...own, ...lines] }, onWhy)
     const { root } = this.parts
     const kept = root.querySelector('[role=toolbar]:not(.timeline-header *)') ?? root.querySelector('.timeline-axis')
@@ -179,4 +181,12 @@ export function outlineOf(
   if (columns.mark === 'dot') return pointBox(x, centerY(box))
   const width = Math.round(Math.max(right - left, 2))
   return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
+}
+
+/** Returns the lines that the tooltip has about a period of a timer. */
+function describePeriod({ node, waitsFor, end, deadline, endedAt }: TimerPeriod): string[] {
+  const lines = [`Runs on: ${node}`, `Waits for: ${waitsFor}`]
+  // Some timers are over only 1 ms after their deadline, because Kafka compares with `>`.
+  const isLate = end === 'expired' && endedAt - deadline > 1
+  return isLate ? [...lines, `Noticed ${formatDuration(endedAt - deadline)} after its limit`] : lines
 }

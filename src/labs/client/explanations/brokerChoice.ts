@@ -82,12 +82,14 @@ export function explainMissingRebootstrap(run: DrawnRun): Explanation {
 
 const hasDepartedBroker = ({ world }: Scenario): boolean => world.nodes.some(({ membership }) => membership === 'left')
 
-/** Fits if the client never gets metadata, because each broker has a fault during the whole run. */
-export function noBrokerWorks({ trace, scenario, measure, hasEnded }: ConnectionFacts): Explanation {
+/** Fits if the client never gets metadata, because each broker has a fault whenever the client tries it. */
+export function noBrokerWorks({ trace, scenario, measure, hasEnded, attempts }: ConnectionFacts): Explanation {
   if (hasEnded || measure !== 'metadata') return undefined
   const { nodes, faults } = scenario.world
-  const lastsWholeRun = ({ at, until }: Fault): boolean => at === 0 && (until ?? Infinity) > trace.until
-  const permanentFaults = faults.filter(blocksBroker).filter(lastsWholeRun)
+  const firstAttemptAt = (node: number): number => attempts.find(({ host }) => host === node)?.at ?? 0
+  const meetsEveryAttempt = ({ node, at, until = Infinity }: Fault): boolean =>
+    at <= firstAttemptAt(node) && until > trace.until
+  const permanentFaults = faults.filter(blocksBroker).filter(meetsEveryAttempt)
   const areAllBlocked = nodes.every((_, index) => permanentFaults.some(({ node }) => node === index))
   if (!areAllBlocked) return undefined
 

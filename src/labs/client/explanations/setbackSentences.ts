@@ -1,14 +1,16 @@
 // Says what is wrong with a broker or the way to it. An explanation adds a second sentence about what the client does then.
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { hasRule, type Trace } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { BROKER_CLOSED_ON_ERROR } from '../../../simulation/client/trace/rules.ts'
-import { faultBehind, type Setback } from './setbacks.ts'
+import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
+import { connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
+import { faultBehind, faultPeriodsOf, type Setback } from './setbacks.ts'
 
 /** Returns one sentence that names the problem. It names a fault only if the broker has that fault at the time. */
 export function describeSetback(trace: Trace, setback: Setback): string {
-  const broker = setback.attempt.name
+  const broker = nameTarget(trace, setback)
   const has = (...kinds: string[]): boolean => faultBehind(trace, setback, ...kinds) !== undefined
   const Broker = capitalize(broker)
   switch (setback.problem) {
@@ -54,3 +56,15 @@ export function describeSetback(trace: Trace, setback: Setback): string {
 
 export const describeCachedAddress = (broker: string, setting: string): string =>
   `${capitalize(broker)} has a new IP address, but the JVM keeps the old one in its cache (${setting}).`
+
+/** Returns the name of the broker, or `one address of broker 1` if the client reaches it at another address meanwhile. */
+function nameTarget(trace: Trace, { attempt }: Setback): string {
+  const addressOf = ({ event }: ConnectionAttempt): number => fieldOf(trace, event, 'address')
+  const faults = faultPeriodsOf(trace).filter(({ host, from }) => host === attempt.host && from <= attempt.endAt)
+  const faultsEndAt = Math.max(0, ...faults.map(({ to }) => to))
+  const worksElsewhere = connectionAttemptsIn(trace, trace.eventCount).some((other) => {
+    const isOtherAddress = other.host === attempt.host && addressOf(other) !== addressOf(attempt)
+    return isOtherAddress && other.at >= attempt.at && (other.readyAt ?? Infinity) < faultsEndAt
+  })
+  return worksElsewhere ? `one address of ${attempt.name}` : attempt.name
+}

@@ -21,6 +21,7 @@ import {
 } from '../../shared/client/events/settingValue.ts'
 import { JITTER } from '../../shared/client/timers/periodList.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
+import { clientStaysAtFirstAddress } from './brokerChoice.ts'
 import { type ConnectionFacts, endingInputOf } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
 
@@ -49,9 +50,10 @@ export function describeMetadataLimit(trace: Trace, limit: TextPiece): RichText 
 
 export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation {
   const { trace, scenario, measure, analysis, setback } = facts
-  if ((measure !== 'blocked' && measure !== 'queued') || analysis.send?.state !== 'failed') return undefined
+  if (analysis.send?.state !== 'failed') return undefined
   const key = ruleOf(trace, analysis.send.event).setting ?? ''
-  const problem = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
+  const ofSetback = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
+  const problem = clientStaysAtFirstAddress(facts)?.text ?? ofSetback
   return {
     text: `${problem} ${toPlainText(describeMetadataLimit(trace, formatSettingAsCode(scenario, 0, key)))}`,
     timers: [measure === 'queued' ? 'delivery' : 'max-block'],
@@ -60,8 +62,8 @@ export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation 
 }
 
 export function producerIdIsDelayed(facts: ConnectionFacts): Explanation {
-  const { trace, measure, analysis, setback } = facts
-  if (measure !== 'producerId' || !analysis.producerId) return undefined
+  const { trace, analysis, setback } = facts
+  if (!analysis.producerId) return undefined
   if (analysis.producerId.at === undefined)
     return {
       text: `With ${nameSetting(facts, 'enable.idempotence')}, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit.`,

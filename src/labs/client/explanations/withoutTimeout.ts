@@ -104,7 +104,8 @@ export function nothingGoesWrong({
   hasEnded,
 }: ConnectionFacts): Explanation {
   const [first] = attempts
-  const failed = attempts.filter(({ end, endAt }) => end !== 'open' && endAt <= wait.to)
+  // librdkafka closes its bootstrap connections when it gets the metadata.
+  const failed = attempts.filter(({ end, endAt }) => end !== 'open' && end !== 'closed' && endAt <= wait.to)
   if (setback || !hasEnded || !first || failed.some(({ end }) => end !== 'refused')) return undefined
   const faults = faultPeriodsOf(trace)
   const earlyFaults = faults.filter(({ from }) => from < wait.to)

@@ -9,8 +9,7 @@ import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { isElection } from '../trace/queries.ts'
 import type { Facts } from './facts.ts'
 
-export function noRecordIsLost({ trace, input, outages, setting }: Facts): WrittenExplanation | undefined {
-  if (outages.length === 0) return undefined
+export function noRecordIsLost({ trace, input, setting }: Facts): WrittenExplanation {
   if (!eventsOfKind(trace, PARTITION).some((event) => isElection(trace, event)))
     return { text: 'No other broker becomes the leader in this run, so the acknowledged records stay in the log.' }
   if (input.config.waitsForIsr)
@@ -27,12 +26,11 @@ export function noRecordFails({ outages, longest }: Facts): WrittenExplanation |
   if (!longest.next)
     return { text: 'Writes have stopped, but the run ends before the producer gives up on a record that waits.' }
   return {
-    text: `Writes resume after ${formatResultDuration(lengthOf(longest))}, before the producer gives up on a record. Until then, it keeps its records.`,
+    text: `Writes resume after ${formatResultDuration(lengthOf(longest))}, before the producer gives up on a record. Until then, it keeps its records, and sends them again if a request fails.`,
   }
 }
 
-export function noRetryIsWritten({ outages }: Facts): WrittenExplanation | undefined {
-  if (outages.length === 0) return undefined
+export function noRetryIsWritten(): WrittenExplanation {
   return {
     text: 'A duplicate needs a retry of a batch that is already in the log. In this run, no leader gets such a retry.',
   }

@@ -39,7 +39,7 @@ export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Writ
     case 'no coordinator':
       return coordinatorCannotMove(facts) ?? groupLacksCoordinator(facts)
     case 'rebalance':
-      return groupRebalances(facts, part)
+      return partitionWaitsForRebalance(facts, part)
     case 'processing':
       return consumerProcessesBatch(facts, part)
     case 'no consumer':
@@ -148,6 +148,11 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
   // Without a consumer that could take over, it does not matter when the session expires.
   const lastsToEnd = part.endEvent < 0
   if (lastsToEnd && finalLoadOf(input).consumers === 0) return NO_CONSUMER_WORKS
+  if (!isStatic && closesWithoutLeaving(facts, part.consumer, timer))
+    return {
+      text: `${capitalize(consumer)} closes without a working coordinator, so it cannot leave the group. The group waits for its old membership for up to ${session}.`,
+      ...tested,
+    }
   if (!hasExpired(timer))
     return {
       text: `${capitalize(consumer)} has stopped working, but it is still a member, because ${session} has not passed. So no other consumer takes over.`,
@@ -165,6 +170,12 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
     text: `The coordinator gives up on the failed ${consumer} only after ${session} without a heartbeat. Until then, the group cannot reassign its partitions.`,
     ...tested,
   }
+}
+
+/** Returns whether the consumer's last fault before its timer is a clean shutdown, which usually ends its membership. */
+function closesWithoutLeaving({ input }: GroupFacts, consumer: number, timer: WaitTimer): boolean {
+  const earlierFaults = input.group.world.faults.filter((fault) => fault.consumer === consumer && fault.at < timer.to)
+  return earlierFaults.length > 0 && earlierFaults.every(({ kind }) => kind === 'close')
 }
 
 function coordinatorCannotMove({ input, setting }: GroupFacts): WrittenExplanation | undefined {
@@ -197,7 +208,7 @@ function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): Writ
   }
 }
 
-function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): WrittenExplanation {
+function partitionWaitsForRebalance({ trace, input }: GroupFacts, part: ConsumerPart): WrittenExplanation {
   const { from, to } = part
   const { world } = input.group
   const isDelayed = eventsOfKind(trace, STATE).some(

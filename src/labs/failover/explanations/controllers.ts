@@ -98,3 +98,7 @@ export function sessionIsShorterThanHeartbeat(facts: Facts): WrittenExplanation 
     timers: timersOf(keys.session),
   }
 }
+
+export function healthyBrokerIsFenced(facts: Facts): WrittenExplanation | undefined {
+  return heartbeatWaitsForController(facts, { from: 0, to: facts.trace.until })
+}

@@ -1,6 +1,7 @@
 // Explains why a broker that does not work keeps its role as the leader or as an in-sync follower.
 
 import type { ExplanationEntry, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import {
   armedByOf,
@@ -147,8 +148,9 @@ function sessionOfLeaderStillRuns({ part, setting, sessionKey, nameOf, timersOf 
 }
 
 /** Returns the sentence that says who waits for the followers. Without acks=all, only the consumers do. */
-function describeWaitForIsr({ input, partition }: PartFacts): string {
-  if (!input.config.waitsForIsr) return 'Consumers get a record only when every in-sync replica (ISR) has it.'
+function describeWaitForIsr({ input, partition, isOfReads }: PartFacts): string {
+  if (isOfReads || !input.config.waitsForIsr)
+    return 'Consumers get a record only when every in-sync replica (ISR) has it.'
   if (input.config.minIsr >= input.assignments[partition].length)
     return 'With acks=all, the leader waits for every in-sync replica (ISR).'
   return 'With acks=all, the leader waits for all in-sync replicas (ISR), even if min.insync.replicas is lower.'
@@ -179,9 +181,15 @@ function followerLags(facts: PartFacts): WrittenExplanation | undefined {
 
 function sessionOfFollowerExpires(facts: PartFacts): WrittenExplanation | undefined {
   if (!endsWithSession(facts)) return undefined
-  const { part, setting, sessionKey, nameOf, timersOf } = facts
+  const { input, part, setting, sessionKey, nameOf, faultOf, timersOf } = facts
+  const follower = capitalize(nameOf(part.broker, part))
+  const laterFault = input.faults.find(({ broker, at }) => broker === part.broker && part.from < at && at < part.to)
+  const removal =
+    laterFault && faultOf(part.broker, part) === 'cut replication'
+      ? `${follower} has stopped fetching, but sends heartbeats until ${formatResultDuration(laterFault.at)}. Only then can ${setting(sessionKey)} run out.`
+      : `${follower} stays in the ISR until ${setting(sessionKey)} expires.`
   return {
-    text: `${describeWaitForIsr(facts)} ${capitalize(nameOf(part.broker, part))} stays in the ISR until ${setting(sessionKey)} expires.`,
+    text: `${describeWaitForIsr(facts)} ${removal}`,
     timers: timersOf(sessionKey),
     endedBy: sessionKey,
   }

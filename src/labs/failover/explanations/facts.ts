@@ -42,6 +42,8 @@ export type PartFacts = Facts & {
   readonly parts: readonly OutagePart[]
   /** The partition that waits. */
   readonly partition: number
+  /** The consumers wait, and not the producer. */
+  readonly isOfReads: boolean
 }
 
 const faultAdjectives: { readonly [kind: string]: string | undefined } = {

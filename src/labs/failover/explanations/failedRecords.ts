@@ -23,6 +23,7 @@ import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { errorOf } from '../../shared/client/results/batchError.ts'
 import { type FailoverRun, hasOneReplica } from '../results/failoverRun.ts'
 import { lacksMajorityIn, type Outage, type OutagePart } from '../results/outages.ts'
+import { keepsReconnecting } from '../results/reconnectRace.ts'
 import { type ProducedRecord, totalCountOf } from '../results/records.ts'
 import type { Facts } from './facts.ts'
 import { HASTY_RESTART, isHastyRestart } from './replicas.ts'
@@ -51,7 +52,7 @@ export function recordsFail(facts: Facts, first: EventIndex): WrittenExplanation
 
   if (key === 'retries')
     return {
-      text: `A request fails, and ${setting(key)} does not allow another attempt. So its records fail with ${error}.`,
+      text: `${describeFailedRequest(facts, first)} With ${setting(key)}, the producer has no further attempt, so the records fail with ${error}.`,
       ...tested,
     }
   if (key && !key.endsWith('.ms'))
@@ -60,6 +61,17 @@ export function recordsFail(facts: Facts, first: EventIndex): WrittenExplanation
   if (!key) return { text: [...obstacles, `Records fail with ${error}.`].join(' '), ...tested }
   const text = [...obstacles, `Records fail with ${error} after ${setting(key)}.`].join(' ')
   return { text, timers: timersOf(key), ...tested }
+}
+
+/** Returns why the last request of the record that fails at `event` does not succeed. */
+function describeFailedRequest({ trace }: Facts, event: EventIndex): string {
+  const error = wordAt(trace, event, 'outcome')
+  if (/NotLeader|NOT_LEADER/.test(error)) return 'A request reaches a broker that is no longer the leader.'
+  if (/NotEnoughReplicas|NOT_ENOUGH_REPLICAS/.test(error))
+    return 'The leader rejects a request, because too few replicas are in sync.'
+  if (/Timeout|TIMED_OUT/.test(error)) return 'A request times out.'
+  if (/Network|TRANSPORT/.test(error)) return 'A connection ends while a request waits for its response.'
+  return 'A request fails.'
 }
 
 /** Returns the outage of its partition in which a record fails. */
@@ -94,7 +106,7 @@ function describeObstacles(facts: Facts, first: number): string[] {
 function obstaclesIn(facts: Facts, outage: Outage, failed: readonly ProducedRecord[]): Obstacle[] {
   const described = facts
     .partsOf(outage)
-    .map((part) => ({ part, text: describeObstacle(facts, part, outage.partition) ?? '' }))
+    .map((part) => ({ part, text: describeObstacle(facts, part, outage) ?? '' }))
     .filter(({ text }) => text !== '')
   const byLatest = groupBy(failed, ({ ended }) =>
     described.findLast(({ part }) => part.from < timeOf(facts.trace, ended)),
@@ -105,8 +117,9 @@ function obstaclesIn(facts: Facts, outage: Outage, failed: readonly ProducedReco
 }
 
 /** Returns a sentence about what keeps records from being acknowledged. Undefined for the parts that are always short. */
-function describeObstacle(facts: Facts, part: OutagePart, partition: number): string | undefined {
+function describeObstacle(facts: Facts, part: OutagePart, outage: Outage): string | undefined {
   const { trace, input, nameOf, setting } = facts
+  const { partition } = outage
   if (hasOneReplica(facts) && ['leader failed', 'no leader', 'no controller'].includes(part.kind))
     return `${capitalize(nameOf(input.assignments[partition][0], part))} has the only replica of its partitions.`
   switch (part.kind) {
@@ -115,6 +128,8 @@ function describeObstacle(facts: Facts, part: OutagePart, partition: number): st
     case 'follower failed':
       return `A leader still waits for its follower, ${nameOf(part.broker, part)}.`
     case 'producer waits':
+      if (keepsReconnecting(facts, facts.partsOf(outage), part.broker))
+        return `The producer keeps connecting to the old leader, ${nameOf(part.broker, part)}. It gets no new metadata, because it does not ask another broker while it is connecting.`
       return `The producer still waits for a response from ${nameOf(part.broker, part)}.`
     case 'backlog':
       return 'The application sends more than the connection can carry.'

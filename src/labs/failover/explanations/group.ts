@@ -1,6 +1,7 @@
 // Explains why a group loses a member, repeats or skips records, fails to commit, or falls behind.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import {
@@ -18,7 +19,7 @@ import { COORDINATOR_FOUND, COORDINATOR_MOVED } from '../../../simulation/cluste
 import { COMMIT_RETRIES_USED } from '../../../simulation/cluster/trace/consumerRules.ts'
 import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST } from '../../../simulation/group/trace/events.ts'
-import { REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
+import { LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../shared/group/events/suspects.ts'
 import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import { finalLoadOf } from '../consumers/results/age.ts'
@@ -72,6 +73,27 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Written
     suspects: [sessionKey, REQUEST_KEY],
   }
   return [isHealthy, ...sinceCommit]
+}
+
+export function groupRebalances(facts: GroupFacts): WrittenExplanation | undefined {
+  const { trace } = facts
+  const reason = groupCountReasonsOf(facts, 'rebalances').at(0)
+  if (findFirstRemoval(facts) !== undefined) return withConclusion(reason, 'The group then has to rebalance.')
+  if (reason) return reason
+  const leave = eventsOfKind(trace, REMOVED).find((event) => hasRule(trace, event, LEFT_GROUP))
+  if (leave === undefined) return undefined
+  return {
+    text: `${capitalize(subjectAt(trace, leave).name)} tells the group that it is leaving, so the group rebalances at once.`,
+    about: ['faults'],
+  }
+}
+
+/** If a consumer that still works loses its partitions, that comes first. */
+export function recordsAreRepeated(facts: GroupFacts): WrittenExplanation {
+  const [main] = groupCountReasonsOf(facts, 'processedTwice')
+  const repeat = nextOwnerRepeats(facts)
+  if (main.text === repeat.text) return main
+  return { ...main, text: `${main.text} ${repeat.text}`, timers: [...(main.timers ?? []), ...(repeat.timers ?? [])] }
 }
 
 /** Returns the first event at which a timeout ends the membership of a consumer. */

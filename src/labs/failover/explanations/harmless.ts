@@ -1,4 +1,4 @@
-// Explains why the clients notice little or nothing. The table uses these entries only if no measure shows a problem.
+// Explains why the clients notice little or nothing. The table uses these entries only for a wait that is no problem.
 
 import type { ExplanationEntry, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -20,7 +20,6 @@ export const harmlessEntries: readonly ExplanationEntry<Facts>[] = [
   brokerHasNoReplica,
   onlyFollowersFail,
   onlyControllersFail,
-  onlyConsumersFail,
   producerExpectsNoResponse,
 ]
 
@@ -35,7 +34,7 @@ const everLeads = ({ periods }: Facts, broker: number): boolean =>
 const isOfOneBroker = ({ kind }: Fault): boolean =>
   !effectOnBroker(kind).hitsAllBrokers && (isClusterFault(kind) || isConnectionFault(kind))
 
-function nothingFails(facts: Facts): WrittenExplanation | undefined {
+export function nothingFails(facts: Facts): WrittenExplanation | undefined {
   if (startedFaultsOf(facts).length > 0 || facts.outages.length > 0) return undefined
   return {
     text: 'Nothing fails in this run. The leader handles each record at once, so nobody has to wait for a timeout.',
@@ -104,7 +103,7 @@ function onlyControllersFail(facts: Facts): WrittenExplanation | undefined {
   }
 }
 
-function onlyConsumersFail(facts: Facts): WrittenExplanation | undefined {
+export function onlyConsumersFail(facts: Facts): WrittenExplanation | undefined {
   const faults = startedFaultsOf(facts)
   if (faults.length === 0 || !faults.every(({ kind }) => isConsumerFault(kind))) return undefined
   if (facts.outages.length > 0) return undefined
@@ -117,5 +116,16 @@ function producerExpectsNoResponse({ input, outages }: Facts): WrittenExplanatio
   if (input.producer.config.acknowledged || outages.length > 0) return undefined
   return {
     text: 'With acks=0, a record counts as sent as soon as the kernel has it. So the producer does not wait for a broker that is silent.',
+  }
+}
+
+export function isolatedLeaderAcknowledgesAlone(facts: Facts): WrittenExplanation | undefined {
+  const { trace, input, outages, setting } = facts
+  const isolation = input.faults.find(
+    ({ kind, broker }) => effectOnBroker(kind).state === 'isolated' && everLeads(facts, broker),
+  )
+  if (!isolation || input.config.waitsForIsr || outages.length > 0) return undefined
+  return {
+    text: `With ${setting('acks')}, the isolated ${brokerName(trace, isolation.broker)} acknowledges records without its followers. So the producer does not have to wait, even though no other broker gets those records.`,
   }
 }

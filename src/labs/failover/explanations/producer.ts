@@ -1,22 +1,26 @@
 // Explains why the producer gets no acknowledgment, although the partition has a leader that could give one.
 
-import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import type { ChangedTime, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { hasKind, type Trace } from '../../../base/core/trace/trace.ts'
-import { CLOSE } from '../../../simulation/client/trace/events.ts'
+import { eventsOfKind, hasKind, hasRule, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
+import { CLOSE, METADATA } from '../../../simulation/client/trace/events.ts'
+import { QUERY_PERIODIC } from '../../../simulation/client/trace/sparseRules.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
 import { withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import { isConnectionFault } from '../faults.ts'
+import { expiredRequestsOf } from '../results/failoverRun.ts'
 import { formatLength } from '../results/periods.ts'
 import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
 import { backoffAfterMetadata, keepsReconnecting } from '../results/reconnectRace.ts'
 import { brokerName, isLockedIn } from '../trace/queries.ts'
-import type { PartFacts } from './facts.ts'
+import type { Facts, PartFacts } from './facts.ts'
 
+const REQUEST_KEY = 'request.timeout.ms'
 const RECONNECT_KEY = 'reconnect.backoff.ms'
 const DELIVERY_KEY = 'delivery.timeout.ms'
 
@@ -142,14 +146,48 @@ function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanat
   if (expires) return { text: `The producer gives up on each attempt only when ${timeout} expires.`, timers }
   if (endsInOutage && hasResponse(trace, wait) && hasOtherLeader(facts))
     return { text: `The leader has moved, but the producer waits until ${broker} responds again.` }
-  const isOvertaken = !endsInOutage && outageEndsAt < trace.until
-  if (isOvertaken && hasOtherLeader(facts, outageEndsAt))
+  if (endsInOutage && hasResponse(trace, wait) && facts.faultOf(wait.broker, wait) === 'black hole')
     return {
-      text: 'While its old request still waits, the producer learns of the new leader, and sends newer records there.',
+      text: `${capitalize(broker)} is back before ${timeout} expires, and gets the request when Linux next sends it again.`,
+      timers,
     }
+  const isOvertaken = !endsInOutage && outageEndsAt < trace.until
+  if (isOvertaken && hasOtherLeader(facts, outageEndsAt)) return explainLaterMetadata(facts, outageEndsAt)
   if (Math.min(wait.to, outageEndsAt) > deadline)
     return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
   return { text: `The producer keeps waiting, because ${timeout} has not passed.`, timers }
+}
+
+/** An outage that ends this soon after a request for metadata ends because of it. */
+const METADATA_TO_WRITE_MS = 1000
+
+function explainLaterMetadata({ trace, setting }: PartFacts, outageEndsAt: number): WrittenExplanation {
+  const refresh = eventsOfKind(trace, METADATA).findLast(
+    (event) => hasRule(trace, event, QUERY_PERIODIC) && timeOf(trace, event) <= outageEndsAt,
+  )
+  if (refresh === undefined || outageEndsAt - timeOf(trace, refresh) > METADATA_TO_WRITE_MS)
+    return {
+      text: 'While its old request still waits, the producer learns of the new leader, and sends its records there.',
+    }
+  return {
+    text: `By chance, the periodic refresh of its metadata (${setting('metadata.max.age.ms')}) comes before its request times out, and names the new leader.`,
+    steps: [{ event: refresh, text: 'The periodic refresh of the metadata tells the producer who the new leader is.' }],
+  }
+}
+
+/** A shorter request timeout ends the wait for a silent leader, so that another wait becomes the longest. */
+export function producerLeavesSooner(facts: Facts, { id, isShorter }: ChangedTime): WrittenExplanation | undefined {
+  const { trace, nameOf, faultOf, timersOf } = facts
+  if (id !== REQUEST_KEY || !isShorter) return undefined
+  const wait = expiredRequestsOf(facts).find(
+    (each) => faultOf(each.broker, each) && hasKind(trace, each.endEvent, CLOSE),
+  )
+  if (!wait) return undefined
+  return {
+    text: `The shorter ${termsOf(trace).requestTimeout} makes the producer stop waiting for ${nameOf(wait.broker, wait)} sooner.`,
+    timers: timersOf(REQUEST_KEY),
+    steps: [{ event: wait.endEvent }],
+  }
 }
 
 /** The leader moves late, and by then the producer has begun another wait for the old one. */

@@ -1,6 +1,6 @@
 // Explains why records are lost or written twice, why they are not, and why send() blocks.
 
-import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import type { OutlineStep, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { eventsOfKind, fieldOf, hasKind, ruleOf, subjectAt, timeOf } from '../../../base/core/trace/trace.ts'
 import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client/trace/producerEvents.ts'
@@ -16,6 +16,35 @@ const REQUEST_KEY = 'request.timeout.ms'
 const DELIVERY_KEY = 'delivery.timeout.ms'
 const BLOCK_KEY = 'max.block.ms'
 const IDEMPOTENCE_KEY = 'enable.idempotence'
+
+export function recordsAreLost(facts: Facts): WrittenExplanation | undefined {
+  const reason = lossReasonsOf(facts).at(0)
+  if (!reason) return undefined
+  const [firstEvent] = facts.lost
+  const firstStep = {
+    event: firstEvent,
+    text: 'A record counts as written, although the next leader will not have it.',
+  }
+  const steps = hasKind(facts.trace, facts.lossEvent, PARTITION) ? [firstStep, { event: facts.lossEvent }] : [firstStep]
+  return { ...reason, steps, ending: describeLoss(facts) }
+}
+
+/** Returns the step after which all lost records are gone: a truncation, an election, or else the last of these records. */
+function describeLoss({ trace, lost, lossEvent }: Facts): OutlineStep {
+  const lastEvent = lost.reduce((last, event) => Math.max(last, event))
+  if (lossEvent > lastEvent && hasKind(trace, lossEvent, PARTITION)) {
+    const leader = capitalize(brokerName(trace, fieldOf(trace, lossEvent, 'leader')))
+    return {
+      event: lossEvent,
+      text: `${leader} becomes the leader without records that count as written, so they are lost.`,
+    }
+  }
+  const truncation = eventsOfKind(trace, TRUNCATED).find((event) => event > lastEvent && event >= lossEvent)
+  if (truncation === undefined)
+    return { event: lastEvent, text: 'The last of the records that the current leader never gets is lost.' }
+  const broker = capitalize(subjectAt(trace, truncation).name)
+  return { event: truncation, text: `${broker} deletes the records that the new leader lacks, so they are lost.` }
+}
 
 /** Returns the reasons for the first lost record, the most important first. Empty if no record is lost. */
 export function lossReasonsOf(facts: Facts): WrittenExplanation[] {

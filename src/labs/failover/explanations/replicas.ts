@@ -51,9 +51,11 @@ function describeTooFewReplicas(facts: PartFacts): string {
   if (isHastyRestart(facts, partition)) return `${HASTY_RESTART} The remaining replicas are too few for ${minIsr}.`
 
   const replicas = input.assignments[partition].length
-  const effect = input.config.waitsForIsr
-    ? 'With acks=all, the leader then rejects every write.'
-    : 'Consumers then do not get any new records.'
+  const stopsReadsWithAnyAcks = facts.isOfReads && input.behavior.minIsrHoldsHighWatermark
+  const effect =
+    input.config.waitsForIsr && !stopsReadsWithAnyAcks
+      ? 'With acks=all, the leader then rejects every write.'
+      : 'Consumers then do not get any new records.'
   const exceedsReplicas = input.config.minIsr > replicas
   if (exceedsReplicas && !input.behavior.minIsrHoldsHighWatermark)
     return `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}`

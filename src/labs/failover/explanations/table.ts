@@ -1,23 +1,28 @@
-// The written explanations of a failover. A wait is explained by its parts, and failed records by the rule that ends them.
-// Each other measure has its own entries, for when it occurs and for when it does not.
+// The written explanations of a failover, by measure. A wait is explained by its parts, and failed records by the rule that
+// ends them.
 
 import type { Episode, Portion } from '../../../analysis/results/explanations/makeup.ts'
+import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
 import {
   type DrawnRun,
   type ExplanationEntry,
   type ExplanationTable,
   findExplanation,
+  firstOf,
   type WrittenExplanation,
+  withConclusion,
 } from '../../../analysis/results/explanations/table.ts'
 import { isBad } from '../../../analysis/results/measures.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { wordAt } from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { oldestRecordOf } from '../consumers/results/age.ts'
+import { isConsumerPart } from '../consumers/results/parts.ts'
+import type { failoverMeasures } from '../measures.ts'
 import { handoversOf, outageWithoutLeader } from '../results/failoverRun.ts'
 import { hasConsumers } from '../scenario/types.ts'
 import { bufferHasRoom, noRecordFails, noRecordIsLost, noRetryIsWritten } from './absences.ts'
-import { heartbeatWaitsForController, sessionExpires, sessionIsShorterThanHeartbeat } from './controllers.ts'
+import { healthyBrokerIsFenced, sessionExpires, sessionIsShorterThanHeartbeat } from './controllers.ts'
 import { type Facts, factsOf, type GroupFacts, groupFactsOf } from './facts.ts'
 import { listFailureEpisodes, outageOfFailure, recordsFail } from './failedRecords.ts'
 import {
@@ -26,22 +31,28 @@ import {
   consumersAreTooSlow,
   consumersFindNewCoordinator,
   groupCountReasonsOf,
+  groupRebalances,
+  recordsAreRepeated,
   restartReasonsOf,
 } from './group.ts'
-import { harmlessEntries } from './harmless.ts'
+import { harmlessEntries, isolatedLeaderAcknowledgesAlone, nothingFails, onlyConsumersFail } from './harmless.ts'
+import { producerLeavesSooner } from './producer.ts'
 import {
   leaderRecognizesRetry,
   lossReasonsOf,
   oldLeaderCannotAcknowledge,
+  recordsAreLost,
   retryWritesAgain,
   sendBlocks,
 } from './records.ts'
+import { nothingIsRepeated, nothingIsSkipped, stableGroupEntries } from './stableGroup.ts'
 import {
   explainWaitEpisode,
   listGapEpisodes,
   listOutageEpisodes,
   mentionWait,
   type WaitEpisode,
+  withFollowerWaits,
   withoutEnd,
 } from './waits.ts'
 
@@ -54,15 +65,60 @@ type DrawnFacts = Facts &
 type Entry = ExplanationEntry<DrawnFacts>
 type Reasons = readonly (WrittenExplanation | undefined)[]
 
+const ofWait: PortionExplanations<DrawnFacts> = { episodesOf, explain: explainPortion, mention }
+
+/** Returns an entry that fits only a run with consumers. */
+function withGroup(...entries: ExplanationEntry<GroupFacts>[]): Entry {
+  return ({ group }) => group && findExplanation(entries, group)
+}
+
+const writesGoOn = firstOf<DrawnFacts>(...harmlessEntries, onlyConsumersFail, isolatedLeaderAcknowledgesAlone)
+const readsGoOn = firstOf<DrawnFacts>(
+  (facts) => (handoversOf(facts).length > 0 ? undefined : withGroup(consumersFindNewCoordinator)(facts)),
+  ...harmlessEntries,
+)
+const noRecordWaitsLong: Entry = (facts) =>
+  nothingFails(facts) ?? withConclusion(writesGoOn(facts), 'No record waits long enough to fail.')
+const ofWrites = { portions: ofWait, present: writesGoOn, absent: writesGoOn }
+const ofReads = { portions: ofWait, present: readsGoOn, absent: readsGoOn }
+const ofFailures = { portions: ofWait, absent: firstOf(noRecordFails, noRecordWaitsLong) }
+const groupStays = firstOf(nothingFails, withGroup(...stableGroupEntries))
+
+const byMeasure: { readonly [measure in keyof typeof failoverMeasures]?: MeasureExplanations<DrawnFacts> } = {
+  lost: { present: recordsAreLost, absent: firstOf(nothingFails, oldLeaderCannotAcknowledge, noRecordIsLost) },
+  failed: ofFailures,
+  failedButWritten: ofFailures,
+  duplicates: { present: retryWritesAgain, absent: firstOf(nothingFails, leaderRecognizesRetry, noRetryIsWritten) },
+  blocked: { present: sendBlocks, absent: firstOf(nothingFails, bufferHasRoom) },
+  outage: ofWrites,
+  leaderless: ofWrites,
+  expired: {
+    present: firstOf(sessionIsShorterThanHeartbeat, healthyBrokerIsFenced, sessionExpires),
+    absent: firstOf(...harmlessEntries),
+  },
+  readGap: ofReads,
+  unread: ofReads,
+  age: { ...ofReads, present: firstOf(withGroup(consumersAreTooSlow), readsGoOn) },
+  skipped: { present: withGroup(consumerCommitsTooEarly), absent: firstOf(nothingFails, withGroup(nothingIsSkipped)) },
+  processedTwice: {
+    present: withGroup(recordsAreRepeated),
+    absent: firstOf(nothingFails, withGroup(nothingIsRepeated)),
+  },
+  rebalances: { present: withGroup(groupRebalances), absent: groupStays },
+  failedCommits: {
+    present: withGroup((group) => groupCountReasonsOf(group, 'failedCommits').at(0)),
+    absent: groupStays,
+  },
+  fetchTimeouts: { present: withGroup(brokerHoldsFetch), absent: readsGoOn },
+}
+
 export const explanations: ExplanationTable<DrawnFacts> = {
   factsOf({ trace, scenario, measure, readings, comparedKeys }) {
     const group = hasConsumers(scenario) ? groupFactsOf(trace, scenario, comparedKeys) : undefined
     return { ...(group ?? factsOf(trace, scenario, comparedKeys)), group, measure, readings }
   },
-  episodesOf,
-  explainPortion: (facts, portion) => sessionIsShorterThanHeartbeat(facts) ?? explainPortion(facts, portion),
-  mention,
-  explainWhole: (facts) => sessionIsShorterThanHeartbeat(facts) ?? explainWhole(facts),
+  byMeasure,
+  explainChange: producerLeavesSooner,
   listSideReasons: (facts) => (occurs(facts) ? [...listReasons(facts), ...listWaitsBehind(facts)] : []),
 }
 
@@ -83,9 +139,15 @@ function episodesOf(facts: DrawnFacts): readonly Episode[] {
   if (measure === 'leaderless') return listWaitEpisodes(facts).filter(lacksLeader)
   if (!CLIENT_WAITS.includes(measure)) return []
   if (measure === 'age' && group && consumersAreTooSlow(group)) return []
-  // A short wait is usual after a controlled shutdown, so the faults explain it better than its parts do.
-  const isUsual = !Object.values(readings).some(isBad) && faultsAreHarmless(facts) !== undefined
-  return isUsual ? [] : listWaitEpisodes(facts)
+  const episodes = listWaitEpisodes(facts)
+  // A short wait is usual after a controlled shutdown, so the shutdown explains it better than its parts do.
+  const isUsual = !isBad(readings[measure]) && handoversOf(facts).length > 0 && episodes.every(isPartOfHandover)
+  return isUsual ? [] : episodes
+}
+
+function isPartOfHandover({ part, isOrdinary }: WaitEpisode): boolean {
+  if (isConsumerPart(part)) return isOrdinary === true || part.kind === 'metadata'
+  return part.kind !== 'follower backs off'
 }
 
 const lacksLeader = ({ part }: WaitEpisode): boolean =>
@@ -106,6 +168,8 @@ function listWaitEpisodes(facts: DrawnFacts): WaitEpisode[] {
 const isOfWait = (portion: Portion): portion is Portion<WaitEpisode> => 'stall' in portion.main
 
 function explainPortion(facts: DrawnFacts, portion: Portion): WrittenExplanation | undefined {
+  const ofSession = sessionIsShorterThanHeartbeat(facts)
+  if (ofSession) return ofSession
   if (!isOfWait(portion)) return recordsFail(facts, portion.episodes[0].event)
   const { main } = portion
   // What the producer does after the election is no part of the time without a leader.
@@ -113,6 +177,7 @@ function explainPortion(facts: DrawnFacts, portion: Portion): WrittenExplanation
   const explanation = explainWaitEpisode(facts, facts.group, episode)
   // The age of a record and the time without a leader overlap that wait, but do not end with it.
   const isMeasuredWait = facts.measure !== 'age' && facts.measure !== 'leaderless'
+  if (facts.measure === 'outage') return withFollowerWaits(facts, main, explanation)
   return isMeasuredWait ? explanation : withoutEnd(explanation)
 }
 
@@ -122,15 +187,9 @@ function mention(facts: DrawnFacts, portion: Portion): WrittenExplanation {
   return { text: `The producer also reports ${error} for ${formatCount(portion.amount, 'record')}.` }
 }
 
-function explainWhole(facts: DrawnFacts): WrittenExplanation | undefined {
-  const ofProblem = occurs(facts) ? listReasons(facts).find((reason) => reason !== undefined) : undefined
-  if (ofProblem || isBad(facts.readings[facts.measure])) return ofProblem
-  return findExplanation(absencesByMeasure[facts.measure] ?? [], facts) ?? faultsAreHarmless(facts)
-}
-
-/** Returns why a measure occurs that is not divided into episodes, the main reason first. */
+/** Returns all that can take part in a measure that is not divided into episodes, the main reason first. */
 function listReasons(facts: DrawnFacts): Reasons {
-  const { trace, measure, group } = facts
+  const { measure, group } = facts
   switch (measure) {
     case 'lost':
       return lossReasonsOf(facts)
@@ -139,7 +198,7 @@ function listReasons(facts: DrawnFacts): Reasons {
     case 'blocked':
       return [sendBlocks(facts)]
     case 'expired':
-      return [heartbeatWaitsForController(facts, { from: 0, to: trace.until }), sessionExpires(facts)]
+      return [healthyBrokerIsFenced(facts), sessionExpires(facts)]
     default:
       return group ? listGroupReasons(group, measure) : []
   }
@@ -151,20 +210,6 @@ function listGroupReasons(group: GroupFacts, measure: string): Reasons {
   if (measure === 'age') return [consumersAreTooSlow(group)]
   const isCount = ['processedTwice', 'rebalances', 'failedCommits'].includes(measure)
   return isCount ? groupCountReasonsOf(group, measure) : []
-}
-
-/** For each measure, the entries that say why it is 0. */
-const absencesByMeasure: { readonly [measure: string]: readonly Entry[] | undefined } = {
-  lost: [oldLeaderCannotAcknowledge, noRecordIsLost],
-  duplicates: [leaderRecognizesRetry, noRetryIsWritten],
-  failed: [noRecordFails],
-  blocked: [bufferHasRoom],
-}
-
-function faultsAreHarmless(facts: DrawnFacts): WrittenExplanation | undefined {
-  const isHandedOver = handoversOf(facts).length > 0
-  const ofCoordinator = facts.group && !isHandedOver ? consumersFindNewCoordinator(facts.group) : undefined
-  return ofCoordinator ?? findExplanation(harmlessEntries, facts)
 }
 
 /** Returns a reason for each part of the wait behind a result, the longest first, and for what disturbs the group in it. */

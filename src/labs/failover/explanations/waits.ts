@@ -2,6 +2,7 @@
 
 import type { Episode, Portion } from '../../../analysis/results/explanations/makeup.ts'
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { eventsOfKind, hasKind, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
@@ -11,6 +12,7 @@ import { describeAwaited, isConsumerPart, readPartsOf } from '../consumers/resul
 import type { ConsumerPart, ReadPart } from '../consumers/results/readPeriods.ts'
 import type { ReadGap } from '../consumers/results/readRun.ts'
 import type { Outage, OutagePart } from '../results/outages.ts'
+import type { Period } from '../results/periods.ts'
 import { timerOf } from '../results/producerWaits.ts'
 import { labelOutagePart } from '../results/waits.ts'
 import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
@@ -104,7 +106,7 @@ function explainStalledPart(
 ): WrittenExplanation | undefined {
   if (isConsumerPart(part)) return group && explainGroupPart(group, part, stall)
   const parts = stall.parts.filter((each): each is OutagePart => !isConsumerPart(each))
-  const ofPart = { ...facts, part, parts, partition: stall.partition }
+  const ofPart = { ...facts, part, parts, partition: stall.partition, isOfReads: stall.isOfReads }
   const ofReads = stall.isOfReads ? consumerWaitsForProducer(ofPart) : undefined
   return explainRepeatedWaits(ofPart) ?? ofReads ?? explainWithNextWait(ofPart)
 }
@@ -122,6 +124,22 @@ function explainGroupPart(group: GroupFacts, part: ConsumerPart, stall: Stall): 
   const ofPoll = consumerMissesPoll(group, missed)
   const suspects = [...(ofPoll.suspects ?? []), ...(explanation.suspects ?? [])]
   return { ...ofPoll, text: `${explanation.text} ${ofPoll.text}`, suspects }
+}
+
+/** A failed broker that leads some partitions also holds up those that it only follows, so the headline counts more. */
+export function withFollowerWaits(
+  facts: Facts,
+  { part }: WaitEpisode,
+  explanation: WrittenExplanation | undefined,
+): WrittenExplanation | undefined {
+  if (part.kind !== 'leader failed' || !facts.input.config.waitsForIsr) return explanation
+  const holdsUpLeader = ({ state, broker, from, to }: Period): boolean =>
+    state === 'follower failed' && broker === part.broker && from < part.to && part.from < to
+  if (!facts.periods.some((periods) => periods.some(holdsUpLeader))) return explanation
+  return withConclusion(
+    explanation,
+    'In other partitions, the leader waits just as long for that broker as its follower.',
+  )
 }
 
 /** Returns one sentence about a further portion of a wait. */

@@ -56,7 +56,10 @@ export function countAffectedPartitions(
   const longest = countWaitingFor(longMs)
   if (total === 1 || longest === 0) return undefined
   const affected = countWaitingFor(Math.min(longMs, usualMs + NOTABLE_MS))
-  return { longest, shorter: affected - longest, total }
+  if (affected === longest) return { longest, shorter: 0, total }
+  const longWaiting = findPartitionsWaiting(waits, longMs)
+  const longestOfOthers = longestOf(waits.filter(({ partition }) => !longWaiting.has(partition)))
+  return { longest, shorter: affected - longest, shorterMs: longestOfOthers ? lengthOf(longestOfOthers) : 0, total }
 }
 
 /** Returns the length from which a wait is about as long as the longest of these. */

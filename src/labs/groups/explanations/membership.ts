@@ -38,6 +38,11 @@ export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances })
       text: 'A consumer tells the group that it is leaving, so the group rebalances at once and no timeout is needed.',
       ...tested,
     }
+  if (rebalances.length === 1)
+    return {
+      text: 'A dynamic member leaves the group when it closes, and joins as a new member when it starts. Here it is back so soon that one rebalance covers both changes.',
+      ...tested,
+    }
   return {
     text: 'A dynamic member leaves the group when it closes, and joins as a new member when it starts. The group rebalances for both of these changes.',
     ...tested,
@@ -77,6 +82,12 @@ export const groupOnlyForms: GroupEntry = (run) => {
   const { fullBatch } = checkBatches(world)
   const { maxPollInterval, maxPollRecords } = world.config
   const isNotable = NOTABLE_BATCH_SHARE * maxPollInterval <= fullBatch && fullBatch < maxPollInterval
+  const staysShort = fullBatch >= maxPollInterval && world.behavior.heartbeatThread
+  if (staysShort)
+    return {
+      text: `Too few records wait to fill a batch of ${formatCount(maxPollRecords, 'record')}, so each consumer polls again within max.poll.interval.ms. The only rebalance is the one that forms the group.`,
+      timers: ['poll'],
+    }
   if (!isNotable || longBatches.length > 0 || !world.behavior.heartbeatThread)
     return { text: 'A new group needs one rebalance to assign its partitions. No member joins or leaves after that.' }
   return {
@@ -137,9 +148,26 @@ export const slowLinkOnlyDelays: GroupEntry = (run) => {
 }
 
 export const consumersReadWithoutCoordinator: GroupEntry = (run) => {
-  if (!findToleratedFault(run, 'move coordinator') || run.gaps.length > 0) return undefined
+  const move = findToleratedFault(run, 'move coordinator')
+  if (!move || run.gaps.length > 0) return undefined
+  const text = 'Consumers fetch from the partitions’ leaders, so they keep reading while the coordinator moves.'
+  if (move.until >= run.trace.until) return { text }
   return {
-    text: 'Consumers fetch from the partitions’ leaders, and not from the coordinator. So they keep reading while the coordinator moves.',
+    text: `${text} Nobody checks their heartbeats in that time, and the new coordinator starts every session timeout from the beginning.`,
+    timers: ['session'],
+  }
+}
+
+export const idleConsumerFails: GroupEntry = ({ world, gaps, removals }) => {
+  if (gaps.length > 0 || removals.length === 0 || world.consumers.length <= world.partitions) return undefined
+  return { text: 'The group has more consumers than partitions, and it loses only a consumer that has no partition.' }
+}
+
+export const leavingMemberNeedsNoTimeout: GroupEntry = (run) => {
+  const leave = run.removals.find((event) => hasRule(run.trace, event, LEFT_GROUP))
+  if (leave === undefined || !hasNoTimeout(run)) return undefined
+  return {
+    text: 'A consumer that closes tells the group that it is leaving, so the coordinator does not wait for a timeout.',
   }
 }
 

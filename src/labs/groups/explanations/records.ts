@@ -4,12 +4,13 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { type EventIndex, fieldOf, hasRule } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, eventsOfKind, fieldOf, hasKind, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
-import type { GroupWorld } from '../../../simulation/group/input/world.ts'
+import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
+import { endsProcess } from '../../../simulation/group/input/world.ts'
+import { ASSIGNED, POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
 import { SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../../../simulation/group/trace/rules.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
-import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 import { caughtUpAt, countWorkingConsumers, isOverloaded, usualLagOf } from '../results/lag.ts'
 import type { GroupEntry } from './facts.ts'
@@ -44,6 +45,18 @@ export const groupIsOverloaded: GroupEntry = ({ world }) => {
   }
 }
 
+export const groupIsFastEnough: GroupEntry = ({ world }) => {
+  const busy = Math.min(countWorkingConsumers(world), world.partitions)
+  if (busy === 0 || isOverloaded(world)) return undefined
+  const arriving = formatRate(world.partitions / world.recordEvery)
+  if (world.timePerRecord === 0)
+    return { text: `The consumers need no time to process their ${arriving} records per second.` }
+  return {
+    text: `In the end, ${formatCount(busy, 'consumer')} can process ${formatRate(busy / world.timePerRecord)} records per second, and only ${arriving} arrive. So the group can catch up.`,
+    suspects: listLoadSuspects(world),
+  }
+}
+
 export const groupKeepsUp: GroupEntry = (run) => {
   if (run.lag > usualLagOf(run.world)) return undefined
   const caughtUpMs = caughtUpAt(run)
@@ -75,9 +88,29 @@ export function findLargestRepeat({ trace, repeats }: GroupRun): number | undefi
   )
 }
 
-export const nothingIsRepeated: GroupEntry = () => ({
-  text: 'No consumer takes over records that were processed but not committed.',
-})
+export const nothingIsRepeated: GroupEntry = ({ trace, world, rebalances }) => {
+  const [firstAssignment] = eventsOfKind(trace, ASSIGNED)
+  const isOnlyForming = rebalances.length === 1 && timeOf(trace, firstAssignment) > 0 && world.faults.some(isStart)
+  if (rebalances.length === 0 || isOnlyForming) {
+    const restarts = world.faults.some(({ kind }) => endsProcess(kind))
+    if (restarts)
+      return { text: 'No other consumer takes over a partition, and no consumer reads a processed record again.' }
+    return { text: 'No partition changes its owner, so no consumer has to go back to a committed offset.' }
+  }
+  return {
+    text: 'The group rebalances, but the old owners of the partitions have committed all that they have processed.',
+  }
+}
+
+const isStart = ({ kind }: GroupFault): boolean => kind === 'start'
+
+/** Says whether the next owner gets the batch because of which a consumer misses its poll at `event`. */
+export function describeFateOfBatch({ trace, world, repeats }: GroupRun, event: EventIndex): string | undefined {
+  if (!hasKind(trace, event, POLL_TIMEOUT)) return undefined
+  if (repeats.some((repeat) => repeat > event)) return undefined
+  if (!world.config.commitsUnfinished || world.consumers.length === 1) return undefined
+  return `The next owner does not repeat the slow record, because ${OFFSET_STORE_KEY}=true has let the consumer commit it already.`
+}
 
 /** `event` is the REPEATED event. */
 export function explainRepeat({ trace, world }: GroupRun, event: EventIndex): WrittenExplanation {
@@ -103,12 +136,14 @@ export function explainRepeat({ trace, world }: GroupRun, event: EventIndex): Wr
   }
 }
 
-export const recordsAreSkipped: GroupEntry = ({ trace }) => {
-  if (skippedReadingOf(trace).value === 0)
+export const recordsAreSkipped: GroupEntry = () => ({
+  text: 'A consumer commits a record while it still works on it, and never finishes it. The next owner of the partition starts after that record.',
+  suspects: [OFFSET_STORE_KEY],
+  about: ['faults'],
+})
+
+export const nothingIsSkipped: GroupEntry = ({ world }) => {
+  if (world.config.commitsUnfinished)
     return { text: 'No consumer crashes with a record that it has committed but not finished.' }
-  return {
-    text: 'A consumer commits a record while it still works on it, and never finishes it. The next owner of the partition starts after that record.',
-    suspects: [OFFSET_STORE_KEY],
-    about: ['faults'],
-  }
+  return { text: 'The consumers commit a record only after they have processed it, so the next owner cannot skip it.' }
 }

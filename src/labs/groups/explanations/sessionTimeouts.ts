@@ -1,6 +1,7 @@
 // Explains why the coordinator gets no heartbeat from a consumer, and removes it after the session timeout.
 
 import { findExplanation, nameTimeout, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { causeOf, eventsOfKind, fieldOf, hasKind, hasRule } from '../../../base/core/trace/trace.ts'
 import { keyInForce, settingKeys } from '../../../simulation/group/input/settingKeys.ts'
 import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
@@ -118,5 +119,8 @@ export const sessionTimesOut: EventEntry = (facts) => {
     aboutSession(
       `The heartbeats of ${facts.name} do not reach the coordinator within the session timeout, so the coordinator removes the consumer.`,
     )
-  return { suspects: sessionSuspectsOf(facts.consumer, facts.world), ...explanation }
+  // After a move of the coordinator, the trace names that move as the cause, and not what has silenced the consumer.
+  const ownFaults = ownEventsSince(facts, eventsOfKind(facts.trace, FAULT), 0)
+  const steps = ownFaults.slice(-1).map((event) => ({ event }))
+  return { suspects: sessionSuspectsOf(facts.consumer, facts.world), steps, ...explanation }
 }

@@ -1,13 +1,17 @@
 // Explains why consumers stop, or keep reading, while their group rebalances.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
-import { hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { hasKind, hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
+import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
+import { stopsOf } from '../results/analysis.ts'
 import { type EventEntry, type EventFacts, type GroupEntry, isEventOf } from './facts.ts'
 import { explainWaitEnd, waitsForBatch } from './waits.ts'
 
@@ -67,4 +71,18 @@ export const consumersKeepReading: GroupEntry = ({ world, longestStop, rebalance
       suspects: [keys.assignor, keys.protocol],
     }
   return { text: 'The group rebalances, but no consumer that is reading has to wait for another one.' }
+}
+
+/** Fits if most of the time belongs to a consumer that has stopped for a rebalance, and never gets its partitions back. */
+export const consumerNeverJoins: GroupEntry = ({ trace, world }) => {
+  const stops = stopsOf(trace, world)
+  const lastStop = stops.at(-1)
+  if (lastStop?.endEvent !== NO_EVENT || 2 * lengthOf(lastStop) < totalLengthOf(stops)) return undefined
+  const title = capitalize(nameAt(trace, lastStop.startEvent))
+  return {
+    text: `${title} stops reading for a rebalance, and has not been able to join the group again when the run ends.`,
+    about: ['faults'],
+    alsoCovers: 'all',
+    ending: { event: lastStop.startEvent, text: `${title} stops reading for a rebalance, and does not resume.` },
+  }
 }

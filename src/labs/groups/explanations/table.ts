@@ -1,12 +1,15 @@
 // The written explanations of a group's run. A wait is explained by the event that ends its largest portion, and a count by
-// its most frequent cause. The lists are for results without episodes, and have their entries in the order to try.
+// its most frequent cause. `byMeasure` at the end lists the entries of each measure.
 
 import type { Portion } from '../../../analysis/results/explanations/makeup.ts'
+import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
 import {
   type ComparedKeys,
   type ExplanationTable,
   findExplanation,
+  firstOf,
   type WrittenExplanation,
+  withConclusion,
 } from '../../../analysis/results/explanations/table.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -27,24 +30,11 @@ import { type EventFacts, eventFactsOf, type GroupEntry, waitFactsOf } from './f
 import * as members from './membership.ts'
 import * as open from './openGaps.ts'
 import * as records from './records.ts'
-import { consumersKeepReading, consumersWaitForEachOther } from './stops.ts'
+import { consumerNeverJoins, consumersKeepReading, consumersWaitForEachOther } from './stops.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 import { explainWaitEnd, rebalanceWaitsForBatches } from './waits.ts'
 
 type MeasuredRun = GroupRun & ComparedKeys & { readonly measure: GroupMeasure }
-
-export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
-  factsOf: ({ trace, scenario, measure, comparedKeys }) => ({
-    ...variantRun(trace, scenario, 0),
-    comparedKeys,
-    measure: measure as GroupMeasure,
-  }),
-  episodesOf: (run) => listEpisodes(run, run.measure),
-  explainPortion,
-  mention,
-  explainWhole: (run) => findExplanation([open.coordinatorRejectsJoin, ...entriesByMeasure[run.measure]], run),
-  listSideReasons,
-}
 
 function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): WrittenExplanation | undefined {
   const { measure, longestGap, longestStop } = run
@@ -52,12 +42,22 @@ function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): Writt
   if (measure === 'duplicates') return explainRepeats(run, main.event)
   if (main.mechanism === LEAVE) return members.membersLeaveAndJoin(run)
   if (main.mechanism === START) return findExplanation(startingConsumers, run)
-  if (main.count !== undefined) return timeoutEndsMembership(eventFactsOf(run, main.event))
+  if (main.count !== undefined) {
+    const timeout = timeoutEndsMembership(eventFactsOf(run, main.event))
+    if (measure !== 'rebalances') return timeout
+    const repeats = portion.episodes.some(({ event }) => event !== main.event)
+    return withConclusion(
+      timeout,
+      repeats ? 'Each timeout makes the group rebalance.' : 'The group then has to rebalance.',
+    )
+  }
   const explanation =
     measure === 'stopped' || !longestGap
       ? explainEnd(waitFactsOf(run, main.event, main.from), true)
       : explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
-  return explanation && withOtherLateMembers(run, portion, explanation)
+  const fate = measure === 'unread' ? records.describeFateOfBatch(run, main.event) : undefined
+  const whole = explanation && withOtherLateMembers(run, portion, explanation)
+  return fate ? withConclusion(whole, fate) : whole
 }
 
 /** An entry names the member whose timeout takes longest. This adds the members whose timeouts make up the rest of a portion. */
@@ -128,7 +128,9 @@ function explainGap(run: GroupRun, gap: Gap | undefined): WrittenExplanation | u
 
 const timeoutRemovesConsumer: GroupEntry = (run) => {
   const event = usualTimeoutOf(run) ?? run.pollTimeouts.at(0)
-  return event === undefined ? undefined : timeoutEndsMembership(eventFactsOf(run, event))
+  if (event === undefined) return undefined
+  const explanation = timeoutEndsMembership(eventFactsOf(run, event))
+  return explanation && { ...explanation, steps: [{ event }] }
 }
 
 const rebalancesKeepGroupBehind: GroupEntry = (run) => (keepsRebalancing(run) ? timeoutRemovesConsumer(run) : undefined)
@@ -145,34 +147,70 @@ const toleratedFaults: readonly GroupEntry[] = [
   members.silenceEndsInTime,
   members.newCoordinatorKeepsMembers,
   members.slowLinkOnlyDelays,
+  members.leavingMemberNeedsNoTimeout,
   members.noTimeoutExpires,
 ]
 
-const partitionsAreUnread: GroupEntry = (run) =>
-  run.longestGap
-    ? explainGap(run, run.longestGap)
-    : findExplanation([members.consumersReadWithoutCoordinator, ...toleratedFaults], run)
+/** A group that is too slow anyway can also keep timing out, which no further consumer would end. */
+const groupIsOverloaded: GroupEntry = (run) => {
+  const overload = records.groupIsOverloaded(run)
+  const timeout = overload && rebalancesKeepGroupBehind(run)
+  if (!timeout) return overload
+  return {
+    ...overload,
+    text: `${overload.text} ${timeout.text}`,
+    timers: timeout.timers ?? [],
+    steps: timeout.steps ?? [],
+  }
+}
 
-const lagEntries: readonly GroupEntry[] = [
-  records.groupIsOverloaded,
+const groupFallsBehind = firstOf(
+  groupIsOverloaded,
   rebalancesKeepGroupBehind,
   records.groupKeepsUp,
   gapLeavesLag,
   records.backlogRemains,
-]
+)
+
+const portions: PortionExplanations<MeasuredRun, GroupEpisode> = {
+  episodesOf: (run) => listEpisodes(run, run.measure),
+  explain: explainPortion,
+  mention,
+}
+
+/** If no consumer can join, that explains every measure. */
+const unlessRejected = (...entries: GroupEntry[]): GroupEntry => firstOf(open.coordinatorRejectsJoin, ...entries)
 
 /** A static member can time out without being removed. */
-const noRemovalEntries = [timeoutRemovesConsumer, ...toleratedFaults]
+const nobodyIsRemoved = unlessRejected(timeoutRemovesConsumer, ...toleratedFaults)
 
-const entriesByMeasure: { readonly [measure in GroupMeasure]: readonly GroupEntry[] } = {
-  unread: [partitionsAreUnread],
-  stopped: [(run) => explainGap(run, run.longestStop), consumersKeepReading],
-  removals: noRemovalEntries,
-  rebalances: noRemovalEntries,
-  lag: lagEntries,
-  lagGrowth: lagEntries,
-  duplicates: [records.nothingIsRepeated],
-  skipped: [records.recordsAreSkipped],
+const byMeasure: { readonly [measure in GroupMeasure]: MeasureExplanations<MeasuredRun, GroupEpisode> } = {
+  unread: {
+    portions,
+    present: unlessRejected((run) => explainGap(run, run.longestGap)),
+    absent: unlessRejected(members.consumersReadWithoutCoordinator, members.idleConsumerFails, ...toleratedFaults),
+  },
+  stopped: {
+    portions: { ...portions, explain: (run, portion) => explainPortion(run, portion) ?? consumerNeverJoins(run) },
+    present: unlessRejected((run) => explainGap(run, run.longestStop), consumerNeverJoins),
+    absent: unlessRejected(consumersKeepReading),
+  },
+  removals: { portions, present: nobodyIsRemoved, absent: nobodyIsRemoved },
+  rebalances: { portions, absent: nobodyIsRemoved },
+  duplicates: { portions, absent: unlessRejected(records.nothingIsRepeated) },
+  lag: { present: unlessRejected(groupFallsBehind), absent: unlessRejected(groupFallsBehind) },
+  lagGrowth: { present: unlessRejected(groupFallsBehind), absent: unlessRejected(records.groupIsFastEnough) },
+  skipped: { present: records.recordsAreSkipped, absent: unlessRejected(records.nothingIsSkipped) },
+}
+
+export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
+  factsOf: ({ trace, scenario, measure, comparedKeys }) => ({
+    ...variantRun(trace, scenario, 0),
+    comparedKeys,
+    measure: measure as GroupMeasure,
+  }),
+  byMeasure,
+  listSideReasons,
 }
 
 function listSideReasons(run: MeasuredRun): (WrittenExplanation | undefined)[] {

@@ -4,11 +4,19 @@ import { findExplanation, type WrittenExplanation } from '../../../analysis/resu
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
-import { type EventIndex, hasKind, hasRule, timeOf, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasKind,
+  hasRule,
+  timeOf,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
-import { BATCH_DONE } from '../../../simulation/group/trace/events.ts'
+import { BATCH_DONE, CLOSED } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
@@ -42,6 +50,28 @@ const consumerIsBusyWithBatch: EventEntry = (facts) => {
     ...tested,
   }
 }
+
+const closingConsumerFinishesBatch: EventEntry = (facts) => {
+  const { trace, event, fromMs, atMs, name } = facts
+  const closed = ownEventsSince(facts, eventsOfKind(trace, CLOSED), fromMs).at(-1) ?? event
+  const batch = ownEventsSince(facts, facts.longBatches, fromMs).at(-1)
+  if (!hasKind(trace, closed, CLOSED) || batch === undefined) return undefined
+  if (2 * fieldOf(trace, batch, 'takes') < atMs - fromMs) return undefined
+  return {
+    text: `A consumer takes part in a rebalance, or closes, only between two batches. So the partitions wait until ${name} has finished its batch.`,
+    suspects: suspectsOf('batch', facts.world),
+    about: ['faults'],
+    steps: [{ event: batch }],
+  }
+}
+
+const staticMemberIsBack: EventEntry = ({ trace, event, title }) => {
+  if (!hasRule(trace, event, rule.STATIC_RETURN)) return undefined
+  return { text: describeStaticReturn(title), timers: ['session'], suspects: [], about: ['faults'] }
+}
+
+const describeStaticReturn = (title: string): string =>
+  `A static member keeps its partitions while it is down, so nobody reads them. ${title} is back before the session timeout, and continues with them.`
 
 const othersLearnWithHeartbeat: EventEntry = (facts) => {
   const { trace, event, removals, timeouts } = facts
@@ -81,11 +111,7 @@ function explainEndOfFault(facts: EventFacts): WrittenExplanation {
       text: `${title} cannot fetch over the cut link, but it keeps its partitions. The link is back before the session timeout, so the consumer stays in the group.`,
       timers: ['session'],
     }
-  if (endsProcess(fault) && hasStaticMembers(facts))
-    return {
-      text: `A static member keeps its partitions while it is down, so nobody reads them. ${title} is back before the session timeout, and continues with them.`,
-      timers: ['session'],
-    }
+  if (endsProcess(fault) && hasStaticMembers(facts)) return { text: describeStaticReturn(title), timers: ['session'] }
   return { text: `No other consumer takes over the partitions before ${name} is back.` }
 }
 
@@ -143,6 +169,8 @@ const waits: readonly EventEntry[] = [
   faultEnds,
   commitBlocks,
   ruleDecides,
+  closingConsumerFinishesBatch,
+  staticMemberIsBack,
 ]
 
 export const explainWaitEnd: EventEntry = (facts) => findExplanation(waits, facts)

@@ -62,6 +62,7 @@ function describeReachedLimit({ trace, world }: VariantRun): string {
 function describeFailingCommits(run: VariantRun): string | undefined {
   const isStuck = lagGrowthOf(run) > 0 && keepsRebalancing(run)
   if (!isStuck || run.failedCommits.length < 2) return undefined
+  if (run.repeats.length === 0) return undefined
   return 'Commits keep failing, so batches repeat. The lag counts only records that were never processed.'
 }
 

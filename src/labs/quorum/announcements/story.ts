@@ -1,6 +1,6 @@
 // What Why says about the BeginQuorumEpoch timer.
 
-import type { OutlineStep } from '../../../analysis/results/labModel.ts'
+import type { OutlineStep } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { type EventIndex, eventsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'

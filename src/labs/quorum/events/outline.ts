@@ -9,7 +9,7 @@
 //
 // Each `tell…` function returns steps.
 
-import type { OutlineStep } from '../../../analysis/results/labModel.ts'
+import type { OutlineStep } from '../../../analysis/results/explanations/table.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,

@@ -6,9 +6,11 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
+import { hasKind, hasRule, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
+import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import { findResetBlocker } from '../events/missingReset.ts'
 import {
   electionsOf,
   fetchTimeouts,
@@ -96,11 +98,19 @@ export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) =
 }
 
 /** Fits if the leader is back before the first timeout, but an election still ends the gap. */
-export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
+export const leaderIsBackInVain: Entry = ({ trace, loss, config, nameOf }) => {
   if (!loss?.won || loss.how === 'followers paused') return undefined
   const { leader, idle, timeout } = loss
   const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
   if (!isBackBeforeTimeout) return undefined
+  const lostEvent = findResetBlocker(trace, timeout.event)
+  const isLostDuringFault = hasKind(trace, lostEvent, MISSED) && timeOf(trace, lostEvent) < idle.from
+  if (isLostDuringFault && config.requestTimeout >= config.fetchTimeout)
+    return {
+      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a Fetch response, because a message was lost during the fault. It would fetch again only after the request timeout of ${formatDuration(config.requestTimeout)}, and its ${nameFetchTimeout(config)} expires first.`,
+      timers: ['fetch', 'request'],
+      steps: [{ event: lostEvent }],
+    }
   return {
     text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the ${nameFetchTimeout(config)} expires, and the controllers hold an election.`,
     timers: ['fetch'],

@@ -5,13 +5,14 @@
 // The first entry that fits is shown.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import { countReachableVoters } from '../results/workingLeader.ts'
 import { findExpiredStateTimer } from '../trace/queries.ts'
-import type { Entry } from './facts.ts'
+import type { Entry, RunFacts } from './facts.ts'
 import { faultTimesOf } from './leaderLoss.ts'
 import { describeMissingMajority, majorityOf, ONLY_VOTER } from './mechanisms.ts'
 
@@ -104,5 +105,31 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   if (!losesOnlyMinority) return undefined
   return {
     text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters (controllers), counting itself. That is a majority, so it stays the leader and can commit records.`,
+  }
+}
+
+/** An election that succeeds can come before the loss of the majority, which matters more. */
+export function withLostMajority(
+  run: RunFacts,
+  explanation: WrittenExplanation | undefined,
+): WrittenExplanation | undefined {
+  const { trace, world, readings } = run
+  const staysWithoutLeader = readings.leaderless?.atLeast && !majorityAt(trace, world, trace.until - 1).exists
+  // An explanation that is about the majority has no suspects.
+  const isTold = explanation?.suspects?.length === 0
+  if (!staysWithoutLeader || isTold) return explanation
+  return withConclusion(explanation, 'Later, too few controllers are left for a majority, so no leader can stay.')
+}
+
+/** Fits if a leader that runs gives up, because too few followers fetch from it for a while. */
+export const leaderMissesFetches: Entry = ({ trace, history, gaps, nameOf }) => {
+  const isInGap = (at: number): boolean => gaps.some(({ from, to }) => from <= at && at <= to)
+  const resignation = history.states.find(
+    ({ at, event }) => isInGap(at) && findExpiredStateTimer(trace, event) === 'check-quorum',
+  )
+  if (!resignation) return undefined
+  return {
+    text: `Too few followers fetch from the leader ${nameOf(resignation.node)} within its check-quorum timeout. So it resigns, and the controllers need an election.`,
+    timers: ['check-quorum'],
   }
 }

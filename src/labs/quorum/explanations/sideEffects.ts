@@ -12,8 +12,8 @@ import { nodeOf } from '../trace/queries.ts'
 import type { Entry } from './facts.ts'
 import { OBSERVER_SEARCH, UPDATE_VOTER_LOOP } from './mechanisms.ts'
 
-export const observerSearches: Entry = ({ trace, world, measure }) => {
-  const found = measure === 'observer' ? observerRecovery(trace, world.observers) : undefined
+export const observerSearches: Entry = ({ trace, world }) => {
+  const found = observerRecovery(trace, world.observers)
   if (!found) return undefined
   const start = 'A new leader does not announce itself to observers (nodes that do not vote).'
   const hasWaited = eventsOfKind(trace, REQUEST_TIMEOUT).some(
@@ -23,8 +23,8 @@ export const observerSearches: Entry = ({ trace, world, measure }) => {
   return { text: `${start} An observer learns of the new leader from the response to one of its Fetch requests.` }
 }
 
-export const threadLoops: Entry = ({ trace, history, measure }) => {
-  if (measure !== 'busyLoop' || history.busyLoopEvent < 0) return undefined
+export const threadLoops: Entry = ({ trace, history }) => {
+  if (history.busyLoopEvent < 0) return undefined
   const why = busyLoopOf(trace, history.busyLoopEvent)?.why
   if (why === 'update voter') return { text: UPDATE_VOTER_LOOP, suspects: [FETCH, 'updateVoter'] }
   return {
@@ -32,14 +32,13 @@ export const threadLoops: Entry = ({ trace, history, measure }) => {
   }
 }
 
-export const threadSleeps: Entry = ({ measure }) => {
-  if (measure !== 'busyLoop') return undefined
+export const threadSleeps: Entry = () => {
   return { text: 'While a request is in flight, each Raft thread sleeps until a message arrives or a timer expires.' }
 }
 
-export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, world }) => {
+export const leaderRepeatsAnnouncement: Entry = ({ readings, world }) => {
   const { repeats } = readings
-  if (measure !== 'repeats' || !repeats) return undefined
+  if (!repeats) return undefined
   const timers = ['begin-epoch', 'fetch']
   const intervalMs = checkIntervalOf(world)
   const half = formatDuration(intervalMs)

@@ -6,6 +6,8 @@
 //
 // An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`.
 
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { roundTripAt } from '../results/formula.ts'
@@ -73,14 +75,18 @@ function findShortestRoundTripMs({ trace, world }: Facts): number {
 }
 
 /** Fits if the response to an idle Fetch comes after the request timeout. */
-export const requestTimeoutIsTooShort: Entry = ({ slowFetch, config, elections, hasPreVote, timeouts }) => {
+export const requestTimeoutIsTooShort: Entry = (facts) => {
+  const { slowFetch, config, elections, hasPreVote, timeouts } = facts
   if (slowFetch?.limit !== 'requestTimeout') return undefined
   const { roundTripMs } = slowFetch
   const tested = { timers: ['request'], suspects: [REQUEST, ...NETWORK] }
   const isEveryResponseLate = roundTripMs >= config.requestTimeout
   const timesOutInVain = timeouts.length > 0 && !elections.some(({ won }) => won)
   if (!isEveryResponseLate || !timesOutInVain)
-    return { text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`, ...tested }
+    return withEffect(facts, {
+      text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`,
+      ...tested,
+    })
 
   const cause = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
   if (hasPreVote && elections.length === 0)
@@ -129,20 +135,35 @@ export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, 
 }
 
 /** Fits any other run with a slow Fetch. */
-export const fetchTimeoutIsTooShort: Entry = ({ slowFetch, config }) => {
+export const fetchTimeoutIsTooShort: Entry = (facts) => {
+  const { slowFetch, config } = facts
   if (!slowFetch) return undefined
   const { roundTripMs } = slowFetch
   const isNetworkAloneTooSlow = roundTripMs >= config.fetchTimeout
   if (!isNetworkAloneTooSlow && config.maxFetchWait >= config.fetchTimeout)
-    return { text: describeLongPollAlone(config, roundTripMs), ...aboutFetchTimeout }
+    return withEffect(facts, { text: describeLongPollAlone(facts, roundTripMs), ...aboutFetchTimeout })
   const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
-  return { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, ...aboutFetchTimeout }
+  return withEffect(facts, { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, ...aboutFetchTimeout })
+}
+
+/** Says what a late response means for the explained measure, if that is not obvious. */
+function withEffect(
+  { measure, elections, gaps }: Facts,
+  explanation: WrittenExplanation,
+): WrittenExplanation | undefined {
+  if (measure === 'leaderless' && gaps.length > 0 && elections.length > 0)
+    return withConclusion(explanation, 'The quorum has no leader during the elections that follow.')
+  const leaderStays = gaps.length === 0 && elections.length === 0
+  if (leaderStays && measure !== 'timeouts')
+    return withConclusion(explanation, 'In this run, that does not lead to an election.')
+  return explanation
 }
 
 /** Below this round trip, in ms, a reader may wonder why a better network has more elections. */
 const FAST_ROUND_TRIP_MS = 50
 
-function describeLongPollAlone(config: Facts['config'], roundTripMs: number): string {
+function describeLongPollAlone({ config, measure }: Facts, roundTripMs: number): string {
   const text = `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a ${nameFetchTimeout(config)} expires on any network.`
-  return roundTripMs < FAST_ROUND_TRIP_MS ? `${text} A fast network only makes each election shorter.` : text
+  const isFast = measure === 'elections' && roundTripMs < FAST_ROUND_TRIP_MS
+  return isFast ? `${text} A fast network only makes each election shorter.` : text
 }

@@ -1,6 +1,8 @@
-// The written explanations of a quorum's run. The first entry that fits a portion of the result explains it.
+// The written explanations of a quorum's run, by measure. The first entry of a list that fits is shown.
 
-import { type ExplanationTable, findExplanation } from '../../../analysis/results/explanations/table.ts'
+import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
+import { type ExplanationTable, findExplanation, firstOf } from '../../../analysis/results/explanations/table.ts'
+import type { quorumMeasures } from '../measures.ts'
 import { listEpisodes, type QuorumEpisode } from './episodes.ts'
 import { type Entry, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
 import {
@@ -19,7 +21,14 @@ import {
   leaderRestarts,
   shortFreezeIsTooLong,
 } from './lostLeader.ts'
-import { majorityIsGone, majorityRemains, majorityReturns, onlyVoter } from './majority.ts'
+import {
+  leaderMissesFetches,
+  majorityIsGone,
+  majorityRemains,
+  majorityReturns,
+  onlyVoter,
+  withLostMajority,
+} from './majority.ts'
 import { mentionPortion } from './mentions.ts'
 import { leaderRepeatsAnnouncement, observerSearches, threadLoops, threadSleeps } from './sideEffects.ts'
 import { sideEntries } from './sideReasons.ts'
@@ -33,11 +42,8 @@ import {
 } from './slowNetwork.ts'
 import { announcementIsLost, followerStillWaits, responsesAreInTime, retryIsInTime } from './stable.ts'
 
-const table: readonly Entry[] = [
-  observerSearches,
-  threadLoops,
-  threadSleeps,
-  leaderRepeatsAnnouncement,
+/** Why the quorum loses its leader, holds an election, or has a follower that times out. */
+const disruptions = firstOf(
   onlyVoter,
   majorityIsGone,
   majorityReturns,
@@ -58,23 +64,87 @@ const table: readonly Entry[] = [
   leaderRespondsTooLate,
   leaderIsBackInTime,
   // Only a follower or a message is affected.
-  retryIsInTime,
-  majorityRemains,
   returningVoterHasHigherEpoch,
   isolatedVoterKeepsTrying,
   followerTimesOut,
   voterMissesLeader,
+  leaderMissesFetches,
+)
+
+/** Why no follower times out. */
+const followersKeepFetching = firstOf(
+  onlyVoter,
+  majorityIsGone,
+  majorityReturns,
+  leaderIsBackInTime,
+  retryIsInTime,
+  majorityRemains,
   announcementIsLost,
   followerStillWaits,
   responsesAreInTime,
-]
+)
+
+/** Why no election is held, although followers may time out. */
+const noElectionStarts = firstOf(
+  onlyVoter,
+  majorityIsGone,
+  majorityReturns,
+  votesAreTooSlow,
+  leaderResigns,
+  followersReplaceLeader,
+  requestTimeoutIsTooShort,
+  preVoteHidesSlowFetch,
+  followersKeepFetching,
+  followerTimesOut,
+)
+
+/** Why the leader keeps working, although another voter may hold elections. */
+const leaderKeepsWorking = firstOf(
+  onlyVoter,
+  requestTimeoutIsTooShort,
+  preVoteHidesSlowFetch,
+  followersKeepFetching,
+  returningVoterHasHigherEpoch,
+  isolatedVoterKeepsTrying,
+  followerTimesOut,
+)
+
+/** Why the closest response leaves as much of the fetch timeout as it does. */
+const marginRemains: Entry = (facts) => {
+  const ofResponses = findExplanation(
+    [retryIsInTime, announcementIsLost, followerStillWaits, responsesAreInTime],
+    facts,
+  )
+  const ofMajority = majorityRemains(facts)
+  if (!ofMajority || !ofResponses) return ofResponses ?? followersKeepFetching(facts)
+  return { ...ofResponses, text: `${ofMajority.text} ${ofResponses.text}` }
+}
+
+const portions: PortionExplanations<RunFacts, QuorumEpisode> = {
+  episodesOf: (run) => listEpisodes(run.causes, run),
+  explain: (run, portion) => disruptions(factsAbout(run, portion)),
+  mention: (run, portion) => mentionPortion(factsAbout(run, portion), portion),
+}
+
+/** Returns an entry that is about the whole run. */
+const ofRun = (entry: Entry) => (run: RunFacts) => entry(factsAbout(run))
+
+const byMeasure: { readonly [measure in keyof typeof quorumMeasures]: MeasureExplanations<RunFacts, QuorumEpisode> } = {
+  elections: {
+    portions: { ...portions, explain: (run, portion) => withLostMajority(run, portions.explain(run, portion)) },
+    absent: ofRun(noElectionStarts),
+  },
+  leaderless: { portions, absent: ofRun(leaderKeepsWorking) },
+  timeouts: { portions, absent: ofRun(firstOf(followersKeepFetching, disruptions)) },
+  margin: { portions, present: ofRun(firstOf(disruptions, marginRemains)), absent: ofRun(noElectionStarts) },
+  observer: { present: ofRun(observerSearches), absent: ofRun(observerSearches) },
+  busyLoop: { present: ofRun(threadLoops), absent: ofRun(threadSleeps) },
+  repeats: { present: ofRun(leaderRepeatsAnnouncement), absent: ofRun(leaderRepeatsAnnouncement) },
+}
 
 export const explanations: ExplanationTable<RunFacts, QuorumEpisode> = {
   factsOf: runFactsOf,
-  episodesOf: (run) => listEpisodes(run.causes, run),
-  explainPortion: (run, portion) => findExplanation(table, factsAbout(run, portion)),
-  mention: (run, portion) => mentionPortion(factsAbout(run, portion), portion),
-  explainWhole: (run) => findExplanation(table, factsAbout(run)),
+  byMeasure,
   listSideReasons(run) {
     const facts = factsAbout(run)
     return sideEntries.map((entry) => entry(facts))

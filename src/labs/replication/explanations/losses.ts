@@ -75,6 +75,16 @@ export const producerDoesNotWait: PartitionEntry = ({ config, loss }) => {
   }
 }
 
+/** With acks=1 and an unclean election, neither setting alone explains the loss. */
+export const uncleanElectionLosesEarlyRecord: PartitionEntry = ({ config, loss }) => {
+  if (!loss?.isUnclean || config.acks !== 1) return undefined
+  const { id, leader } = loss
+  return {
+    text: `Only the leader has the record m${id} when it acknowledges it. Unclean election then lets ${leader} become the leader, although it is out of sync and does not have m${id}.`,
+    suspects: [UNCLEAN, 'acks'],
+  }
+}
+
 export const leaderDoesNotWait: PartitionEntry = ({ config, loss }) => {
   if (!loss || config.acks !== 1) return undefined
   const { id, leader } = loss

@@ -2,8 +2,15 @@
 // the entries of a measure in the order in which they are tried: why it occurs, or else why it does not.
 
 import { countedEpisode, type Episode } from '../../../analysis/results/explanations/makeup.ts'
-import { type ExplanationTable, findExplanation } from '../../../analysis/results/explanations/table.ts'
+import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
+import {
+  type ExplanationTable,
+  findExplanation,
+  firstOf,
+  withConclusion,
+} from '../../../analysis/results/explanations/table.ts'
 import { timeOf } from '../../../base/core/trace/trace.ts'
+import type { PartitionMeasure } from '../measures.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { type Loss, listLosses, type PartitionEntry, type PartitionFacts, partitionFactsOf } from './facts.ts'
 import * as failed from './failedWrites.ts'
@@ -12,22 +19,6 @@ import * as lost from './losses.ts'
 
 type LossEpisode = Episode & { readonly loss: Loss }
 
-export const explanations: ExplanationTable<PartitionFacts, LossEpisode> = {
-  factsOf: ({ trace, scenario, measure }) => partitionFactsOf(trace, scenario, measure),
-  episodesOf: ({ trace, measure }) =>
-    (measure === 'lost' ? listLosses(trace) : []).map((loss) => {
-      const mechanism = loss.removedBy ?? `election ${loss.electionEvent}`
-      return { ...countedEpisode(mechanism, loss.lostEvent, timeOf(trace, loss.lostEvent)), loss }
-    }),
-  explainPortion: (facts, { main }) => findExplanation(losses, { ...facts, loss: main.loss }),
-  mention: (_, { main: { loss } }) => ({
-    text: `The partition also loses m${loss.id} when ${loss.leader} is elected.`,
-  }),
-  explainWhole: (facts) => findExplanation(entriesByMeasure[facts.measure] ?? [], facts),
-  listSideReasons: (facts) =>
-    [...(sideEntriesByMeasure[facts.measure] ?? []), ...protections].map((entry) => entry(facts)),
-}
-
 const losses: readonly PartitionEntry[] = [
   lost.lastInSyncReplicaLosesRecord,
   lost.lastKnownLeaderLosesRecord,
@@ -35,6 +26,7 @@ const losses: readonly PartitionEntry[] = [
   lost.epochLookupTruncatesRecord,
   lost.watermarkTruncatesRecord,
   lost.producerDoesNotWait,
+  lost.uncleanElectionLosesEarlyRecord,
   lost.leaderDoesNotWait,
   lost.chosenUncleanElection,
   lost.leaderConfirmsAlone,
@@ -92,27 +84,43 @@ const safeguards: readonly PartitionEntry[] = [
   kept.newLeaderIsDown,
 ]
 
-const entriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] | undefined } = {
-  lost: safeguards,
-  acked: [...losses, ...safeguards],
-  blocked: [writesStayBlocked, kept.eligibleReplicaIsElected, kept.partitionStaysWritable],
-  paused: [...blockedWrites, kept.eligibleReplicaIsElected, kept.partitionStaysWritable],
-  visible: [lost.readableRecordIsLost, ...safeguards],
-  rejected: [
-    failed.leaderRejectsWrite,
-    noWriteSucceeds,
-    kept.leaderAcceptsWriteAlone,
-    kept.leaderAcceptsEveryWrite,
-    kept.noRecordIsSent,
-  ],
-  failed: [
-    failed.writeFailsAfterAppend,
-    failed.writeWaitsForLargerIsr,
-    kept.writeWaitsInsteadOfFailing,
-    nothingIsAcknowledged,
-    kept.noWriteFailsAfterAppend,
-  ],
-  leaderless: [failed.writeFindsNoLeader, kept.noRecordIsSent, kept.partitionStaysWritable],
+const portionsOfLoss: PortionExplanations<PartitionFacts, LossEpisode> = {
+  episodesOf: ({ trace }) =>
+    listLosses(trace).map((loss) => {
+      const mechanism = loss.removedBy ?? `election ${loss.electionEvent}`
+      return { ...countedEpisode(mechanism, loss.lostEvent, timeOf(trace, loss.lostEvent)), loss }
+    }),
+  explain: (facts, { main }) => findExplanation(losses, { ...facts, loss: main.loss }),
+  mention: (_, { main: { loss } }) => ({
+    text: `The partition also loses m${loss.id} when ${loss.leader} is elected.`,
+  }),
+}
+
+const staysWritable = firstOf(kept.eligibleReplicaIsElected, kept.partitionStaysWritable)
+const writesNeverResume: PartitionEntry = (facts) =>
+  withConclusion(writesStayBlocked(facts), 'That is no pause, because writes do not resume in these steps.')
+const ofAcknowledgments = firstOf(...losses, ...safeguards)
+
+const byMeasure: { readonly [measure in PartitionMeasure]: MeasureExplanations<PartitionFacts, LossEpisode> } = {
+  lost: { portions: portionsOfLoss, absent: firstOf(...safeguards) },
+  acked: { present: ofAcknowledgments, absent: ofAcknowledgments },
+  blocked: { present: writesStayBlocked, absent: staysWritable },
+  paused: { present: firstOf(...blockedWrites), absent: firstOf(writesNeverResume, staysWritable) },
+  visible: { present: lost.readableRecordIsLost, absent: firstOf(...safeguards) },
+  rejected: {
+    present: failed.leaderRejectsWrite,
+    absent: firstOf(noWriteSucceeds, kept.leaderAcceptsWriteAlone, kept.leaderAcceptsEveryWrite, kept.noRecordIsSent),
+  },
+  failed: {
+    present: failed.writeFailsAfterAppend,
+    absent: firstOf(
+      failed.writeWaitsForLargerIsr,
+      kept.writeWaitsInsteadOfFailing,
+      nothingIsAcknowledged,
+      kept.noWriteFailsAfterAppend,
+    ),
+  },
+  leaderless: { present: failed.writeFindsNoLeader, absent: firstOf(kept.noRecordIsSent, kept.partitionStaysWritable) },
 }
 
 /** Several settings usually act in one loss, and another value of any of them can prevent it. */
@@ -138,3 +146,10 @@ const sideEntriesByMeasure: { readonly [measure: string]: readonly PartitionEntr
 
 /** What a newer release does differently. */
 const protections: readonly PartitionEntry[] = [kept.eligibleReplicaIsElected, kept.followerMustReachEpoch]
+
+export const explanations: ExplanationTable<PartitionFacts, LossEpisode> = {
+  factsOf: ({ trace, scenario, measure }) => partitionFactsOf(trace, scenario, measure),
+  byMeasure,
+  listSideReasons: (facts) =>
+    [...(sideEntriesByMeasure[facts.measure] ?? []), ...protections].map((entry) => entry(facts)),
+}

@@ -48,8 +48,8 @@ export function retryDuplicatesRecord(facts: RecordFacts): Explanation {
 }
 
 export function brokerIgnoresRetry(facts: RecordFacts): Explanation {
-  const { trace, measure, status } = facts
-  if (measure !== 'duplicated' || status !== 'ok') return undefined
+  const { trace, status } = facts
+  if (status !== 'ok') return undefined
   if (recordIndexOf(trace).knownAgain.every((event) => event < 0)) return undefined
   return {
     text: `The producer sends the record again. The broker recognizes the retry by its sequence number, and does not write it twice (${nameSetting(facts, IDEMPOTENCE)}).`,

@@ -2,12 +2,15 @@
 // records by one of those with the most frequent outcome. The first entry that fits is shown.
 
 import { countedEpisode, type Portion } from '../../../../analysis/results/explanations/makeup.ts'
+import type { MeasureExplanations } from '../../../../analysis/results/explanations/table.ts'
 import {
   type DrawnRun,
   type ExplanationEntry,
   type ExplanationTable,
   findExplanation,
+  firstOf,
   type WrittenExplanation,
+  withConclusion,
 } from '../../../../analysis/results/explanations/table.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { timeOf } from '../../../../base/core/trace/trace.ts'
@@ -22,6 +25,7 @@ import {
   explainRoutes,
   explainSlowCluster,
 } from '../../explanations/sideReasons.ts'
+import type { requestMeasures } from '../../measures.ts'
 import { chooseExplainedRecord, readCallerOutcome } from '../headline/outcome.ts'
 import { waitsOf } from '../results/waits.ts'
 import { closeGivesUp, consumerOrAdminCall, producerCall } from './calls.ts'
@@ -44,17 +48,19 @@ import {
   tcpGivesUp,
 } from './unansweredRequests.ts'
 
-const callTable: readonly ExplanationEntry<DrawnRun>[] = [consumerOrAdminCall, producerCall]
+const callEntries = firstOf(consumerOrAdminCall, producerCall)
 
-const recordTable: readonly ExplanationEntry<RecordFacts>[] = [
-  retryDuplicatesRecord,
-  brokerIgnoresRetry,
-  successIsNotAcknowledged,
+/** Why a record fails, or still waits. */
+const recordIsStuck = firstOf(
   idleConnectionWasDropped,
   onlyTcpCouldNotice,
   tcpGivesUp,
   requestTimeoutFailsRecord,
   recordDoesNotSucceed,
+)
+
+/** Why a record that succeeds takes as long as it does. */
+const recordGetsThrough = firstOf(
   responseArrivesInTime,
   producerFindsNewAddress,
   producerReconnects,
@@ -63,35 +69,82 @@ const recordTable: readonly ExplanationEntry<RecordFacts>[] = [
   retrySucceeds,
   idleConnectionDoesNoHarm,
   nothingDelaysRecord,
-]
+)
+
+/** Why the caller gets its outcome for a record when it does. */
+function recordEnds(facts: RecordFacts): WrittenExplanation | undefined {
+  // The caller cannot tell a record that is written twice from any other that succeeds.
+  const status = facts.status === 'duplicated' ? 'ok' : facts.status
+  return findExplanation([successIsNotAcknowledged, recordIsStuck, recordGetsThrough], { ...facts, status })
+}
 
 /** For a count, it has the record. */
 type RequestEpisode = WaitEpisode & { readonly record?: number }
 
-const COUNTS = ['failed', 'unwritten', 'pending', 'duplicated']
+type Explanations = MeasureExplanations<DrawnRun, RequestEpisode>
+
+/** Returns an entry for the call of a run, or else for the record that the measure is about. */
+function explainCallOrRecord(entry: ExplanationEntry<RecordFacts>): ExplanationEntry<DrawnRun> {
+  return firstOf(callEntries, (drawn) => {
+    const facts = recordFactsOf(drawn)
+    return facts && entry(facts)
+  })
+}
+
+const ofWait: Explanations = {
+  portions: {
+    episodesOf(drawn) {
+      const facts = callEntries(drawn) ? undefined : recordFactsOf(drawn)
+      return facts ? listWaitEpisodes(facts.trace, facts.wait, facts.neededBrokers) : []
+    },
+    explain(drawn, portion) {
+      const facts = recordFactsOf(drawn)
+      return facts && recordEnds({ ...facts, setback: setbackOf(portion) })
+    },
+    mention: (drawn, portion) => mentionPortion(drawn, recordFactsOf(drawn)?.intervals.map(asPart) ?? [], portion),
+  },
+  present: explainCallOrRecord(recordEnds),
+  absent: explainCallOrRecord(recordEnds),
+}
+
+/** Returns the explanations of a count of records. `present` is about a counted record, and `absent` about another one. */
+function explainCount(present: ExplanationEntry<RecordFacts>, absent: ExplanationEntry<RecordFacts>): Explanations {
+  return {
+    portions: {
+      episodesOf: listCountedRecords,
+      explain(drawn, portion) {
+        const facts = recordFactsOf(drawn, chooseRecord(drawn, portion))
+        return facts && present(facts)
+      },
+      mention: (_, { main, amount }) => ({
+        text: `The producer also reports ${errorPhrase(main.mechanism)} for ${formatCount(amount, 'record')}.`,
+      }),
+    },
+    present: explainCallOrRecord(present),
+    absent: explainCallOrRecord(absent),
+  }
+}
+
+function recordDoesNotFail(facts: RecordFacts): WrittenExplanation | undefined {
+  const isWaiting = facts.status === 'pending' || facts.status === 'blocked'
+  return isWaiting
+    ? withConclusion(recordEnds(facts), 'The record has not failed when the run ends.')
+    : recordEnds(facts)
+}
+
+const byMeasure: { readonly [measure in keyof typeof requestMeasures]: Explanations } = {
+  unwritten: explainCount(successIsNotAcknowledged, recordEnds),
+  failed: explainCount(recordIsStuck, recordDoesNotFail),
+  duplicated: explainCount(retryDuplicatesRecord, firstOf(brokerIgnoresRetry, recordEnds)),
+  pending: explainCount(recordIsStuck, recordEnds),
+  slowest: ofWait,
+  blocked: ofWait,
+  attempts: ofWait,
+}
 
 export const explanations: ExplanationTable<DrawnRun, RequestEpisode> = {
   factsOf: (drawn) => drawn,
-  episodesOf(drawn) {
-    if (COUNTS.includes(drawn.measure)) return listCountedRecords(drawn)
-    const facts = findExplanation(callTable, drawn) ? undefined : recordFactsOf(drawn)
-    return facts ? listWaitEpisodes(facts.trace, facts.wait, facts.neededBrokers) : []
-  },
-  explainPortion(drawn, portion) {
-    const isCount = portion.main.record !== undefined
-    const facts = recordFactsOf(drawn, isCount ? chooseRecord(drawn, portion) : undefined)
-    if (!facts) return undefined
-    return findExplanation(recordTable, isCount ? facts : { ...facts, setback: setbackOf(portion) })
-  },
-  mention(drawn, portion) {
-    const { record, mechanism: error } = portion.main
-    if (record === undefined) return mentionPortion(drawn, recordFactsOf(drawn)?.intervals.map(asPart) ?? [], portion)
-    return { text: `The producer also reports ${errorPhrase(error)} for ${formatCount(portion.amount, 'record')}.` }
-  },
-  explainWhole(drawn) {
-    const facts = recordFactsOf(drawn)
-    return findExplanation(callTable, drawn) ?? (facts && findExplanation(recordTable, facts))
-  },
+  byMeasure,
   listSideReasons,
 }
 
