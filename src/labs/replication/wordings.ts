@@ -64,7 +64,11 @@ export const partitionWordings = {
     clause: ({ mark }) => say`the partition ${mark('blocks further writes')}`,
     figure: () => say`writes blocked`,
     pairWithZero: (a, b) =>
-      say`the partition ${a.mark('blocks further writes')} ${a.variant}, and ${b.mark('does not block writes')} ${b.variant}`,
+      say`the partition ${a.mark('blocks further writes')} ${a.variant}, and ${b.mark('does not stay blocked')} ${b.variant}`,
+  },
+  'writes resume': {
+    clause: ({ mark }) => say`the partition ${mark('does not stay blocked')}`,
+    figure: () => say`writes resume`,
   },
   'writes blocked temporarily': {
     clause: ({ mark }) => say`the partition ${mark('blocks writes temporarily')}`,

@@ -115,7 +115,7 @@ test('with the same first broker, the release decides', () => {
 test.each([
   ['unrelated-setting-hides-pre-vote', /Kafka 4.4.*pre-vote prevents an election/i],
   ['changed-default-not-named', /Kafka 4.0: .*This release has the new default linger.ms=5/],
-  ['rebalance-waits', /Dynamic: .*group.instance.id=none/],
+  ['rebalance-waits', /Dynamic: Without group.instance.id/],
 ])('the difference that explains the gap is named: %s', (name, facts) => {
   const { reason, chanceDecides } = testedReportOf(scenarioOf(name))
   expect(reason).toMatch(facts)

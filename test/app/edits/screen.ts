@@ -35,7 +35,9 @@ export function readScreen() {
 export type Screen = ReturnType<typeof readScreen>
 
 function formatStep({ time, text, repeats, omitted }): string {
-  const remarks = [repeats, omitted > 0 && `after ${omitted} more`].filter(Boolean).map((remark) => ` (${remark})`)
+  const remarks = [repeats, omitted > 0 && `after ${omitted} other ${omitted === 1 ? 'step' : 'steps'}`]
+    .filter(Boolean)
+    .map((remark) => ` (${remark})`)
   return `    ${time.padStart(8)}  ${text}${remarks.join('')}`
 }
 

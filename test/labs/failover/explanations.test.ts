@@ -67,7 +67,7 @@ test.each([
   ['answers each fetch without records', 'readGap', { ...oldIsolation, until: 200_000, workload: { partitions: 4, consumers: 2, coordinator: 2 }, config: { 'consumer.metadata.max.age.ms': 86_400_000 } }],
   ['Broker 1 blocks writes and reads while it waits for ZooKeeper', 'outage', { ...oldIsolation, faults: [fault('isolate', 0, 5000, 18_000)], config: { 'replica.lag.time.max.ms': 5000, 'zookeeper.session.timeout.ms': 40_000 } }],
   ['the isolated broker 1 accepts records', 'lost', { ...oldIsolation, workload: { rate: '5000/s' } }],
-  ['Only one replica is in sync, and min.insync.replicas=2 requires more.', 'outage', { faults: [fault('kill', 1, 5000), fault('kill', 2, 5000)], config: minIsr(2) }],
+  ['Without broker 2 and broker 3, too few replicas are in sync for min.insync.replicas=2.', 'outage', { faults: [fault('kill', 1, 5000), fault('kill', 2, 5000)], config: minIsr(2) }],
   ['The topic has only 3 replicas', 'outage', { kafka: '3.5', config: minIsr(4) }],
   ['The rolling restart waits only for an open port', 'outage', probesPort],
   ['The rolling restart waits only for an open port', 'failed', { ...probesPort, config: { ...minIsr(2), ...shortDelivery } }],

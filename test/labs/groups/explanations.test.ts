@@ -37,7 +37,7 @@ test.each([
   ['consumer-deployment', 1, 'unread', 'waits for the initial delay'],
   ['processed-twice', 0, 'duplicates', 'Auto-commit runs every 5 s'],
   ['processed-twice', 0, 'skipped', 'commit a record only after they have processed it'],
-  ['slow-batch', 0, 'duplicates', 'only a batch that was not committed'],
+  ['slow-batch', 0, 'duplicates', 'It cannot commit that batch'],
   ['slow-member', 1, 'rebalances', 'A cooperative group needs two rebalances'],
   ['slow-member', 2, 'stopped', 'With the consumer protocol'],
   ['endless-rebalances', 0, 'lagGrowth', 'gets another such batch'],

@@ -30,7 +30,7 @@ test.each([
   ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not announce itself again'],
   ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
   ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
-  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms and stays the leader'],
+  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms. A majority fetches from it again'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
   ['one-lost-answer', {}, 0, 'elections', 'its retry succeeds 389 ms before'],
   ['one-lost-answer', { [REQUEST]: 1400 }, 0, 'elections', 'expires before a retry on a new connection succeeds'],

@@ -65,6 +65,8 @@ export function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[
   for (const { nominal, armedAt, deadline } of periods) {
     // `nominal` is the length before the random jitter was applied.
     const limitMs = jitter && nominal ? nominal : deadline - armedAt
+    // A node can enter a state with a timer that has already run out in the state before.
+    if (limitMs === 0 && periods.some((period) => period.deadline > period.armedAt)) continue
     shortestMs = Math.min(shortestMs, limitMs)
     longestMs = Math.max(longestMs, limitMs)
   }

@@ -214,13 +214,17 @@ function listCandidates(
   const { endsInBar } = findResultBars(result)
   const isHarmfulWait = form === 'wait' && marks.length > 0 && !isHarmless
   const endingInWait = isHarmfulWait ? duringResult.filter(endsInBar).filter(usesVisibleTime) : []
+  // The session of a frozen consumer starts before the wait, and is restarted just after it.
+  const spansWait = ({ end, armedAt, endedAt }: TimerPeriod): boolean =>
+    end === 'reset' && armedAt <= marks[0].from && marks[0].to <= endedAt
+  const spanningWait = isHarmfulWait ? duringResult.filter(spansWait) : []
   const behindMargin = form === 'margin' ? all.filter(({ deadline }) => deadline === marks.at(0)?.to) : []
   const listsByPreference = [
     behindMargin,
     endingInWait.filter((period) => involved.has(period)),
     duringResult.filter(hasExpired),
     all.filter(hasExpired),
-    endingInWait,
+    [...endingInWait, ...spanningWait],
     isHarmless ? all : duringResult,
   ]
   return listsByPreference.find((periods) => periods.length > 0) ?? all

@@ -8,6 +8,7 @@ import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import { type EventIndex, fieldOf, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { isBad } from '../measures.ts'
 import { untestedIn } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
 import { collectCauseEvents, findKeyEvent } from '../view.ts'
@@ -112,7 +113,9 @@ function markEndOfInterval({ run, variant, trace }: StorySubject, part: WaitPart
 }
 
 /** Returns the first milestones of the run, without its faults, minor events, and most changes before the first timeout. */
-function listFirstMilestones({ run, milestones }: StorySubject): Milestone[] {
+function listFirstMilestones({ run, variant, measureId, milestones }: StorySubject): Milestone[] {
+  // A problem without an event of its own, such as a growing lag, is not explained by the harms of other measures.
+  const skipsHarms = isBad(run.readings[variant][measureId])
   const firstFaultAt = milestones.faults.at(0)?.at ?? Infinity
   const firstTimeoutAt = milestones.expiries.at(0)?.at ?? Infinity
   // A lab that counts steps has no timeouts, so all its changes stay.
@@ -121,6 +124,7 @@ function listFirstMilestones({ run, milestones }: StorySubject): Milestone[] {
   const firstMilestones: Milestone[] = []
   for (const milestone of milestones.between(Math.min(changesCountFromMs, firstFaultAt), Infinity)) {
     if (!canBeCause(milestone) || milestone.isMinor || milestones.faults.includes(milestone)) continue
+    if (skipsHarms && milestone.role === 'harm') continue
     const isEarlyChange = milestone.role === 'change' && milestone.at < changesCountFromMs
     // A companion is another event that is told with this one, such as the first write of a duplicate.
     if (isEarlyChange && !milestone.companion) continue

@@ -31,8 +31,8 @@ export function foldRepeats(milestones: Milestones, selected: ResultMilestones):
   function listCountedRepeats(group: readonly Milestone[]): readonly Milestone[] {
     const [first] = group
     if (first.timed && canFold(first)) return withSkippedExpiries(group, expiriesByKey.get(first.key) ?? [])
-    // Only timeouts and repairs say how often they occur.
-    return first.timed || first.role === 'repair' ? group : [first]
+    // Only timeouts say how often they occur.
+    return first.timed ? group : [first]
   }
 
   const partsByEndEvent = groupBy(selected.parts, (part) => part.event)

@@ -5,6 +5,7 @@
 // that ends each part of the measured wait is selected too. If the measure shows no problem, the list says what happens
 // instead: a failure that another measure reports, or else the timer that comes closest to expiring.
 
+import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { makeupOf } from '../explanations/reasons.ts'
 import type { OutlineStep } from '../explanations/table.ts'
@@ -71,7 +72,9 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measureId: st
 /** Adds the events that the explanation describes and the timeouts that it blames, if the story lacks them. */
 function withExplainedSteps(subject: StorySubject, selected: ResultMilestones): ResultMilestones {
   const { all, needed, outcome } = selected
-  const steps = (subject.explanation?.steps ?? []).map((step) => toMilestone(subject, step))
+  const steps = (subject.explanation?.steps ?? [])
+    .filter(({ event }) => event !== NO_EVENT)
+    .map((step) => toMilestone(subject, step))
   const expiries = findNamedExpiries(subject, [...all, ...steps], outcome)
   const isNew = (milestone: Milestone): boolean => all.every(({ event }) => event !== milestone.event)
   const added = [...steps, ...expiries].filter(isNew)

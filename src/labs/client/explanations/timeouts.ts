@@ -3,6 +3,7 @@
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { code, type RichText, type TextPiece, toPlainText } from '../../../base/core/text/richText.ts'
 import { timerOfRule } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
@@ -53,7 +54,11 @@ export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation 
   if (analysis.send?.state !== 'failed') return undefined
   const key = ruleOf(trace, analysis.send.event).setting ?? ''
   const ofSetback = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
-  const problem = clientStaysAtFirstAddress(facts)?.text ?? ofSetback
+  const triedBrokers = new Set(facts.attempts.map(({ name }) => name))
+  const others = [...triedBrokers].filter((name) => name !== setback?.attempt.name)
+  const ofOthers =
+    setback && others.length > 0 ? ` The client does not get metadata from ${formatList(others)} in time either.` : ''
+  const problem = clientStaysAtFirstAddress(facts)?.text ?? ofSetback + ofOthers
   return {
     text: `${problem} ${toPlainText(describeMetadataLimit(trace, formatSettingAsCode(scenario, 0, key)))}`,
     timers: [measure === 'queued' ? 'delivery' : 'max-block'],

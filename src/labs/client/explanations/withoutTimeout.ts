@@ -80,7 +80,7 @@ export function connectionRecovers({ trace, setback }: ConnectionFacts): Explana
   const recoveredAt = formatResultDuration(setback.to)
   if (setback.problem === 'frozen')
     return {
-      text: `A frozen broker’s kernel still accepts the connection. The broker resumes and answers at ${recoveredAt}, before the client gives up.`,
+      text: `A frozen broker’s kernel keeps the connection open, so the request waits. The broker resumes and answers at ${recoveredAt}, before the client gives up.`,
     }
   if (setback.problem !== 'unanswered SYN')
     return { text: 'A packet is lost, and the kernel sends it again before the client gives up.' }
@@ -157,7 +157,7 @@ export function ordinaryTimeIsLongest({ scenario, parts, setback }: ConnectionFa
     }
   if (largest.rule !== rules[LATENCY]) return undefined
   return {
-    text: `A failed attempt costs little here. The client spends ${time} on round trips of ${formatDuration(2 * scenario.world.latency)} each.`,
+    text: `After a failed attempt, the client has to start again. In all, it spends at least ${time} on round trips of ${formatDuration(2 * scenario.world.latency)} each.`,
     suspects: ['latency'],
   }
 }

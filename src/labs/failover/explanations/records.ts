@@ -2,7 +2,9 @@
 
 import type { OutlineStep, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { eventsOfKind, fieldOf, hasKind, ruleOf, subjectAt, timeOf } from '../../../base/core/trace/trace.ts'
+import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client/trace/producerEvents.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -26,11 +28,18 @@ export function recordsAreLost(facts: Facts): WrittenExplanation | undefined {
     text: 'A record counts as written, although the next leader will not have it.',
   }
   const steps = hasKind(facts.trace, facts.lossEvent, PARTITION) ? [firstStep, { event: facts.lossEvent }] : [firstStep]
-  return { ...reason, steps, ending: describeLoss(facts) }
+  const isByDefault = reason.suspects?.includes('acks') && hasWeakDefaultAcks(facts)
+  const text = isByDefault ? `${reason.text} That value of acks is the default of this release.` : reason.text
+  return { ...reason, text, steps, ending: describeLoss(facts) }
+}
+
+function hasWeakDefaultAcks({ scenario, input }: Facts): boolean {
+  return !input.config.waitsForIsr && effectiveValueOf(scenario.variants[0], 'acks')?.changed === false
 }
 
 /** Returns the step after which all lost records are gone: a truncation, an election, or else the last of these records. */
-function describeLoss({ trace, lost, lossEvent }: Facts): OutlineStep {
+function describeLoss(facts: Facts): OutlineStep {
+  const { trace, lost, lossEvent } = facts
   const lastEvent = lost.reduce((last, event) => Math.max(last, event))
   if (lossEvent > lastEvent && hasKind(trace, lossEvent, PARTITION)) {
     const leader = capitalize(brokerName(trace, fieldOf(trace, lossEvent, 'leader')))
@@ -39,7 +48,12 @@ function describeLoss({ trace, lost, lossEvent }: Facts): OutlineStep {
       text: `${leader} becomes the leader without records that count as written, so they are lost.`,
     }
   }
-  const truncation = eventsOfKind(trace, TRUNCATED).find((event) => event > lastEvent && event >= lossEvent)
+  const append = findLostAppend(facts)
+  const isOfWriter = (event: EventIndex): boolean =>
+    append !== undefined && subjectAt(trace, event).host === subjectAt(trace, append).host
+  const truncation = eventsOfKind(trace, TRUNCATED).find(
+    (event) => event > lastEvent && event >= lossEvent && isOfWriter(event),
+  )
   if (truncation === undefined)
     return { event: lastEvent, text: 'The last of the records that the current leader never gets is lost.' }
   const broker = capitalize(subjectAt(trace, truncation).name)
@@ -107,10 +121,16 @@ function isolatedLeaderLosesRecords(
   }
 }
 
-/** Returns the broker that appended the first lost record while it was isolated, or too shortly before to replicate it. */
-function findIsolatedWriter({ trace, input, records, lost, usualWait }: Facts): number | undefined {
+/** Returns the event at which a broker appends the first lost record, if one does. */
+function findLostAppend({ trace, records, lost }: Facts): EventIndex | undefined {
   const { batch } = records.find(({ ended }) => ended === lost[0]) ?? {}
-  const event = eventsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
+  return eventsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
+}
+
+/** Returns the broker that appended the first lost record while it was isolated, or too shortly before to replicate it. */
+function findIsolatedWriter(facts: Facts): number | undefined {
+  const { trace, input, usualWait } = facts
+  const event = findLostAppend(facts)
   if (event === undefined) return undefined
   const [{ host }, now] = [subjectAt(trace, event), timeOf(trace, event)]
   const isolations = input.faults.filter(({ kind }) => effectOnBroker(kind).state === 'isolated')

@@ -65,9 +65,16 @@ function describeTooFewReplicas(facts: PartFacts): string {
   if (sharedZone) return `${sharedZone} The remaining replicas are too few for ${minIsr}. ${effect}`
 
   const states = isrStatesOf(facts, partition)
-  const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
+  const isrs = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr)
+  const sizes = isrs.map((isr) => isr.length)
   // The leader can learn of a change a little later than the controller.
   const inSync = Math.min(input.config.minIsr - 1, ...sizes)
+  const smallestIsr = isrs.find((isr) => isr.length === inSync) ?? input.assignments[partition]
+  const missing = input.assignments[partition].filter((broker) => !smallestIsr.includes(broker))
+  if (missing.length > 1) {
+    const names = formatList(missing.map((broker) => brokerName(facts.trace, broker)))
+    return `Without ${names}, too few replicas are in sync for ${minIsr}. ${effect}`
+  }
   if (inSync <= 1) return `Only one replica is in sync, and ${minIsr} requires more. ${effect}`
   return `Only ${inSync} replicas are in sync, and ${minIsr} requires more. ${effect}`
 }
@@ -110,7 +117,7 @@ export function brokersApplyChange({ part }: PartFacts): WrittenExplanation {
 
 export function followerBacksOff({ setting, timersOf }: PartFacts): WrittenExplanation {
   return {
-    text: `A follower learns of a change before its leader does, so its fetch fails. The partition waits until the follower tries again after ${setting(keys.fetchBackoff)}.`,
+    text: `A follower learns of the new leader or ISR before the leader does, so its fetch fails. The partition waits until the follower tries again after ${setting(keys.fetchBackoff)}.`,
     timers: timersOf(keys.fetchBackoff),
     suspects: [keys.fetchBackoff, 'metadataSpread'],
   }

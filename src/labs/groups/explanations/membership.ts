@@ -99,6 +99,12 @@ export const groupOnlyForms: GroupEntry = (run) => {
 export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
   if (rebalances.length === 0 || !eventsOfKind(trace, ADDED).some((event) => hasRule(trace, event, NEW_MEMBER)))
     return undefined
+  if (restartsAsNewMember(world))
+    return {
+      text: `Without ${keys.instanceId}, a consumer that starts again joins as a new member, so the group rebalances.`,
+      suspects: suspectsOf('restart', world),
+      about: ['faults'],
+    }
   if (world.config.protocol === 'cooperative' && rebalances.length > 1)
     return {
       text: 'The group rebalances when a consumer joins. A cooperative group needs two rebalances to move a partition: one to revoke it, and one to assign it.',

@@ -4,7 +4,15 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { type EventIndex, eventsOfKind, fieldOf, hasKind, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  hasKind,
+  hasRule,
+  restFieldsOf,
+  timeOf,
+} from '../../../base/core/trace/trace.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
@@ -33,6 +41,13 @@ export const groupIsOverloaded: GroupEntry = ({ world }) => {
   const busy = Math.min(countWorkingConsumers(world), world.partitions)
   const arrivingPerMs = world.partitions / world.recordEvery
   const capacityPerMs = busy / world.timePerRecord
+  const fullSize = Math.min(world.consumers.length, world.partitions)
+  const isTooSlowAnyway = busy < fullSize && arrivingPerMs > fullSize / world.timePerRecord
+  if (isTooSlowAnyway)
+    return {
+      text: `The group receives ${formatRate(arrivingPerMs)} records per second. Even ${fullSize} consumers can process only ${formatRate(fullSize / world.timePerRecord)}, and after the fault it can process only ${formatRate(capacityPerMs)}.`,
+      ...tested,
+    }
   if (arrivingPerMs > capacityPerMs)
     return {
       text: `The group cannot keep up, because it receives ${formatRate(arrivingPerMs)} records per second and ${formatCount(busy, 'consumer')} can process only ${formatRate(capacityPerMs)}.`,
@@ -88,7 +103,12 @@ export function findLargestRepeat({ trace, repeats }: GroupRun): number | undefi
   )
 }
 
-export const nothingIsRepeated: GroupEntry = ({ trace, world, rebalances }) => {
+export const nothingIsRepeated: GroupEntry = ({ trace, world, rebalances, timeouts, gaps }) => {
+  const hadNoPartition = (timeout: EventIndex): boolean => gaps.every(({ from }) => from >= timeOf(trace, timeout))
+  if (world.consumers.length > world.partitions && timeouts.length > 0 && timeouts.every(hadNoPartition))
+    return {
+      text: 'The consumer that fails happens to have no partition. With another assignment, its records could be repeated.',
+    }
   const [firstAssignment] = eventsOfKind(trace, ASSIGNED)
   const isOnlyForming = rebalances.length === 1 && timeOf(trace, firstAssignment) > 0 && world.faults.some(isStart)
   if (rebalances.length === 0 || isOnlyForming) {
@@ -120,6 +140,16 @@ export function explainRepeat({ trace, world }: GroupRun, event: EventIndex): Wr
     return {
       text: 'The next owner of a partition starts at the committed offset. With auto.commit.interval.ms=0, librdkafka makes no periodic commits, so the records since the last commit are processed again.',
       ...ofAutoCommit,
+    }
+  const repeatedMs =
+    (fieldOf(trace, event, 'records') * world.recordEvery) / Math.max(1, restFieldsOf(trace, event).length)
+  // A consumer that works off a backlog processes more records in an interval than arrive in it.
+  const exceedsInterval = world.backlog === 0 && !isOverloaded(world) && repeatedMs > 2 * autoCommitInterval
+  if (hasRule(trace, event, SINCE_AUTO_COMMIT) && exceedsInterval)
+    return {
+      text: `The next owner of a partition starts at the committed offset. The old owner has processed the records of about ${formatResultDuration(repeatedMs)} without a commit that succeeds, as during a long rebalance.`,
+      ...ofAutoCommit,
+      about: ['faults'],
     }
   if (hasRule(trace, event, SINCE_AUTO_COMMIT))
     return {

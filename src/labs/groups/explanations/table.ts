@@ -13,7 +13,7 @@ import {
 } from '../../../analysis/results/explanations/table.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { type EventIndex, hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
@@ -32,7 +32,7 @@ import * as open from './openGaps.ts'
 import * as records from './records.ts'
 import { consumerNeverJoins, consumersKeepReading, consumersWaitForEachOther } from './stops.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
-import { explainWaitEnd, rebalanceWaitsForBatches } from './waits.ts'
+import { explainWaitEnd, heartbeatIntervalActs, rebalanceWaitsForBatches } from './waits.ts'
 
 type MeasuredRun = GroupRun & ComparedKeys & { readonly measure: GroupMeasure }
 
@@ -55,9 +55,18 @@ function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): Writt
     measure === 'stopped' || !longestGap
       ? explainEnd(waitFactsOf(run, main.event, main.from), true)
       : explainEnd(waitFactsOf(run, main.event, longestGap.from), longestGap === longestStop)
-  const fate = measure === 'unread' ? records.describeFateOfBatch(run, main.event) : undefined
+  if (measure === 'stopped') return explanation && withStop(run, withOtherLateMembers(run, portion, explanation))
+  const fate = records.describeFateOfBatch(run, main.event)
   const whole = explanation && withOtherLateMembers(run, portion, explanation)
   return fate ? withConclusion(whole, fate) : whole
+}
+
+/** Adds the step at which the consumer that waits longest stops reading. */
+function withStop({ trace, longestStop }: GroupRun, explanation: WrittenExplanation): WrittenExplanation {
+  if (!longestStop) return explanation
+  const event = longestStop.startEvent
+  const text = `${capitalize(nameAt(trace, event))} stops reading, and waits for the end of the rebalance.`
+  return { ...explanation, steps: [...(explanation.steps ?? []), { event, text }] }
 }
 
 /** An entry names the member whose timeout takes longest. This adds the members whose timeouts make up the rest of a portion. */
@@ -79,6 +88,13 @@ function withOtherLateMembers(
 /** If a timeout has removed a consumer that still works, that removal is tested first, and then the commits. */
 function explainRepeats(run: GroupRun, event: EventIndex): WrittenExplanation {
   const explanation = records.explainRepeat(run, event)
+  const missedPoll = run.pollTimeouts.findLast((timeout) => timeout < event)
+  const ofPoll = missedPoll === undefined ? undefined : timeoutEndsMembership(eventFactsOf(run, missedPoll))
+  if (ofPoll) {
+    const suspects = [...(ofPoll.suspects ?? []), ...(explanation.suspects ?? [])]
+    const text = `${ofPoll.text} It cannot commit that batch, so the next owner of its partitions repeats it.`
+    return { ...ofPoll, text, suspects }
+  }
   const goesOnWorking = run.repeats.some((repeat) => hasRule(run.trace, repeat, PREFETCHED))
   const ofRemoval = goesOnWorking ? timeoutRemovesConsumer(run)?.suspects : undefined
   return ofRemoval ? { ...explanation, suspects: [...ofRemoval, ...(explanation.suspects ?? [])] } : explanation
@@ -210,6 +226,7 @@ export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
     measure: measure as GroupMeasure,
   }),
   byMeasure,
+  explainChange: heartbeatIntervalActs,
   listSideReasons,
 }
 

@@ -1,5 +1,6 @@
 // Explains what unread partitions wait for, by the event that ends the largest part of their wait.
 
+import type { ChangedTime } from '../../../analysis/results/explanations/table.ts'
 import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
@@ -20,6 +21,7 @@ import { BATCH_DONE, CLOSED } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
+import type { GroupRun } from '../results/groupRun.ts'
 import { type EventEntry, type EventFacts, type GroupEntry, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 
@@ -174,6 +176,17 @@ const waits: readonly EventEntry[] = [
 ]
 
 export const explainWaitEnd: EventEntry = (facts) => findExplanation(waits, facts)
+
+export function heartbeatIntervalActs(
+  { rebalances }: GroupRun,
+  { id, isShorter }: ChangedTime,
+): WrittenExplanation | undefined {
+  if (id !== keys.heartbeatInterval || rebalances.length === 0) return undefined
+  const text = isShorter
+    ? 'With the shorter heartbeat interval, the consumers learn of a rebalance sooner.'
+    : 'With the longer heartbeat interval, the consumers learn of a rebalance later.'
+  return { text, timers: ['heartbeat'] }
+}
 
 export const rebalanceWaitsForBatches: GroupEntry = ({ world, rebalances }) => {
   if (rebalances.length === 0 || world.timePerRecord === 0) return undefined

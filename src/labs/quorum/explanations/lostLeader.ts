@@ -133,12 +133,17 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
 }
 
 /** Fits if the gap ends because the old leader works again. */
-export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
+export const leaderIsBackInTime: Entry = ({ trace, loss, config, measure, nameOf }) => {
   if (!loss || loss.how === 'followers paused') return undefined
   const lastsToEnd = loss.gap.to === trace.until
   if (loss.won || lastsToEnd) return undefined
 
   const name = nameOf(loss.leader)
+  if (loss.idle && measure === 'elections')
+    return {
+      text: `${name} is back at ${formatDuration(loss.idle.from)}. A majority fetches from it again at ${formatDuration(loss.gap.to)}, before enough followers have reached their ${nameFetchTimeout(config)} to replace it.`,
+      timers: ['fetch'],
+    }
   if (loss.idle) {
     const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit records only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
     return { text }

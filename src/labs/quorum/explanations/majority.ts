@@ -71,7 +71,8 @@ const explainMissingMajority: Entry = (facts) => {
 /** Fits if the quorum waits for a majority during at least half of the gap. */
 export const majorityReturns: Entry = (facts) => aboutFaults(explainWaitForMajority(facts))
 
-const explainWaitForMajority: Entry = ({ world, loss, measure, hasPreVote, nameOf }) => {
+const explainWaitForMajority: Entry = (facts) => {
+  const { world, loss, measure, hasPreVote, nameOf } = facts
   if (!loss) return undefined
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
@@ -84,6 +85,8 @@ const explainWaitForMajority: Entry = ({ world, loss, measure, hasPreVote, nameO
     return { text: `${shortage} The quorum holds elections before then, but nobody can win them.` }
   if (!winner) return { text: `${shortage} Until then, the quorum cannot commit records.` }
 
+  const ofResignation = countsElections ? leaderMissesFetches(facts) : undefined
+  if (ofResignation) return { ...ofResignation, text: `${shortage} ${ofResignation.text}` }
   const timesOutWithoutFailure = timeout !== undefined && failedElections.length === 0
   if (countsElections && hasPreVote && timesOutWithoutFailure)
     return { text: `${shortage} The election starts only when a majority agrees to it (pre-vote).` }
@@ -104,7 +107,7 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   const losesOnlyMinority = majorityOf(world) <= fewestReached && fewestReached < voterCount
   if (!losesOnlyMinority) return undefined
   return {
-    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters (controllers), counting itself. That is a majority, so it stays the leader and can commit records.`,
+    text: `The leader ${nameOf(leader)} always reaches at least ${fewestReached} of the ${voterCount} voters (controllers), counting itself. That is a majority, so it stays the leader and can commit records.`,
   }
 }
 
@@ -118,6 +121,11 @@ export function withLostMajority(
   // An explanation that is about the majority has no suspects.
   const isTold = explanation?.suspects?.length === 0
   if (!staysWithoutLeader || isTold) return explanation
+  if (run.hasPreVote)
+    return withConclusion(
+      explanation,
+      'Later, too few controllers are left to keep a leader, or to agree to another election.',
+    )
   return withConclusion(explanation, 'Later, too few controllers are left for a majority, so no leader can stay.')
 }
 

@@ -13,6 +13,7 @@ import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/setti
 import { roundTripAt } from '../results/formula.ts'
 import { findExpiredStateTimer } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
+import { leaderMissesFetches } from './majority.ts'
 import {
   describeIdleFetch,
   describeRoundTrip,
@@ -147,10 +148,13 @@ export const fetchTimeoutIsTooShort: Entry = (facts) => {
 }
 
 /** Says what a late response means for the explained measure, if that is not obvious. */
-function withEffect(
-  { measure, elections, gaps }: Facts,
-  explanation: WrittenExplanation,
-): WrittenExplanation | undefined {
+function withEffect(facts: Facts, explanation: WrittenExplanation): WrittenExplanation | undefined {
+  const { measure, elections, gaps } = facts
+  const ofResignation = elections.at(0)?.need === 'check-quorum' && measure !== 'timeouts' && leaderMissesFetches(facts)
+  if (ofResignation) {
+    const timers = [...(explanation.timers ?? []), ...(ofResignation.timers ?? [])]
+    return { ...explanation, text: `${explanation.text} ${ofResignation.text}`, timers }
+  }
   if (measure === 'leaderless' && gaps.length > 0 && elections.length > 0)
     return withConclusion(explanation, 'The quorum has no leader during the elections that follow.')
   const leaderStays = gaps.length === 0 && elections.length === 0
@@ -162,8 +166,9 @@ function withEffect(
 /** Below this round trip, in ms, a reader may wonder why a better network has more elections. */
 const FAST_ROUND_TRIP_MS = 50
 
-function describeLongPollAlone({ config, measure }: Facts, roundTripMs: number): string {
+function describeLongPollAlone({ config, measure, world }: Facts, roundTripMs: number): string {
   const text = `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. So a ${nameFetchTimeout(config)} expires on any network.`
-  const isFast = measure === 'elections' && roundTripMs < FAST_ROUND_TRIP_MS
+  const hasFault = world.cuts.length + world.events.length > 0
+  const isFast = measure === 'elections' && !hasFault && roundTripMs < FAST_ROUND_TRIP_MS
   return isFast ? `${text} A fast network only makes each election shorter.` : text
 }

@@ -8,6 +8,7 @@ import { measureTimedOutFetch } from '../events/timedOutFetch.ts'
 import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
 import { isReceivedMessage } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
+import { majorityRemains } from './majority.ts'
 import { nameFetchTimeout } from './mechanisms.ts'
 
 const isStable = ({ timeouts, elections, gaps }: Facts): boolean =>
@@ -59,7 +60,8 @@ export const followerStillWaits: Entry = (facts) => {
   if (!isStable(facts) || !closest) return undefined
   const waiting = world.voters.find((voter) => {
     const state = history.of(voter).states.at(-1)
-    if (state?.role !== 'Follower') return false
+    const isDown = history.of(voter).outages.some(({ to }) => to >= trace.until)
+    if (state?.role !== 'Follower' || isDown) return false
     const heardAt = history.resets.findLast(({ node }) => node === voter)?.at ?? 0
     return trace.until - Math.max(heardAt, state.at) > 2 * (config.fetchTimeout - closest.left)
   })
@@ -78,6 +80,20 @@ export const responsesAreInTime: Entry = (facts) => {
   const longest = formatDuration(facts.config.fetchTimeout - closest.left)
   return {
     text: `A follower waits at most ${longest} for a response from the leader, within the ${limit}. So the followers do not ask for an election.`,
+    timers: ['fetch'],
+  }
+}
+
+export const marginRemains: Entry = (facts) => {
+  const { config, history } = facts
+  const closest = closestResponseOf(facts)
+  // After a freeze or a restart, a response is late for another reason.
+  const followsOutage = history.outages.some(({ to }) => closest && to <= closest.at)
+  if (!isStable(facts) || !closest || followsOutage) return undefined
+  const longest = formatDuration(config.fetchTimeout - closest.left)
+  const majority = majorityRemains(facts) ? 'The fault does not cost the leader its majority. ' : ''
+  return {
+    text: `${majority}A running follower waits at most ${longest} for a response, because the leader holds a Fetch for up to ${formatDuration(config.maxFetchWait)} and the network adds the rest. What is left of the ${nameFetchTimeout(config)} is the margin.`,
     timers: ['fetch'],
   }
 }

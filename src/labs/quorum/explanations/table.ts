@@ -1,7 +1,11 @@
 // The written explanations of a quorum's run, by measure. The first entry of a list that fits is shown.
 
-import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
-import { type ExplanationTable, findExplanation, firstOf } from '../../../analysis/results/explanations/table.ts'
+import type {
+  MeasureExplanations,
+  PortionExplanations,
+  WrittenExplanation,
+} from '../../../analysis/results/explanations/table.ts'
+import { type ExplanationTable, firstOf, withConclusion } from '../../../analysis/results/explanations/table.ts'
 import type { quorumMeasures } from '../measures.ts'
 import { listEpisodes, type QuorumEpisode } from './episodes.ts'
 import { type Entry, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
@@ -40,7 +44,7 @@ import {
   requestTimeoutIsTooShort,
   votesAreTooSlow,
 } from './slowNetwork.ts'
-import { announcementIsLost, followerStillWaits, responsesAreInTime, retryIsInTime } from './stable.ts'
+import { announcementIsLost, followerStillWaits, marginRemains, responsesAreInTime, retryIsInTime } from './stable.ts'
 
 /** Why the quorum loses its leader, holds an election, or has a follower that times out. */
 const disruptions = firstOf(
@@ -109,21 +113,20 @@ const leaderKeepsWorking = firstOf(
   followerTimesOut,
 )
 
-/** Why the closest response leaves as much of the fetch timeout as it does. */
-const marginRemains: Entry = (facts) => {
-  const ofResponses = findExplanation(
-    [retryIsInTime, announcementIsLost, followerStillWaits, responsesAreInTime],
-    facts,
-  )
-  const ofMajority = majorityRemains(facts)
-  if (!ofMajority || !ofResponses) return ofResponses ?? followersKeepFetching(facts)
-  return { ...ofResponses, text: `${ofMajority.text} ${ofResponses.text}` }
-}
-
 const portions: PortionExplanations<RunFacts, QuorumEpisode> = {
   episodesOf: (run) => listEpisodes(run.causes, run),
   explain: (run, portion) => disruptions(factsAbout(run, portion)),
   mention: (run, portion) => mentionPortion(factsAbout(run, portion), portion),
+}
+
+/** A count of elections that a fault explains must not hide that the quorum cannot keep a leader afterward. */
+function withLaterTrouble(run: RunFacts, explanation: WrittenExplanation | undefined): WrittenExplanation | undefined {
+  const isAboutNetwork = explanation?.suspects?.includes('latency')
+  if (isAboutNetwork || !factsAbout(run).slowFetch) return withLostMajority(run, explanation)
+  return withConclusion(
+    explanation,
+    'Followers also time out without any fault, because a Fetch takes longer than they wait.',
+  )
 }
 
 /** Returns an entry that is about the whole run. */
@@ -131,12 +134,16 @@ const ofRun = (entry: Entry) => (run: RunFacts) => entry(factsAbout(run))
 
 const byMeasure: { readonly [measure in keyof typeof quorumMeasures]: MeasureExplanations<RunFacts, QuorumEpisode> } = {
   elections: {
-    portions: { ...portions, explain: (run, portion) => withLostMajority(run, portions.explain(run, portion)) },
+    portions: { ...portions, explain: (run, portion) => withLaterTrouble(run, portions.explain(run, portion)) },
     absent: ofRun(noElectionStarts),
   },
   leaderless: { portions, absent: ofRun(leaderKeepsWorking) },
   timeouts: { portions, absent: ofRun(firstOf(followersKeepFetching, disruptions)) },
-  margin: { portions, present: ofRun(firstOf(disruptions, marginRemains)), absent: ofRun(noElectionStarts) },
+  margin: {
+    portions,
+    present: ofRun(firstOf(disruptions, retryIsInTime, announcementIsLost, marginRemains, responsesAreInTime)),
+    absent: ofRun(noElectionStarts),
+  },
   observer: { present: ofRun(observerSearches), absent: ofRun(observerSearches) },
   busyLoop: { present: ofRun(threadLoops), absent: ofRun(threadSleeps) },
   repeats: { present: ofRun(leaderRepeatsAnnouncement), absent: ofRun(leaderRepeatsAnnouncement) },

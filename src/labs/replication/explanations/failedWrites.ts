@@ -2,8 +2,9 @@
 
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { eventsOfKind, fieldOf, hasKind, restFieldsOf, ruleOf } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf, hasKind, restFieldsOf, ruleOf, timeOf } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
+import { STEP_MS } from '../../../simulation/replication/input/world.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { refusalCodes } from '../../../simulation/replication/trace/refusals.ts'
 import { brokersDownAt, lastEventOfKind, restartedWithoutFetching } from '../results/history.ts'
@@ -76,11 +77,11 @@ export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedEve
   if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed), suspects: listWriteLimits(config) }
   if (needed < config[MIN_ISR])
     return {
-      text: `min.insync.replicas=${config[MIN_ISR]} asks for more replicas than the partition has, so a write needs all ${needed} replicas in sync. Only ${remaining} can be in sync now, so writes cannot succeed.`,
+      text: `min.insync.replicas=${config[MIN_ISR]} asks for more replicas than the partition has, so a write needs all ${needed} replicas in sync. Only ${remaining} can be in sync from step ${timeOf(trace, event) / STEP_MS} on, so writes cannot succeed.`,
       suspects: listWriteLimits(config),
     }
   return {
-    text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. Only ${remaining} can be in sync now, so writes cannot succeed.`,
+    text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. Only ${remaining} can be in sync from step ${timeOf(trace, event) / STEP_MS} on, so writes cannot succeed.`,
     suspects: listWriteLimits(config),
   }
 }
@@ -111,10 +112,16 @@ export const crashedReplicaIsElected: PartitionEntry = ({ trace, blockedEvent: e
   }
 }
 
-export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedEvent: event }) => {
+export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, behavior, blockedEvent: event }) => {
   if (event === undefined || fieldOf(trace, event, 'led') === 1) return undefined
   if (config[UNCLEAN])
     return { text: 'No running replica can become the leader, so the partition does not accept writes.' }
+  const hasRestarted = eventsOfKind(trace, kind.RESTARTED).some((restart) => restart > event)
+  if (behavior.eligibleLeaders && hasRestarted)
+    return {
+      text: 'No replica that is known to have all committed records (the ISR and the eligible leader replicas) is running. A replica that is back from a crash can lack records, so the partition waits instead of electing it.',
+      suspects: [UNCLEAN, ...ELR],
+    }
   return {
     text: 'No in-sync replica is running, and unclean election is off. So the partition stops accepting writes, instead of electing a replica that may lack records.',
     suspects: [UNCLEAN],

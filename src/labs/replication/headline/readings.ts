@@ -40,12 +40,13 @@ export function readingsOf(trace: Trace): Readings<typeof partitionMeasures, Par
   const recordNoun = `${successWord(trace)} record`
   const hasSuccess = events.acked.length > 0
   const staysBlocked = events.blocked.length > 0
+  const wordingIfWritable = events.paused.length > 0 ? 'writes resume' : 'writes not blocked'
   return {
     lost: {
       ...countReading(events.lost, 'failure', hasSuccess ? 'records lost' : 'nothing to lose', recordNoun),
       hasNothingToCount: !hasSuccess,
     },
-    blocked: countReading(events.blocked, 'failure', staysBlocked ? 'writes stay blocked' : 'writes not blocked', ''),
+    blocked: countReading(events.blocked, 'failure', staysBlocked ? 'writes stay blocked' : wordingIfWritable, ''),
     visible: countReading(events.visible, 'problem', 'records lost', 'unacknowledged record'),
     rejected: readRejectedWrites(events.rejected, hasSuccess),
     failed: countReading(events.failed, 'problem', 'writes fail', 'write'),

@@ -33,7 +33,7 @@ const stable = lab.blank
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, Compared, string]>([
-  ['one variant', stable, [0], 'The quorum is stable, and its fetch timeout has a margin of 1498 ms | A follower waits at most 502 ms for a response from the leader, within the fetch timeout of 2 s. So the followers do not ask for an election. The result depends on controller.quorum.fetch.timeout.ms=2000.'],
+  ['one variant', stable, [0], 'The quorum is stable, and its fetch timeout has a margin of 1498 ms | A running follower waits at most 502 ms for a response, because the leader holds a Fetch for up to 500 ms and the network adds the rest. What is left of the fetch timeout of 2 s is the margin. The result depends on controller.quorum.fetch.timeout.ms=2000.'],
   ['one voter', setVoters(stable, 1), [0], 'The quorum always has a leader | A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'],
   ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum always has a leader | A follower waits at most 502 ms for a response from the leader, within the fetch timeout of 2 s. So the followers do not ask for an election.'],
   ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | n1 is killed at 5.9 s. The followers notice that the leader n1 was killed only after their fetch timeout of 2 s. Nobody wins the first election, so they vote again after an election timeout. The result depends on controller.quorum.fetch.timeout.ms=2000. This happens only in a longer run.'],

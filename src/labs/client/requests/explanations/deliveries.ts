@@ -87,13 +87,14 @@ export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: R
   if (status !== 'ok' || setback) return undefined
   const dropsIdle = faultPeriodsOf(trace).some(({ kind }) => kind === 'drop idle')
   const lastCallAt = timeOf(trace, recordIndexOf(trace).called.at(-1) ?? 0)
-  const closesItself = connectionAttemptsIn(trace, trace.eventCount).some(
+  const idleClose = connectionAttemptsIn(trace, trace.eventCount).find(
     ({ end, endAt }) => end === 'idle timeout' && endAt <= lastCallAt,
   )
-  if (dropsIdle && closesItself)
+  if (dropsIdle && idleClose)
     return {
       text: 'The producer closes its idle connection (connections.max.idle.ms), and opens a new one for the next record. So the load balancer’s idle limit does not affect that record.',
       timers: ['idle', 'idle-limit'],
+      steps: [idleClose.endEvent, ...recordIndexOf(trace).ended.slice(-1)].map((event) => ({ event })),
     }
   if (staysInUse(trace, scenario, 0))
     return { text: toPlainText(describeKeptConnection(scenario)), timers: ['metadata-age', 'idle', 'idle-limit'] }

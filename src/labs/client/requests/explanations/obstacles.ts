@@ -137,6 +137,10 @@ function describeObstacle(facts: RecordFacts): string | undefined {
     return 'The topic does not exist at first, so the producer has no metadata for it yet.'
 
   const waitsForLeader = mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER]
+  const isTopicDeleted = faultPeriodsOf(trace).some(
+    ({ kind, from, to }) => kind === 'no topic' && from < wait.to && wait.from < to,
+  )
+  if (waitsForLeader && !setback && isTopicDeleted) return MISSING_TOPIC
   if (waitsForLeader && !setback) return 'The partition has no leader, so the producer has nowhere to send the record.'
 
   const lastError = errors.at(-1)
@@ -146,8 +150,8 @@ function describeObstacle(facts: RecordFacts): string | undefined {
     return `The broker rejects the record with ${lastError}.`
 
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
-  if (setback?.problem === 'mute' && setback.end === 'reset')
-    return `${describeSetback(trace, setback)} Then the connection fails.`
+  const isSilent = setback?.problem === 'mute' || setback?.problem === 'frozen'
+  if (isSilent && setback.end === 'reset') return `${describeSetback(trace, setback)} Then the connection fails.`
   if (setback) return describeSetback(trace, setback)
   // `isBacklog` says that the record waits behind earlier ones.
   if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG

@@ -132,10 +132,17 @@ function recordDoesNotFail(facts: RecordFacts): WrittenExplanation | undefined {
     : recordEnds(facts)
 }
 
+function recordIsSentOnce(facts: RecordFacts): WrittenExplanation | undefined {
+  const isUndisturbed = facts.status === 'ok' && facts.sendEvents.length === 1 && !facts.setback
+  return isUndisturbed
+    ? withConclusion(recordEnds(facts), 'Without a retry, nothing is written twice.')
+    : recordEnds(facts)
+}
+
 const byMeasure: { readonly [measure in keyof typeof requestMeasures]: Explanations } = {
   unwritten: explainCount(successIsNotAcknowledged, recordEnds),
   failed: explainCount(recordIsStuck, recordDoesNotFail),
-  duplicated: explainCount(retryDuplicatesRecord, firstOf(brokerIgnoresRetry, recordEnds)),
+  duplicated: explainCount(retryDuplicatesRecord, firstOf(brokerIgnoresRetry, recordIsSentOnce)),
   pending: explainCount(recordIsStuck, recordEnds),
   slowest: ofWait,
   blocked: ofWait,
