@@ -17,7 +17,6 @@ import { appState, setAppState } from '../../src/app/state/state.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
-import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
 import { linkOf, scenarioWithView } from '../../src/app/state/view/storedView.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
 import { setSetting, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
@@ -124,40 +123,26 @@ test('a link restores the view', async () => {
     setVisibleRange({ from: 9000, to: 21_000 })
     toggleAxis()
     selectEvent(1, 12)
-    setMarkedRange({ from: 9500, to: 10_200 })
-    changeView({ overlay: [1, 0], only: 'differences' })
+    changeView({ overlay: [1, 0] })
   })
   const link = await linkOf(appState())
   resetApp()
   history.replaceState(null, '', `#${link}`)
   await openInitialUrl()
   expect(appState().view.chosen.range).toEqual({ from: 9000, to: 21_000 })
-  expect(appState().view.chosen.brush).toEqual({ from: 9500, to: 10_200 })
   expect(appState().view.chosen.overlay).toEqual([1, 0])
-  expect(appState().view.chosen.only).toBe('differences')
   expect(appState().view.chosen.axis).toBe('elastic')
   expect(appState().view.chosen.selected).toEqual({ variant: 1, event: 12 })
   expect(currentScenario()).toEqual(start)
 })
 
-test('a link into a marked range has a zoom history', async () => {
-  act(() => {
-    setMarkedRange({ from: 9500, to: 10_200 })
-    zoomIntoMarked()
-  })
-  const link = await linkOf(appState())
+test('an older link with a marked range and a filter opens zoomed to that range', async () => {
+  const view = { from: 9000, to: 21_000, brush: [9500, 10_200], only: 'differences' }
   resetApp()
-  history.replaceState(null, '', `#${link}`)
+  history.replaceState(null, '', `#${encode({ ...start, view })}`)
   await openInitialUrl()
-  expect(appState().view.fitted.trail).toEqual([{ from: 9500, to: 10_200 }])
-})
-
-test('a link omits a marked range beyond the run', async () => {
-  act(() => setMarkedRange({ from: 100_000, to: 120_000 }))
-  act(() => edit((scenario) => setUntil(scenario, 110_000)))
-  expect(scenarioWithView(appState()).view?.brush).toEqual([100_000, 110_000])
-  act(() => edit((scenario) => setUntil(scenario, 50_000)))
-  expect(scenarioWithView(appState()).view).not.toHaveProperty('brush')
+  expect(appState().notice).toBeUndefined()
+  expect(appState().view.chosen.range).toEqual({ from: 9500, to: 10_200 })
 })
 
 test('an entered link opens and can be undone', async () => {

@@ -74,7 +74,6 @@ test.each([
 ])('%s is the first match for: %s', (link, query) => expect(firstLink(query)).toBe(link))
 
 test.each([
-  ['margins and elections', 'Margins and elections'],
   ['what each release promises', 'What each release promises'],
   ['running timers', 'Cluster'],
   ['state machine', 'State machine'],
@@ -106,9 +105,9 @@ test.each(['zebra', '(*', 'ERROR Could not parse the schema of topic orders'])('
 
 test('a section of another lab opens in that lab', async () => {
   openLab()
-  search('margins')[0].open()
-  await vi.waitFor(() => expect(usePanels.getState().sections).toEqual(['margins']))
-  expect(currentScenario().lab).toBe('quorum')
+  search('what each release promises')[0].open()
+  await vi.waitFor(() => expect(usePanels.getState().sections).toEqual(['promises']))
+  expect(currentScenario().lab).toBe('replication')
 })
 
 test.each([

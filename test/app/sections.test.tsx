@@ -16,9 +16,7 @@ function chooseFromMenu(title: string): void {
 }
 
 test.each([
-  ['client', 'Explanation and things to try'],
-
-  ['quorum', 'Margins and elections'],
+  ['client', 'Steps and presenting'],
 
   ['replication', 'Real brokers'],
   ['replication', 'What each release promises'],

@@ -32,13 +32,13 @@ afterEach(() => {
 const entry = (name: string) => screen.getByLabelText(name)
 const choose = (name: string) => userEvent.click(entry(name))
 
-test('without More formats, it has the link, the card, the image and the HTML file', () => {
+test('without More formats, a local page has the HTML file, and then the link, the card and the image', () => {
   fireEvent.click(screen.getByText('More formats'))
   expect([...document.querySelectorAll('button[aria-label]')].map((each) => each.getAttribute('aria-label'))).toEqual([
+    'Download HTML file',
     'Copy link',
     'Copy as Markdown',
     'Copy image',
-    'Download HTML file',
   ])
 })
 

@@ -1,4 +1,4 @@
-// Comparing variants on the timeline: the pair, its first difference, the overlay, and links that restore them.
+// Comparing variants on the timeline: the pair, the overlay, and links that restore them.
 
 import { expect, type Locator, type Page } from '@playwright/test'
 import {
@@ -50,27 +50,8 @@ test('a click on the line of another variant compares it, and a link restores th
   await expect(headline(page)).toHaveText(sentence)
 })
 
-test('X goes to the first difference of the compared variants, and Why describes it', async ({ page }) => {
-  await openLab(page, FOUR_VARIANTS)
-  const note = page.locator('.why .difference-note')
-  await page.keyboard.press('x')
-  await expect(clock(page)).toHaveText('10.001 s')
-  await expect(note).toContainText(`Kafka 2.7 and Kafka 3.9: The first difference is at`)
-
-  await compare(page, OLD, 'KIP-601 draft')
-  const menu = await openViewMenu(page)
-  await expect(menu.getByRole('button', { name: 'The compared variants do not differ' })).toBeDisabled()
-  await page.keyboard.press('Escape')
-  await compare(page, 'Kafka 2.7')
-  await page.keyboard.press('x')
-  await expect(clock(page)).toHaveText('30.001 s')
-  await expect(note).toContainText(`KIP-601 draft and Kafka 2.7: The first difference is at`)
-})
-
-test('Enter goes to the first difference from the View menu, and to a result from its lane', async ({ page }) => {
+test('Enter goes to a result from its lane', async ({ page }) => {
   await openLab(page)
-  await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
-  await expect(clock(page)).toHaveText('10.047 s')
   await result(page, NEW).press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
   await result(page, OLD).press('Enter')
@@ -93,22 +74,16 @@ test('an overlay draws both variants in one group, and a mark selects its own va
   await expect(page.locator('.why h2')).toContainText('setup timeout')
 })
 
-test('a link restores the overlay and the differences filter', async ({ page }) => {
+test('a link restores the overlay', async ({ page }) => {
   await openLab(page)
   await (await overlaySwitch(page)).check()
   await page.keyboard.press('Escape')
-  await page.getByRole('tab', { name: 'Events' }).click()
-  await page.getByRole('button', { name: 'More filters' }).click()
-  await page.getByRole('button', { name: 'Only differences' }).click()
   const link = () => page.evaluate(() => location.hash.slice(1))
-  await expect.poll(link).toMatch(/differences/)
+  await expect.poll(link).toMatch(/overlay/)
   await reopen(page)
   await expect(await overlaySwitch(page)).toBeChecked()
-  await page.getByRole('tab', { name: 'Events' }).click()
-  await expect(page.getByRole('region', { name: 'Only differences' })).toBeVisible()
-  await page.getByRole('button', { name: 'Remove this filter' }).click()
   await (await overlaySwitch(page)).uncheck()
-  await expect.poll(() => page.evaluate(() => location.hash)).not.toMatch(/differences|overlay/)
+  await expect.poll(() => page.evaluate(() => location.hash)).not.toMatch(/overlay/)
 })
 
 test('an edit of a variant below the window does not scroll the page', async ({ page }) => {

@@ -104,7 +104,7 @@ export const band = (page: Page, variant: string) =>
 export const result = (page: Page, variant: string) =>
   page.locator('.timeline-group', { has: band(page, variant) }).locator('.result-button')
 
-export const openMoreLanes = (page: Page) => page.getByRole('button', { name: 'More lanes' }).click()
+export const openMoreLanes = (page: Page) => page.getByRole('button', { name: 'View', exact: true }).click()
 
 export async function showEachNode(page: Page): Promise<void> {
   await openMoreLanes(page)

@@ -43,7 +43,7 @@ for (const [width, height] of [
     }
   })
 
-test('More lanes brings back the lanes that do not fit, and the link keeps them', async ({ page }) => {
+test('View brings back the lanes that do not fit, and the link keeps them', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 600 })
   await openLab(page, '')
   const states = page.locator('.timeline-name[data-kind=state]')

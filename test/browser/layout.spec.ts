@@ -69,17 +69,6 @@ test.describe('in a wide window', () => {
     await expect(band(page, LAST)).toBeInViewport()
   })
 
-  test('Why stays in view and explains an event that is selected in a section', async ({ page }) => {
-    await openLab(page, FOUR)
-    const margins = await openSection(page, 'Margins and elections')
-    const margin = margins.getByRole('button', { name: /^100 ms margin at 900 ms/ }).first()
-    // The page scrolls to the mark only while a part of the timeline is visible.
-    await margin.evaluate((element) => element.scrollIntoView({ block: 'end' }))
-    await margin.click()
-    await expect(page.getByText('Kafka 3.9.1, nothing lost · 900 ms')).toBeInViewport()
-    await expect(selectedMark(page)).toBeInViewport()
-  })
-
   test('a new quorum fault starts together with the first one', async ({ page }) => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()

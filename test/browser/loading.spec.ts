@@ -93,13 +93,12 @@ test('a link loads only its lab, and an open view gets its part of the next lab'
   await holdTrials({ page })
   await openLab(page, 'c1.slow-batch.2')
   await page.getByRole('tab', { name: 'Cluster' }).click()
-  await page.getByText('Explanation and things to try').click()
-  await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
+  await expect(page.getByText('Try this:', { exact: true })).toBeVisible()
   const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name))
   expect(scripts.filter((name) => /\/page-(?!start|run|[a-z-]*groups)/.test(name))).toEqual([])
   await chooseLab(page, 'KRaft quorum')
   await expect(page.locator('h1')).toContainText('quorum')
-  await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
+  await expect(page.getByText('Try this:', { exact: true })).toBeVisible()
 })
 
 test.describe('when the script of a lab cannot be fetched', () => {

@@ -92,41 +92,13 @@ test('the minimap selects a range, pans, zooms and centers, and Escape cancels a
   expect(await inView(page)).toBe(before)
 })
 
-test('Shift+drag marks a range to zoom into, and the zoom history leads back', async ({ page }) => {
-  await openWithMinimap(page)
-  await drag(page, '.timeline-body', 0.4, 0.7, true)
-  const note = page.locator('.marked-card')
-  await expect(note).toContainText(/events · \d+ SYNs? lost/)
-  const length = await note.locator('strong').textContent()
-  const end = page.getByRole('slider', { name: 'End of the marked range' })
-  await expect(end).toBeFocused()
-  await page.keyboard.press('PageUp')
-  await expect(note.locator('strong')).not.toHaveText(length ?? '')
-
-  await page.keyboard.press('Enter')
-  const history = page.getByRole('navigation', { name: 'Zoom history' })
-  await expect(history.getByRole('listitem')).toHaveCount(2)
-  await drag(page, '.timeline-body', 0.5, 0.6, true)
-  await note.getByRole('button', { name: 'Zoom to range' }).click()
-  await expect(history.getByRole('listitem')).toHaveCount(3)
-  await history.getByRole('button').nth(1).click()
-  await expect(history.getByRole('listitem')).toHaveCount(2)
-  await history.getByRole('button', { name: 'Whole run' }).click()
-  await expect(history.getByRole('button')).toHaveCount(0)
-  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
-  await note.getByRole('button', { name: 'Clear the marked range' }).click()
-  await expect(note).toHaveCount(0)
-})
-
-test('a link restores the visible range, the marked range, the cursor and the selection', async ({ page, context }) => {
+test('a link restores the visible range, the cursor and the selection', async ({ page, context }) => {
   await openWithMinimap(page)
   await drag(page, strip, 0.05, 0.2)
-  await drag(page, '.timeline-body', 0.4, 0.6, true)
   await page.keyboard.press('.')
   await page.keyboard.press('.')
-  await expect(page).toHaveURL(/&from=\d+&to=\d+.*&brush=\d+,\d+/)
+  await expect(page).toHaveURL(/&from=\d+&to=\d+/)
   const seen = async (by: Page) => [
-    await by.locator('.marked-card strong').textContent(),
     await inView(by),
     await by.locator('.timelines .clock').textContent(),
     await by.locator('.why h2').first().textContent(),
@@ -140,35 +112,13 @@ test('a link restores the visible range, the marked range, the cursor and the se
   }).toPass()
 })
 
-test('the view follows playback, and a marked range plays in a loop', async ({ page }) => {
+test('the view follows playback', async ({ page }) => {
   await openWithMinimap(page)
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20')
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('10')
   await page.keyboard.press('Home')
   await drag(page, strip, 0.03, 0.1)
   await page.locator('h1').click()
   await page.keyboard.press('Space')
   await expect.poll(async () => (await ends(page)).from).toBeGreaterThan(20)
   await page.keyboard.press('Space')
-
-  await drag(page, strip, 0.05, 0.1, true)
-  await page.keyboard.press('Space')
-  await page.setViewportSize({ width: 900, height: 700 })
-  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.getByRole('button', { name: 'Pause' }).click()
-  const at = Number(await page.getByRole('slider', { name: 'Playhead' }).getAttribute('aria-valuenow'))
-  expect(at).toBeGreaterThanOrEqual(7400)
-  expect(at).toBeLessThanOrEqual(15_100)
-})
-
-test('on a narrow screen, the View menu marks a range that can be resized', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  await openLab(page, 'c1.two-dead.1')
-  await (await openViewMenu(page)).getByRole('button', { name: 'Mark a range' }).click()
-  const note = page.locator('.marked-card')
-  await expect(note).toContainText('75 s')
-  await page.getByRole('slider', { name: 'End of the marked range' }).press('ArrowLeft')
-  await expect(note).not.toContainText('75 s')
-  await page.keyboard.press('Escape')
-  await expect(note).toHaveCount(0)
 })

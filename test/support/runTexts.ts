@@ -43,10 +43,10 @@ function eventTexts(run: Run, variant: number, event: EventIndex) {
   const { events } = run.model
   const trace = run.traces[variant]
   const setting = findDecidingSetting(run, variant, event)
-  const { text, effect, companion } = events.milestoneOf(trace, event) ?? {}
+  const { text, effect } = events.milestoneOf(trace, event) ?? {}
   return {
     event: [events.sentence(trace, event), events.symptomOf?.(trace, event), events.snapText?.(trace, event)],
-    milestone: [text, effect, companion?.text, events.notableOf?.(trace, event)],
+    milestone: [text, effect],
     [`rule ${ruleOf(trace, event).id}`]: events.ruleText(trace, event),
     decided: setting && `${setting.key}=${setting.value} ${setting.origin}`,
   }

@@ -85,8 +85,8 @@ export const kip1236: KafkaDocument = {
         compared: [0, 1],
         measure: 'elections',
         timers: ['begin-epoch', 'fetch'],
-        moment: 'v1, ROLE, n2, Follower',
-        messages: ['SENT, n1, BeginQuorumEpoch', 'SENT, n2, Fetch', 'SENT, n2, Fetch, #2'],
+        moment: 'v1, SENT, n2, Fetch, #2',
+        messages: ['SENT, n1, BeginQuorumEpoch', 'SENT, n2, Fetch, #2'],
         until: 350,
       },
       findings: [

@@ -7,7 +7,7 @@ export const kip19: KafkaDocument = {
   title: 'Add a request timeout to NetworkClient',
   lab: 'requests',
   example: 'unanswered-request',
-  lesson: 'record',
+  lesson: 'request-timeout',
   reading:
     '“The proposal” means the first draft of the KIP, which was never released. The problems that the KIP describes are those of Kafka 0.8.2. The final version of the KIP shipped in Kafka 0.9.',
   claims: [

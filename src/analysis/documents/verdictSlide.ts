@@ -7,7 +7,7 @@ import { type VerdictLook, verdictLabels } from './verdictLabels.ts'
 
 export type ListedVerdict = VerdictLook & {
   readonly title: string
-  /** The sentence that says when the claim holds, if it holds only in part. */
+  /** The sentence that says when the claim holds, if it holds only in part, or what Kafka shipped instead. */
   readonly condition: string | undefined
 }
 
@@ -33,9 +33,10 @@ export function verdictSlideOf(scenario: Scenario): VerdictSlide | undefined {
 
 function listVerdict({ claim, address }: ListedClaim): ListedVerdict {
   const { verdict, conclusion } = claimResults[address]
+  const partialConclusion = verdict === 'holds only if' ? conclusion : undefined
   return {
     ...verdictLabels[verdict],
     title: claim.title,
-    condition: verdict === 'holds only if' ? conclusion : undefined,
+    condition: verdict === 'shipped differently' ? claim.shipped?.text : partialConclusion,
   }
 }

@@ -9,9 +9,11 @@ import { endToEnd } from './lessons/endToEnd.ts'
 import { failover } from './lessons/failover.ts'
 import { quorum } from './lessons/quorum.ts'
 import { record } from './lessons/record.ts'
+import { requestTimeout } from './lessons/requestTimeout.ts'
 
 export const lessons: readonly Lesson[] = [
   connecting,
+  requestTimeout,
   record,
   duplicates,
   acknowledgment,

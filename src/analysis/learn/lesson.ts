@@ -83,6 +83,8 @@ export type Lesson = {
   /** The settings that it explains. */
   readonly settings: readonly string[]
   readonly picture: PictureQuestion
+  /** The ids of the timers that no step explains, and that the cards therefore leave out. */
+  readonly omittedTimers?: readonly string[]
   readonly steps: readonly LessonStep[]
 }
 
@@ -96,9 +98,11 @@ export const isAboutWholeRun = ({ scene, at, timers, shows, prediction, figure }
 export const leadsToQuestion = ({ steps }: Lesson, step: LessonStep): boolean =>
   steps.slice(steps.indexOf(step)).some(({ scene, prediction }) => prediction && scene === step.scene)
 
-/** The ids of the timers that answer the questions of later steps. */
-export const timersHiddenIn = ({ steps }: Lesson, step: LessonStep): string[] =>
-  steps.slice(steps.indexOf(step) + 1).flatMap(({ prediction }) => prediction?.timer ?? [])
+/** The ids of the timers that the lesson does not explain, or that answer the questions of later steps. */
+export function timersHiddenIn({ steps, omittedTimers = [] }: Lesson, step: LessonStep): string[] {
+  const laterSteps = steps.slice(steps.indexOf(step) + 1)
+  return [...omittedTimers, ...laterSteps.flatMap(({ prediction }) => prediction?.timer ?? [])]
+}
 
 /** The same object for each call. Throws if the scene is not valid. */
 export const scenarioOfScene = memoize((scene: LessonScene): Scenario => {

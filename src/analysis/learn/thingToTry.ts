@@ -22,8 +22,6 @@ export type ThingToTry = {
   /** What the changed run shows. Results are {expressions} of values.ts, never typed numbers. */
   readonly outcome: string
   readonly moments?: Moments
-  /** The name of the moment to select afterwards, if the default selection does not show the point. */
-  readonly at?: string
   /** Comparisons (values.ts isTrue) that are true in the changed run and that carry the claim of `outcome`. At least 1. */
   readonly expected: readonly string[]
 }

@@ -1,8 +1,8 @@
 // The steps that present a run: the situation, the story of each compared variant, and the answer.
 //
 // The situation is the cluster while it is still healthy. A step says how much of each variant is drawn, so a class can predict the next one. For 2 offline servers, Kafka 2.6 is
-// drawn up to 0 s, 127 s and 254 s, and then whole, while Kafka 4.4 has empty lanes. Kafka 4.4 follows, below the
-// finished picture of Kafka 2.6. Events whose captions would have the same time are one step.
+// drawn up to 0 s, 127 s and 254 s, and then whole, without Kafka 4.4. That follows on an axis of its own, and the last
+// steps have both. Events whose captions would have the same time are one step.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
@@ -14,8 +14,9 @@ import { asHeading, variantName } from '../results/headline/variantNames.ts'
 import { isExactIn } from '../results/measures.ts'
 import type { Compared } from '../results/result.ts'
 import { storyMeasureOf } from '../results/story/story.ts'
-import { formatInstantColumn } from '../results/text/instantText.ts'
+import { formatInstantColumn, isStepBased } from '../results/text/instantText.ts'
 import { initialRange, type ShownRun } from '../results/view.ts'
+import { extentOf } from '../results/waits/extent.ts'
 import { machineStepOf } from './machineStep.ts'
 import { lastHealthyInstantOf, openingQuestionOf, writeOpeningCaption } from './situation.ts'
 import { type ToldEvent, toldEventsOf } from './toldEvents.ts'
@@ -74,18 +75,21 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const first = tab === 'cluster' && isLive(run.scenario) ? live : situation
   const invitation = first === live && invitationAt(run.scenario, run.until)
   if (invitation) return [{ ...live, text: `${live.text} ${invitation}.` }]
-  const told = variants.flatMap((variant, n) =>
-    momentsOf(run, variant, events[n], range).map((moment, position) => ({
+  const told = variants.flatMap((variant, n) => {
+    const instants = events[n].map(({ at }) => at)
+    const resultEndAt = extentOf(run, variant, measure)?.to ?? range.to
+    const eventRange = kept ? range : zoomToStory(run, range, instants)
+    const resultRange = kept ? range : zoomToStory(run, range, [...instants, resultEndAt])
+    return momentsOf(run, variant, events[n], resultRange).map((moment, position) => ({
       ...moment,
       variant,
       position,
       tab,
-      range: movedTo(range, moment.playhead, run.until),
-      shownUntil: run.traces
-        .map((_, other) => (other < variant && variants.includes(other) ? Infinity : -1))
-        .with(variant, moment.kind === 'result' ? Infinity : moment.playhead),
-    })),
-  )
+      range: movedTo(moment.kind === 'result' ? resultRange : eventRange, moment.playhead, run.until),
+      shownUntil: run.traces.map(() => -1).with(variant, moment.kind === 'result' ? Infinity : moment.playhead),
+    }))
+  })
+
   const whole = { tab: opened === 'cluster' ? undefined : opened, range, playhead: undefined, shownUntil: undefined }
   const machine = machineStepOf(run, compared)
   const comparison: AutomaticStep[] = machine ? [{ ...whole, ...machine, kind: 'machine', tab: 'cluster' }] : []
@@ -113,6 +117,17 @@ function momentsOf(run: ShownRun, variant: number, steps: readonly ToldEvent[], 
   const text = `${headlineText(headlineOf(run, [variant]))}.`
   const playhead = Math.max(Math.min(Math.floor(range.to), run.until), ...instants)
   return [...moments, { kind: 'result', caption: `${name} · the result`, text, playhead }]
+}
+
+/** A zoomed axis is this many times as long as the story, which leaves room for the labels after it. */
+const ZOOM_ROOM_FACTOR = 1.5
+
+/** Returns the start of the range that has a variant's story. All its events share it, so that the axis stays still. */
+function zoomToStory(run: ShownRun, range: Range, instants: readonly number[]): Range {
+  const lastAt = Math.max(range.from, ...instants)
+  if (lastAt === range.from || isStepBased(run.scenario)) return range
+  const to = Math.ceil(range.from + ZOOM_ROOM_FACTOR * (lastAt - range.from))
+  return { from: range.from, to: Math.min(to, range.to) }
 }
 
 /** The room after an event that widens the axis, as a fraction of the axis. */

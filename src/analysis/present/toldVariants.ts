@@ -9,9 +9,7 @@ export function toldVariantOf(shownUntil: ShownUntil): number | undefined {
   return variant >= 0 ? variant : undefined
 }
 
-/** Returns the drawn variants that have begun, so that no half of a slide is empty. Before any has, it is the first. */
-export function begunVariantsOf(drawn: readonly number[], shownUntil: ShownUntil): readonly number[] {
-  if (!shownUntil) return drawn
-  const begun = drawn.filter((variant) => shownUntil[variant] >= 0)
-  return begun.length > 0 ? begun : drawn.slice(0, 1)
+/** Returns the variants that a slide draws: only the one that it is about, or the first if none has begun. */
+export function slideVariantsOf(drawn: readonly number[], shownUntil: ShownUntil): readonly number[] {
+  return shownUntil ? [toldVariantOf(shownUntil) ?? drawn[0]] : drawn
 }

@@ -29,7 +29,6 @@ export default function DocumentEntry({ number }: { readonly number: string | un
           <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>{BOTH_SIDES_LABEL}</a>
         </p>
       )}
-      <p>We test each claim in a simulation. Choose a claim to see that simulation, and the reason for the verdict.</p>
       <ol className="claims" aria-label="Claims">
         {rowsOf(false)}
       </ol>

@@ -1,6 +1,10 @@
-import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { addressOfDocument } from '../../analysis/documents/address.ts'
+import { lessonOfExample } from '../../analysis/learn/lessonOfExample.ts'
+import { isUnchangedPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { PageLink } from '../controls/PageLink.tsx'
+import { navigateToCourse, showClaimsAt } from '../state/addressBar.ts'
 import { showTab } from '../state/panels.ts'
 
 /** The number of the KIP or ticket that a scenario's preset is about. */
@@ -14,9 +18,29 @@ export function DocumentLink({ scenario }: { readonly scenario: Scenario }) {
   const number = documentOf(scenario)
   return (
     number && (
-      <button type="button" className="link document-link" onClick={() => showTab('claims')}>
+      <button type="button" className="link document-link" onClick={() => showClaims(scenario, number)}>
         Is {number} right?
       </button>
     )
+  )
+}
+
+/** The first example of a document has the document's own address. */
+function showClaims(scenario: Scenario, number: string): void {
+  const isFirstExample = sourcePresetOf(scenario)?.id === labOf(scenario).presetGroups.proposal?.ids[0]
+  if (isFirstExample && isUnchangedPreset(scenario)) showClaimsAt(addressOfDocument(number))
+  showTab('claims')
+}
+
+/** Opens the lesson that explains an example, if there is one. */
+export function LessonLink({ scenario }: { readonly scenario: Scenario }) {
+  const preset = sourcePresetOf(scenario)
+  const lesson = preset && lessonOfExample(preset.id, documentOf(scenario))
+  if (!lesson) return null
+  const address = `learn/${lesson}/1`
+  return (
+    <PageLink className="document-link" address={address} onOpen={() => navigateToCourse(address)}>
+      New to this? Take the lesson
+    </PageLink>
   )
 }

@@ -1,4 +1,3 @@
-import { changeView } from '../state/view/changeView.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import './events.css'
 import {
@@ -13,10 +12,7 @@ import {
 } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
-import type { Range } from '../../base/core/range.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import { useDifferingEvents } from '../results/differences.ts'
-import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type AppState, type EventRef, type StoredRun, useAppState } from '../state/state.ts'
 import { cursorTime, eventAtCursor, selectEvent } from '../state/view/view.ts'
 import {
@@ -53,22 +49,15 @@ function EventsOfRun({ run }: { readonly run: StoredRun }) {
   const [text, setText] = useState('')
   const wanted = useDeferredValue(text)
   const variants = run.variants.length
-  const [marked, setMarked] = useRangeFilter()
   const { topics } = run.model.events
   // Ignore a filter on a removed variant, or on a topic that this lab does not have.
   const held = useMemo(() => {
     const topic = topics.includes(filter.topic) ? filter.topic : mainEvents.topic
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
-    return { ...filter, topic, variant, within: marked }
-  }, [filter, topics, variants, marked])
-  const differing = useDifferingEvents(run)
-  const only = useAppState((state) => state.view.chosen.only) && differing
+    return { ...filter, topic, variant }
+  }, [filter, topics, variants])
   const end = useDeferredValue(useAppState(listedUntil))
-  const passing = useMemo(() => {
-    const within =
-      end === undefined ? marked : { from: Math.min(marked?.from ?? 0, end), to: Math.min(marked?.to ?? end, end) }
-    return listEvents(run, { ...held, within }, only)
-  }, [run, held, only, marked, end])
+  const passing = useMemo(() => listEvents(run, held, end), [run, held, end])
   const marks = useMemo(() => matchingLines(run, passing, wanted), [run, passing, wanted])
   const [alone, setAlone] = useState(false)
   const isSearch = wanted.trim() !== ''
@@ -97,25 +86,15 @@ function EventsOfRun({ run }: { readonly run: StoredRun }) {
   return (
     <>
       <Search total={passing.length} text={text} found={found} here={here} onText={setText} onCycle={cycle} />
-      <Filters run={run} filter={held} onFilter={setFilter} onMarked={setMarked} />
+      <Filters run={run} filter={held} onFilter={setFilter} />
       {isSearch && (
         <label className="filters">
           <input type="checkbox" checked={alone} onChange={(event) => setAlone(event.target.checked)} />
           Show only matches
         </label>
       )}
-      <DifferencesBanner run={run} />
-      {hidden > 0 && (
-        <HiddenMatches
-          count={hidden}
-          onShow={() => {
-            setFilter(everything)
-            setMarked(false)
-            changeView({ only: undefined })
-          }}
-        />
-      )}
-      <Lines run={run} events={events} differing={differing} here={here} place={place} wanted={wanted} />
+      {hidden > 0 && <HiddenMatches count={hidden} onShow={() => setFilter(everything)} />}
+      <Lines run={run} events={events} here={here} place={place} wanted={wanted} />
       {events.more > 0 && (
         <p className="quiet more-lines">
           {formatNumber(events.more)} later events are not listed. Use a filter to see them.
@@ -123,19 +102,6 @@ function EventsOfRun({ run }: { readonly run: StoredRun }) {
       )}
     </>
   )
-}
-
-/**
- * The marked range while the list is limited to it, and a setter for that limit. Clearing the range turns the limit
- * off.
- */
-function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => void] {
-  const brush = useDeferredValue(useAppState((state) => state.view.chosen.brush))
-  const [limited, setLimited] = useState(false)
-  useEffect(() => {
-    if (brush === undefined) setLimited(false)
-  }, [brush])
-  return [limited ? brush : undefined, setLimited]
 }
 
 /** Matches all events, including polls and random draws. */
@@ -172,15 +138,13 @@ const OVERSCAN_LINES = 6
 type LinesProps = {
   readonly run: StoredRun
   readonly events: EventList
-  /** Per variant, the events that have no match in the other compared variant. */
-  readonly differing: readonly Uint8Array[] | undefined
   readonly here: number
   readonly place: EventRef | undefined
   readonly wanted: string
 }
 
 /** A virtualized list. Only the visible lines are in the DOM, and ARIA attributes report the total. */
-function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
+function Lines({ run, events, here, place, wanted }: LinesProps) {
   const box = useRef<HTMLDivElement>(null)
   const [top, setTop] = useState(0)
   const [height, setHeight] = useState(400)
@@ -227,7 +191,6 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
             events={events}
             line={line}
             lineHeight={lineHeight}
-            differs={differing?.[events.variant[line]]?.[events.event[line]] === 1}
             chosen={line === here}
             exact={isExact(events, line, place)}
             wanted={wanted}
@@ -293,14 +256,13 @@ type LineProps = {
   readonly run: StoredRun
   readonly events: EventList
   readonly line: number
-  readonly differs: boolean
   readonly lineHeight: number
   readonly chosen: boolean
   readonly exact: boolean
   readonly wanted: string
 }
 
-function Line({ run, events, line, lineHeight, differs, chosen, exact, wanted }: LineProps) {
+function Line({ run, events, line, lineHeight, chosen, exact, wanted }: LineProps) {
   const { variant, event, at, description } = lineOf(run, events, line)
   const name = variantName(run.scenario, variant)
   const chosenClass = exact ? 'line chosen' : 'line near'
@@ -322,10 +284,7 @@ function Line({ run, events, line, lineHeight, differs, chosen, exact, wanted }:
       {run.variants.length > 1 && (
         <>
           <b title={name}>{name}</b>
-          <span className="unseen">{differs && ', differs'}: </span>
-          <span className="differs" aria-hidden="true">
-            {differs && 'differs'}
-          </span>
+          <span className="unseen">: </span>
         </>
       )}
       <span className="says">

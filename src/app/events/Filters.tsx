@@ -3,25 +3,20 @@
 import { useMemo, useState } from 'react'
 import { variantNamesOf } from '../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
-import { DifferencesToggle } from '../results/FirstDifference.tsx'
-import { type StoredRun, useAppState } from '../state/state.ts'
+import type { StoredRun } from '../state/state.ts'
 import { type EventFilter, mainEvents, noFilter, subjectNames } from './eventList.ts'
 
 type FiltersProps = {
   readonly run: StoredRun
   readonly filter: EventFilter
   readonly onFilter: (filter: EventFilter) => void
-  readonly onMarked: (limited: boolean) => void
 }
 
-export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
+export function Filters({ run, filter, onFilter }: FiltersProps) {
   const names = useMemo(() => subjectNames(run), [run])
-  const marked = useAppState((state) => state.view.chosen.brush !== undefined)
-  const limited = filter.within !== undefined
-  const onlyDifferences = useAppState((state) => state.view.chosen.only !== undefined) && run.variants.length > 1
-  const isNarrowed = filter.subject !== undefined || filter.variant !== undefined || limited
+  const isNarrowed = filter.subject !== undefined || filter.variant !== undefined
   const active = filter.topic !== mainEvents.topic || isNarrowed
-  const [isUnfolded, setUnfolded] = useState(onlyDifferences)
+  const [isUnfolded, setUnfolded] = useState(false)
   const showsAll = isUnfolded || isNarrowed
   return (
     <fieldset className={active ? 'filters active' : 'filters'}>
@@ -75,24 +70,10 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
               ))}
             </select>
           )}
-          {run.variants.length > 1 && <DifferencesToggle />}
         </div>
       )}
-      {marked && (
-        <label className="only-marked">
-          <input type="checkbox" checked={limited} onChange={(event) => onMarked(event.target.checked)} />
-          Only in the marked range
-        </label>
-      )}
       {active && (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            onFilter(mainEvents)
-            onMarked(false)
-          }}
-        >
+        <button type="button" className="link" onClick={() => onFilter(mainEvents)}>
           Clear filters
         </button>
       )}

@@ -1,6 +1,5 @@
 // Merges the events of all variants into one list in time order, and filters and searches it.
 
-import type { Range } from '../../base/core/range.ts'
 import { isQuiet, isRoutine } from '../../base/core/trace/eventKinds.ts'
 import { type EventIndex, firstEventFrom, kindOf, subjectOf, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -11,11 +10,9 @@ export type EventFilter = {
   /** A subject's name, or undefined for all subjects. */
   readonly subject: string | undefined
   readonly variant: number | undefined
-  /** A time range that includes both ends, or undefined for the whole run. */
-  readonly within: Range | undefined
 }
 
-export const noFilter: EventFilter = { topic: 'events', subject: undefined, variant: undefined, within: undefined }
+export const noFilter: EventFilter = { topic: 'events', subject: undefined, variant: undefined }
 
 /** The filter with which the list opens. */
 export const mainEvents: EventFilter = { ...noFilter, topic: 'main' }
@@ -31,11 +28,11 @@ export type EventList = {
 /** Roughly the most lines that browsers can scroll through. */
 const MAX_LINES = 400_000
 
-/** Lists the events that pass a filter. `only` is a mask per variant, with 1 for each event that may be listed. */
-export function listEvents(run: StoredRun, filter: EventFilter, only?: readonly Uint8Array[]): EventList {
+/** Lists the events that pass a filter. The list ends at `until` ms, if that is given. */
+export function listEvents(run: StoredRun, filter: EventFilter, until?: number): EventList {
   const traces = run.traces
   const passing = traces.map((_, variant) =>
-    (filter.variant ?? variant) === variant ? eventsPassing(run, variant, filter, only?.[variant]) : new Int32Array(0),
+    (filter.variant ?? variant) === variant ? eventsPassing(run, variant, filter, until) : new Int32Array(0),
   )
   const total = passing.reduce((sum, events) => sum + events.length, 0)
   const length = Math.min(total, MAX_LINES)
@@ -74,18 +71,16 @@ function hasTopic(run: StoredRun, variant: number, topic: string): (event: Event
 function eventsPassing(
   run: StoredRun,
   variant: number,
-  { topic, subject, within }: EventFilter,
-  only: Uint8Array | undefined,
+  { topic, subject }: EventFilter,
+  until: number | undefined,
 ): Int32Array {
   const trace = run.traces[variant]
-  // The first difference between two variants can be a routine event.
-  const passes = hasTopic(run, variant, only && topic === mainEvents.topic ? noFilter.topic : topic)
-  const first = within ? firstEventFrom(trace, within.from) : 0
-  const end = within ? firstEventFrom(trace, within.to + 1) : trace.eventCount
-  const events = new Int32Array(end - first)
+  const passes = hasTopic(run, variant, topic)
+  const end = until === undefined ? trace.eventCount : firstEventFrom(trace, until + 1)
+  const events = new Int32Array(end)
   let count = 0
-  for (let event = first; event < end; event++) {
-    if (only?.[event] === 0 || !passes(event)) continue
+  for (let event = 0; event < end; event++) {
+    if (!passes(event)) continue
     if (subject !== undefined && trace.subjects[subjectOf(trace, event)]?.name !== subject) continue
     events[count++] = event
   }

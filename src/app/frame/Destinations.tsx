@@ -1,5 +1,6 @@
 import { lazy } from 'react'
 import { loadAll } from '../../base/scenario/labs.ts'
+import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { navigateToCourse, navigateToScreen } from '../state/addressBar.ts'
@@ -65,6 +66,7 @@ function DestinationButton({
     <span>
       {name}
       <span className={`rest-of-${page}`}>{rest}</span>
+      {!go && <Icon name="down" />}
     </span>
   )
   if (!go)

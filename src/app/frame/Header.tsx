@@ -4,7 +4,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { menuDestinations } from '../sections/list.ts'
-import { leaveScreen } from '../state/addressBar.ts'
+import { leaveScreen, navigateToCurrentScenario } from '../state/addressBar.ts'
 import { showsScenario, startPresenting, usePanels } from '../state/panels.ts'
 import { toggleTheme } from '../state/preferences.ts'
 import { isReview, useAppState } from '../state/state.ts'
@@ -24,23 +24,23 @@ export function Header() {
   const isLab = !useAppState(isReview) && hasScenario
   return (
     <header className="header">
-      <p className="product">
+      <button type="button" className="product" title="Back to the lab" onClick={navigateToCurrentScenario}>
         Timeout Lab <span>for Apache Kafka</span>
-      </p>
+      </button>
       <Destinations />
       <div className="actions">
         {hasScreen && <LeaveButton />}
         {hasScenario && hasHistory && <UndoButtons />}
-        {isLab && steps > 0 && (
-          <button type="button" className="open-present" onClick={startPresenting}>
-            Present {formatCount(steps, 'step')}
-          </button>
-        )}
         <Lazy>
           <Menu isLazy label="New" button="New">
             {(close) => <NewChoices close={close} />}
           </Menu>
         </Lazy>
+        {isLab && (
+          <button type="button" className="open-present" onClick={startPresenting}>
+            {steps > 0 ? `Present ${formatCount(steps, 'step')}` : 'Present'}
+          </button>
+        )}
         {hasScenario && <Share />}
         <HeaderActionsSlot />
         <Menu label="Menu" button={<Icon name="more" />} className="icon bare">

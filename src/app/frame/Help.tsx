@@ -19,20 +19,12 @@ const timelineKeys: readonly KeyGroup[] = [
     [['Shift', 'wheel'], 'Pan'],
   ],
   [
-    'Marked range',
-    [['Shift', 'drag'], 'Mark a range on the timeline or the minimap'],
-    [['[', ']'], 'Start or end the range at the cursor'],
-    [['Enter'], 'Zoom to the range'],
-    [['Esc'], 'Clear the range'],
-  ],
-  [
     'Time',
-    [['Space'], 'Play or pause. A marked range repeats.'],
+    [['Space'], 'Play or pause'],
     [['Esc'], 'End playback, and show the whole run'],
     [['.', ','], 'Next or previous event of any variant'],
     [['Shift', '. ,'], 'Next or previous event in the same lane'],
     [['Enter'], 'Next event, or previous with Shift'],
-    [['X'], 'First difference between the compared variants'],
   ],
 ]
 

@@ -60,8 +60,6 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   d: panLater,
   l: toggleAxis,
   f: centerSelection,
-  x: () =>
-    import('../results/differences.ts').then(({ goToFirstDifference }) => goToFirstDifference(), reportLoadError),
   n: () => askForFault(),
   c: () => import('../share/copies.ts').then(({ copyLinkAndReport }) => copyLinkAndReport(), reportLoadError),
   p: () => navigateToScreen('examples'),

@@ -19,11 +19,12 @@ import {
 } from '../../analysis/learn/lesson.ts'
 import type { ValueSource } from '../../analysis/results/values.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import { CopyButton } from '../controls/CopyButton.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useKeptState } from '../controls/useReload.ts'
 import { Computing } from '../frame/Computing.tsx'
 import { useRun } from '../frame/useRuns.ts'
-import { teamAddress } from '../share/pageAddress.ts'
+import { urlOf } from '../share/link.ts'
 import { resumeRuns, runAhead, slowPictureRun, useRunsStopped } from '../state/pictureRuns.ts'
 import './lesson.css'
 import { stopPresenting, usePresenting, useStepKeys } from '../present/presenting.ts'
@@ -174,9 +175,10 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
             <button type="button" className="link" disabled={!drawnRun} onClick={openInLab}>
               Open in the lab
             </button>
-            <a href={`${teamAddress() ?? ''}#${addressOf(lesson, index)}`}>
-              Link to step {index + 1} of {steps.length}
-            </a>
+            <CopyButton
+              label={`Copy the link to step ${index + 1} of ${steps.length}`}
+              text={() => urlOf(addressOf(lesson, index))}
+            />
           </p>
         )}
       </div>

@@ -1,5 +1,5 @@
 import './overview.css'
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
 import type { Lesson } from '../../analysis/learn/lesson.ts'
 import { DocumentLinks } from '../documents/DocumentLinks.tsx'
@@ -7,14 +7,15 @@ import { stopPresenting } from '../present/presenting.ts'
 import { progressIn } from '../state/course.ts'
 import { FigureScreen } from './figure/FigureScreen.tsx'
 
-/** The figure that an address names, the lessons, and the documents. */
+/** The lessons, the figure that an address names, and the documents. */
 export function Overview({ address }: { readonly address: string }) {
   useEffect(() => stopPresenting(), [])
+  // A link to a figure opens at that figure. A later choice in the figure changes the address too, and scrolls nothing.
+  const [opensAtFigure] = useState(address !== 'learn')
   return (
     <main className="overview" tabIndex={-1}>
-      <FigureScreen address={address} />
       <section>
-        <h2 id="lessons">
+        <h2>
           Lessons <small>about 5 minutes each</small>
         </h2>
         <ol className="overview-lessons">
@@ -23,6 +24,7 @@ export function Overview({ address }: { readonly address: string }) {
           ))}
         </ol>
       </section>
+      <FigureScreen address={address} scrollsIntoView={opensAtFigure} />
       <section>
         <h2>Compare what Kafka’s proposals (KIPs) and tickets say with the simulation</h2>
         <DocumentLinks />

@@ -1,5 +1,4 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { begunVariantsOf } from '../../analysis/present/toldVariants.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { describeRows, layOutDiagrams } from '../../drawing/messages/diagram.ts'
@@ -39,9 +38,7 @@ function historyIn(run: StoredRun, variant: number): MessageHistory {
 /** The drawn variants as sequence diagrams. A picture with room for only one has a button for each. */
 export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const root = useRef<HTMLDivElement>(null)
-  const drawnKey = useAppState((state) =>
-    begunVariantsOf(drawnVariantsIn(run, state), state.view.fitted.shownUntil).join(),
-  )
+  const drawnKey = useAppState((state) => drawnVariantsIn(run, state).join())
   const drawn = useMemo(() => drawnKey.split(',').map(Number), [drawnKey])
   const roomWidth = useWidth(root)
   const { height: roomHeight, isFixed } = useDiagramHeight(root)

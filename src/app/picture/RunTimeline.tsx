@@ -58,7 +58,7 @@ export function RunTimeline({
       {...lanes}
       {...navigation}
       ref={timeline}
-      tooltip={(variant, event) => tooltipOf(run, variant, event, live.get().marked?.from, delays?.[variant])}
+      tooltip={(variant, event) => tooltipOf(run, variant, event, delays?.[variant])}
     />
   )
 }

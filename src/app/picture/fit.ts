@@ -1,7 +1,6 @@
 // Chooses the spacing of the lanes. If they would leave much of the space empty, they grow, and so does their text.
 // If they do not fit, a laptop leaves out the least needed ones. A phone has both results first, and the rest scrolls.
-// A presentation, whose text is large, does without the timers of the variant that
-// it is not telling, or else without the lanes of state.
+// A presentation, whose text is large, does without the lanes of state.
 
 import { type LaneNeeds, laneKeyOf, NEED } from '../../analysis/results/picture/laneNeeds.ts'
 import type { TimelineChoice, TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
@@ -19,8 +18,6 @@ export type Fit = {
   readonly showsLeftOut?: boolean
   readonly hidesState?: boolean
 
-  /** The variant that a presentation is telling, if the others have only their result. */
-  readonly told?: number
   /** The factor by which the lanes and their text are enlarged. By default, 1. */
   readonly growth?: number
 }
@@ -85,10 +82,9 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
 
 /** Returns the lanes of a variant that a fit has room for. */
 export function lanesWithin(fit: Fit, group: LaneGroup, variant: number): LaneGroup {
-  const { leftOut = [], showsLeftOut, hidesState, told } = fit
+  const { leftOut = [], showsLeftOut, hidesState } = fit
   if (leftOut.length > 0 && !showsLeftOut)
     return withLanesWhere(group, (lane) => !leftOut.includes(laneKeyOf(lane, variant)))
-  if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
   return hidesState ? withLanesWhere(group, ({ id }) => id !== 'state') : group
 }
 
@@ -96,23 +92,12 @@ function withLanesWhere(group: LaneGroup, isKept: (lane: Lane) => boolean): Lane
   return { ...group, lanes: group.lanes.filter(isKept) }
 }
 
-/** Returns the variant that a presentation has begun and not finished, or else the only one that it has begun. */
-function toldVariantOf(shownUntil: readonly number[]): number | undefined {
-  const begun = [...shownUntil.keys()].filter((variant) => shownUntil[variant] >= 0)
-  return begun.length === 1 ? begun[0] : begun.find((variant) => shownUntil[variant] < Infinity)
-}
-
 /** A presentation tells one variant at a time, so the lanes of each stay together even if they scroll. */
-function presentedFitOf(lanes: TimelineLanes, room: Room, shownUntil: readonly number[]): Fit {
+function presentedFitOf(lanes: TimelineLanes, room: Room): Fit {
   const widestWith = (fit: Fit): Fit =>
     widestFitOf({ ...lanes, groups: lanes.groups.map((group, variant) => lanesWithin(fit, group, variant)) }, room)
   const whole = widestFitOf(lanes, room)
   if (whole !== SCROLLING) return whole
-  const told = toldVariantOf(shownUntil)
-  if (told !== undefined) {
-    const ofTold = widestWith({ ...SCROLLING, told })
-    if (ofTold !== SCROLLING) return { ...ofTold, told }
-  }
   const { spacing } = widestWith({ ...SCROLLING, hidesState: true })
   return FITS_WITHOUT_STATE[SPACINGS.indexOf(spacing)]
 }
@@ -159,14 +144,14 @@ export function chooseLanesToLeaveOut(all: TimelineLanes, room: Room, findNeeds:
 }
 
 /** `extraTimers` are the ids of timers whose lanes are not in the question. */
-type FitChoice = Pick<TimelineChoice, 'extraTimers' | 'shownUntil'> & Pick<Fit, 'leftOut'>
+type FitChoice = Pick<TimelineChoice, 'extraTimers'> & Pick<Fit, 'leftOut'>
 
 /** Returns the fit of the lanes in a room. */
 export function fitOf(all: TimelineLanes, room: Room | undefined, choice: FitChoice = {}): Fit {
   if (!room) return UNLIMITED
-  const { extraTimers = [], shownUntil = [], leftOut = [] } = choice
+  const { extraTimers = [], leftOut = [] } = choice
   const lanes = measuredLanesOf(all, leftOut)
-  if (room.isPresented) return presentedFitOf(lanes, room, shownUntil)
+  if (room.isPresented) return presentedFitOf(lanes, room)
   const ofQuestion = without(lanes, ({ timer }) => timer !== undefined && extraTimers.includes(timer.id))
   const grown = grownFitOf(ofQuestion, room)
   const { spacing, growth } = grown ? tightenedFitOf(lanes, room, grown) : widestFitOf(lanes, room)

@@ -9,8 +9,8 @@ import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import { type EventIndex, eventsOfKind, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import type { TooltipContent } from '../../drawing/timeline/overlay/overlay.ts'
 
-/** `marked` is the start of the marked range, in ms. The variant is drawn `delay` ms earlier than it has run. */
-export function tooltipOf(run: Run, variant: number, event: EventIndex, marked?: number, delay = 0): TooltipContent {
+/** The variant is drawn `delay` ms earlier than it has run. */
+export function tooltipOf(run: Run, variant: number, event: EventIndex, delay = 0): TooltipContent {
   const trace = run.traces[variant]
   if (trace === undefined || event < 0 || event >= trace.eventCount) return { title: '', lines: [] }
   const at = timeOf(trace, event)
@@ -24,9 +24,6 @@ export function tooltipOf(run: Run, variant: number, event: EventIndex, marked?:
     ...(fault === undefined || fault === event
       ? []
       : [`${formatNumber(at - timeOf(trace, fault))} ms after the fault`]),
-    ...(marked === undefined
-      ? []
-      : [`${formatNumber(Math.abs(at - marked))} ms ${at < marked ? 'before' : 'after'} the marked range starts`]),
   ]
   return { title: run.model.events.sentence(trace, event), lines }
 }

@@ -1,25 +1,21 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { useLayoutEffect, useMemo, useState } from 'react'
 import { verdictSlideOf } from '../../analysis/documents/verdictSlide.ts'
 import { type AutomaticStep, automaticStepsOf, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { toVerdictSlide } from '../../drawing/image/slide/verdicts.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Answer } from '../results/Answer.tsx'
-import { keepOverReload, keptValue } from '../state/reload.ts'
+import { usePanels } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { appState, isDrag, type StoredRun, useAppState } from '../state/state.ts'
 import { visibleRange } from '../state/view/view.ts'
-import { inCloseUp } from './closeUp.ts'
 import type { SlideImages } from './ExportMenu.tsx'
-import { Given } from './Given.tsx'
 import { Slide } from './Slide.tsx'
 import { withSentMessages } from './sentMessages.ts'
-import { beginAutomaticSteps, scrollToVariant, showAutomaticStep } from './showAutomaticStep.ts'
+import { beginAutomaticSteps, showAutomaticStep } from './showAutomaticStep.ts'
 import { drawEachStep, drawStep } from './slideImage.ts'
 import { Verdicts } from './Verdicts.tsx'
 import type { PictureTab } from './ViewSwitch.tsx'
-
-const KEPT_STEP = 'automatic step'
 
 /**
  * The step that the presenter has gone to. The opening and the end have a view of their own. With `isSwitched`, the presenter
@@ -35,20 +31,18 @@ export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
   const steps = useSteps(run, compared, tab)
   const count = steps.length + (verdictSlide ? 1 : 0)
 
-  const [keptIndex = 0] = useState(() => keptValue<number>(KEPT_STEP))
-  const [place, setPlace] = useState<Place>(steps[keptIndex] ?? steps[0])
-  const [isAtVerdicts, setIsAtVerdicts] = useState(keptIndex === steps.length)
+  const [firstIndex = 0] = useState(() => usePanels.getState().slide)
+  const [place, setPlace] = useState<Place>(steps[firstIndex] ?? steps[0])
+  const [isAtVerdicts, setIsAtVerdicts] = useState(firstIndex === steps.length)
   const verdicts = isAtVerdicts ? verdictSlide : undefined
   const stepIndex = indexOfPlace(steps, place)
   const index = verdicts ? steps.length : stepIndex
-  useEffect(() => keepOverReload(KEPT_STEP, () => index), [index])
 
   const step = steps[stepIndex]
   const shown = useMemo(() => chooseShownStep(step, place), [step, place])
   const holdsAxis = useAppState((state) => isDrag(state.gesture)) && shown.kind !== 'live'
   useLayoutEffect(beginAutomaticSteps, [])
   useLayoutEffect(() => showAutomaticStep(shown, { holdsAxis }), [shown, holdsAxis])
-  useEffect(() => scrollToVariant(place.variant), [place])
 
   const goTo = (to: number): void => {
     setIsAtVerdicts(to === steps.length)
@@ -77,20 +71,17 @@ export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
     >
       <div className="present-words" data-kind={kind} aria-live={kind === 'live' ? 'off' : 'polite'}>
         {verdicts ? <Sentence {...verdicts} /> : <Words step={step} />}
-        {index === 0 && <Given {...{ run, compared }} />}
       </div>
     </Slide>
   )
 }
 
 function useSteps(run: StoredRun, compared: Compared, tab: AutomaticStep['tab']): readonly AutomaticStep[] {
-  const [given] = useState(() => (tab === undefined ? appState().view.fitted.given : undefined))
   return useMemo(() => {
     const isKept = appState().view.fitted.kept && tab !== 'cluster'
     const range = isKept ? visibleRange(appState()) : undefined
-    const steps = withSentMessages(run, automaticStepsOf(run, { compared, tab, range }))
-    return isKept ? steps : steps.map((step) => inCloseUp(step, given))
-  }, [run, compared, tab, given])
+    return withSentMessages(run, automaticStepsOf(run, { compared, tab, range }))
+  }, [run, compared, tab])
 }
 
 /** Returns the step as it is drawn. */

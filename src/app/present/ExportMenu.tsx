@@ -2,9 +2,12 @@ import { useEffect, useRef, useState } from 'react'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
+import { copyToClipboard } from '../controls/clipboard.ts'
 import { Menu } from '../controls/Menu.tsx'
+import { localWarning, urlOf } from '../share/link.ts'
 import { toPng } from '../share/png.ts'
 import { fileName, saveFile } from '../share/saveFile.ts'
+import { slideAddress } from '../state/addressBar.ts'
 import { appState, type StoredRun } from '../state/state.ts'
 import { printSlides } from './printSlides.ts'
 import type { SlideOptions } from './slideImage.ts'
@@ -25,25 +28,34 @@ const FORMATS = {
 
 /** Downloads the current slide, or prints all of them. The browser's key for printing does that too. */
 export function ExportMenu({ run, index, images }: Props) {
-  const [problem, setProblem] = useState<string>()
+  const [status, setStatus] = useState<string>()
   const download = async (format: keyof typeof FORMATS): Promise<void> => {
     const name = fileName(shownTitle(run.scenario, { marksEdits: false }), `-slide-${index + 1}.${format}`)
     saveFile(name, await FORMATS[format](images.drawCurrent({ theme: appState().theme })))
   }
   const printAll = async (): Promise<void> => printSlides(await images.drawAll({ theme: 'light' }))
-  const attempt = (action: () => Promise<void>): void => {
-    setProblem(undefined)
-    action().catch((error: unknown) => setProblem(`The slides could not be exported: ${errorMessage(error)}`))
+  const copyLink = async (): Promise<void> => {
+    const isCopied = (await copyToClipboard(urlOf(slideAddress()))) === 'copied'
+    setStatus(
+      isCopied ? `Link copied. ${localWarning() ?? ''}` : 'The browser did not allow copying. Copy the address.',
+    )
   }
+  const attempt = (action: () => Promise<void>): void => {
+    setStatus(undefined)
+    action().catch((error: unknown) => setStatus(`The slides could not be exported: ${errorMessage(error)}`))
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the status is about the slide that was shown.
+  useEffect(() => setStatus(undefined), [index])
   usePrintKey(() => attempt(printAll))
   const entries = [
+    { label: 'Copy the link to this slide', action: copyLink },
     { label: 'Download this slide as PNG', action: () => download('png') },
     { label: 'Download this slide as SVG', action: () => download('svg') },
     { label: 'Print all slides', action: printAll },
   ]
   return (
     <>
-      {problem && <span role="alert">{problem}</span>}
+      {status && <span role="alert">{status}</span>}
       <Menu label="Export" button="Export">
         {(close) =>
           entries.map(({ label, action }) => (

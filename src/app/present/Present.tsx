@@ -3,11 +3,10 @@ import type { PresentedStep } from '../../base/scenario/declared/view.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { useKeptState } from '../controls/useReload.ts'
 import { Notices } from '../frame/Notices.tsx'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
 import { StateMachine } from '../machine/StateMachine.tsx'
-import { openDialog } from '../state/panels.ts'
+import { openDialog, usePanels } from '../state/panels.ts'
 import { endsRun, type StoredRun, useAppState } from '../state/state.ts'
 import { useIsSweep } from '../state/sweepTab.ts'
 import { showPicture } from '../state/view/view.ts'
@@ -36,7 +35,7 @@ export default function Present() {
 }
 
 function StoredSteps({ run, steps }: { readonly run: StoredRun; readonly steps: readonly PresentedStep[] }) {
-  const [index, setIndex] = useKeptState('stored step', 0)
+  const [index, setIndex] = useState(() => Math.min(usePanels.getState().slide ?? 0, steps.length - 1))
   const isSweep = useIsSweep()
   useLayoutEffect(() => presentStep(steps[index]), [steps, index])
   useEffect(beginSteps, [])

@@ -31,6 +31,7 @@ type Props = {
 export function Slide({ run, index, count, canPlay, children, aside, picture, images, onStep, onTab }: Props) {
   const hasSliders = usePanels((state) => state.isEditingSlide ?? false)
   useEffect(() => () => usePanels.setState({ isEditingSlide: false }), [])
+  useEffect(() => usePanels.setState({ slide: index }), [index])
   const playing = useAppState((state) => state.playing)
   const isLive = useAppState(hidesFuture)
   const main = useRef<HTMLElement>(null)

@@ -5,8 +5,8 @@ import { sanitizeText } from '../../base/scenario/parse/reader.ts'
 import { typingIn } from '../../drawing/timeline/editGesture.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { edit, endGesture } from '../state/edits.ts'
-import { startPresenting } from '../state/panels.ts'
 import { appState, useAppState } from '../state/state.ts'
+import { copyAutomaticSteps } from './editableSlides.ts'
 import { currentView, openStep } from './showStep.ts'
 import { hasOtherValues, stepValuesOf } from './stepValues.ts'
 import './present.css'
@@ -33,6 +33,13 @@ export default function Steps() {
     edit((before) => setSteps(before, [...steps, step]))
     setText('')
   }
+  const editSlides = (): void => {
+    const state = appState()
+    if (!state.run) return
+    const copies = copyAutomaticSteps(state.run, state)
+    edit((before) => setSteps(before, copies))
+    field.current?.focus()
+  }
   const remove = (index: number): void => {
     edit((before) => setSteps(before, steps.toSpliced(index, 1)))
     field.current?.focus()
@@ -42,7 +49,7 @@ export default function Steps() {
       <p>
         {isFull
           ? `A scenario can have ${limits.presentedSteps} steps. Delete one to add another.`
-          : 'Choose a moment and a view above, write a sentence about it, and add it as a step. If you do not add steps, Present makes its own.'}{' '}
+          : 'Choose a moment and a view above, write a sentence about it, and add it as a step. Without steps, Present makes its own slides, which you can also start from.'}{' '}
         {values
           ? 'Each step remembers the settings that you had when you added it.'
           : 'This scenario is too large to store its settings in each step. So your later edits also change the steps that you add now.'}
@@ -109,11 +116,13 @@ export default function Steps() {
           Add step
         </button>
       </form>
-      <p>
-        <button type="button" className="primary" onClick={startPresenting}>
-          Present
-        </button>
-      </p>
+      {steps.length === 0 && (
+        <p>
+          <button type="button" onClick={editSlides}>
+            Edit these slides
+          </button>
+        </p>
+      )}
     </div>
   )
 }

@@ -19,7 +19,6 @@ export function beginAutomaticSteps(): () => void {
     question,
     compared,
     revealed: [],
-    trail: [],
     showsAllFaults: true,
   })
   return () => {
@@ -37,12 +36,4 @@ export function showAutomaticStep(step: AutomaticStep, { holdsAxis }: { readonly
   const selected = shownUntil && { variant, event }
   showWholeRun()
   changeView({ tab, playhead, shownUntil, selected, ...(!holdsAxis && { range, opens: range }) })
-}
-
-/** Where the picture scrolls, as on a phone, the variant that is told comes into view. */
-export function scrollToVariant(variant: number | undefined): void {
-  const { run, view } = appState()
-  const picture = document.querySelector('.present > .timelines')
-  const isSecond = run && variant !== undefined && variant === comparedIn(run, view.chosen.compared)[1]
-  if (picture) picture.scrollTop = isSecond && view.chosen.tab !== 'cluster' ? picture.scrollHeight : 0
 }

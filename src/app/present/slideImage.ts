@@ -10,7 +10,6 @@ import { sweepImage } from '../share/sweepEntries.ts'
 import { appState } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { restoreView } from '../state/view/changeView.ts'
-import { givenValuesIn } from './givenValues.ts'
 import { showAutomaticStep } from './showAutomaticStep.ts'
 
 export type SlideOptions = Pick<SvgOptions, 'theme'>
@@ -43,6 +42,5 @@ export function drawEachStep(steps: readonly AutomaticStep[], options: SlideOpti
 function wordsOfStep({ kind, caption, text }: AutomaticStep, snapshot: Snapshot): SlideWords {
   if (kind === 'answer') return answerWordsOf(snapshot)
   if (kind === 'live') return { ...answerWordsOf(snapshot), caption: text }
-  const given = kind === 'situation' ? givenValuesIn(snapshot, snapshot.compared, snapshot.was?.scenario) : undefined
-  return { caption, sentence: [text], given, namesTime: kind === 'machine' }
+  return { caption, sentence: [text], namesTime: kind === 'machine' }
 }

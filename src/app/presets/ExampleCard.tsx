@@ -45,11 +45,10 @@ export function ExampleCard({ id, label, children }: Props) {
   )
 }
 
-/** Both bars leave room for the longer value, so that they have one scale. */
+/** The bars of a card have one scale. Each lies in a track, which is as long as in any other card. */
 function Bars({ measure, bars }: CardResult) {
-  const characters = Math.max(...bars.map(({ value }) => value.length))
   return (
-    <div className="example-bars" style={{ '--characters': characters } as CSSProperties}>
+    <div className="example-bars">
       <small>{measure}</small>
       {bars.map(({ name, value, share, tone }) => (
         <p key={name} className={`example-bar bar-${tone}`}>

@@ -10,7 +10,7 @@ import { showsSafeRange } from '../state/sweepTab.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import './outcomeBars.css'
 
-/** The headline's measure as a bar for each compared variant. The settings sheet has them, since it covers the picture. */
+/** The headline's measure as a bar for each compared variant. A phone has them where the picture is out of view. */
 export function OutcomeBars() {
   const run = useAppState((state) => (showsSafeRange(state) || hidesFuture(state) ? undefined : state.run))
   const baselineRun = useAppState((state) => state.baselineRun)

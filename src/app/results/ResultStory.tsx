@@ -1,6 +1,8 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
+import { storyMeasureOf } from '../../analysis/results/story/story.ts'
 import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
@@ -30,8 +32,10 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   )
 
   const race = useAnalysis((state) => state.analysis?.tested?.race)
+  const primer = labOf(run.scenario).measures[storyMeasureOf(run, compared)]?.primer
   return (
     <>
+      {primer && <p className="story-remark">{primer}</p>}
       {beginning.length > 0 && (
         <div className="story">
           <p className="why-when">{stories.length > 2 ? 'All' : 'Both'}</p>

@@ -2,21 +2,12 @@
 
 import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
-import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { goToFirst, NO_DRAWER, openDialog, showSection, showTab, usePanels } from '../state/panels.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { showPicture, withoutSweep } from '../state/view/view.ts'
 
 const general: readonly PageSection[] = [
-  {
-    id: 'explanation',
-    title: 'Explanation and things to try',
-    keywords: 'lesson summary',
-    Contents: lazy(() =>
-      Promise.all([loadWithLabs('presetTexts'), loadWithLabs('thingsToTry')]).then(() => import('./Explanation.tsx')),
-    ),
-  },
   {
     id: 'presenting',
     title: 'Steps and presenting',

@@ -11,7 +11,7 @@ import { type AppState, appState, useAppState } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { useIsSweep } from '../state/sweepTab.ts'
 import { AddressForm } from './AddressForm.tsx'
-import { type Copy, copies, type NotCopied } from './copies.ts'
+import { type Copy, copies, linkCopy, type NotCopied } from './copies.ts'
 import { type Download, downloads, type ShareEntry } from './downloads.ts'
 import { focusOnMount } from './focusOnMount.ts'
 import { pageAddress, teamAddress } from './pageAddress.ts'
@@ -76,23 +76,16 @@ export default function ShareMenu({ close, entries: own }: Props) {
   if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
   if (asksAddress) return <AddressForm onSaved={() => finish({ text: `Links now use ${pageAddress()}` })} />
   const entries = own ?? [...shown(copies, sweepCopies), ...shown(downloads, sweepDownloads)]
-  const hasHtmlFile = entries.some((entry) => 'ending' in entry && entry.ending.endsWith('.html'))
   const address = teamAddress()
+  const mainEntries = listMainEntries(entries, address !== undefined)
   return (
     <>
       <p className="share-text quiet">
         What you share contains broker names and settings. Nothing is sent to a server.
       </p>
       {warning && <p className="notice warn">{warning}</p>}
-      <p className="share-text quiet">
-        {address
-          ? `Links use ${address}`
-          : `Links open only on this computer.${hasHtmlFile ? ' For others, download the HTML file.' : ''}`}
-      </p>
-      {entries
-        .filter(({ place }) => place)
-        .sort((a, b) => Number(a.place) - Number(b.place))
-        .map(item)}
+      {address && <p className="share-text quiet">Links use {address}</p>}
+      {mainEntries.map(item)}
       <hr />
       <button type="button" aria-expanded={showsMore} onClick={() => setShowsMore(!showsMore)}>
         More formats
@@ -107,6 +100,17 @@ export default function ShareMenu({ close, entries: own }: Props) {
       )}
     </>
   )
+}
+
+/** Returns the entries above "More formats". If a link does not reach others, the HTML file comes first, because it does. */
+function listMainEntries(entries: readonly ShareMenuItem[], doLinksReachOthers: boolean): ShareMenuItem[] {
+  const placed = entries.filter(({ place }) => place).sort((a, b) => Number(a.place) - Number(b.place))
+  if (doLinksReachOthers) return placed
+  const files = placed.filter((entry) => 'ending' in entry && entry.ending.endsWith('.html'))
+  const others = placed.filter((entry) => !files.includes(entry))
+  const withTruePurpose = (entry: ShareMenuItem): ShareMenuItem =>
+    entry.label === linkCopy.label ? { ...entry, purpose: 'It opens only on this computer' } : entry
+  return [...files, ...others.map(withTruePurpose)]
 }
 
 function editWarning({ draft, run }: AppState): string | undefined {

@@ -22,6 +22,7 @@ import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './
 import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
+import { namesClaims, slideIn, withClaims, withoutPanels, withSlide } from './panelAddress.ts'
 import { chooseFirstTab, NO_DRAWER, type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
 import { keepOverReload, keptValue, leaveValues, readKeptValues, returnToValues } from './reload.ts'
 import { savedScenario } from './savedPage.ts'
@@ -51,6 +52,11 @@ let leftFragment: string | undefined
 /** Whether the entry before the current one has what the screen took the place of. */
 let canStepBack = false
 
+/** The scenario's link from before a presentation, whose slides change the values and the view. */
+let presentedLink = ''
+/** The address names a slide that waits for its run, so it must not be replaced. */
+let isSlideOpening = false
+
 const fragment = (): string => location.hash.slice(1)
 
 /** The address of the check never holds a configuration. */
@@ -68,8 +74,9 @@ function showAddress(link: string): void {
 }
 
 /** Shows the claims beside a scenario that the address of a document has opened. */
-function showClaimsAt(link: string): void {
-  const address = link.toLowerCase()
+export function showClaimsAt(link: string): void {
+  if (namesClaims(link)) usePanels.setState({ tab: 'claims', isSideFolded: false, ...NO_DRAWER })
+  const address = withoutPanels(link).toLowerCase()
   if (!isDocumentAddress(address)) return
   usePanels.setState({
     tab: 'claims',
@@ -90,7 +97,8 @@ function reportLink(decoded: Decoded): void {
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decodeDraft(link))
 
 /** Rejects if a script cannot be fetched. `onLab` learns the link's lab before that is loaded. */
-async function readLink(link: string, onLab?: (lab: string) => void): Promise<Decoded> {
+async function readLink(text: string, onLab?: (lab: string) => void): Promise<Decoded> {
+  const link = withoutPanels(text)
   if (link === REVIEW) return { scenario: await loadSystem(onLab) }
   const address = link.toLowerCase()
   if (isDocumentAddress(address)) {
@@ -142,7 +150,21 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   reportLink(decoded)
   if ('problem' in decoded) return
   receiveCheck(own ? screen.check : checkIn(lastFragment), 'link')
-  showClaimsAt(own ? (screen.document ?? '') : link)
+  showClaimsAt(own && !namesClaims(link) ? (screen.document ?? '') : link)
+  presentSlideAt(link)
+}
+
+/** Presents the scenario that was just opened, if its address names a slide. The slides are made from its run. */
+function presentSlideAt(address: string): void {
+  const slide = slideIn(address)
+  if (slide === undefined) return
+  const { openings } = appState()
+  isSlideOpening = true
+  void stateWhere((state) => state.run?.openings === state.openings || isReview(state) || cannotRun(state)).then(() => {
+    isSlideOpening = false
+    const isStillWanted = appState().run?.openings === openings && fragment() === address
+    if (isStillWanted) usePanels.setState({ isPresenting: true, slide })
+  })
 }
 
 /**
@@ -174,6 +196,7 @@ async function handleUrlChange(): Promise<void> {
       if (link !== lastFragment) return
       openScenario(scenario, page, { check, source: 'link', wayBack })
       showClaimsAt(link)
+      presentSlideAt(link)
     }),
   )
 }
@@ -304,17 +327,26 @@ function addEntry(link: string, wayBack?: WayBack): boolean {
   return before !== undefined
 }
 
+/** Returns the address of the scenario, with its claims if they are open. */
+function scenarioAddress(): string {
+  const { received, draft } = appState()
+  const { claim, tab } = usePanels.getState()
+  if (tab === 'claims' && claim?.scenario === draft.scenario) return claim.address
+  // The sender's check stays until the first edit, so that it survives a reload.
+  const link = withCheck(linkOf(appState()), received?.scenario === draft.scenario ? received.check : undefined)
+  return tab === 'claims' ? withClaims(link) : link
+}
+
+/** Returns the address of the slide that is presented. */
+export const slideAddress = (): string => withSlide(presentedLink, usePanels.getState())
+
 function writeUrl(): void {
   clearTimeout(debounceTimer)
-  const { received, draft, setAside } = appState()
-  if (setAside) return
-  // The sender's check stays until the first edit, so that it survives a reload.
-  const { screen, learn, claim, tab } = usePanels.getState()
-  const link =
-    screen ??
-    learn ??
-    (tab === 'claims' && claim?.scenario === draft.scenario ? claim.address : undefined) ??
-    withCheck(linkOf(appState()), received?.scenario === draft.scenario ? received.check : undefined)
+  const { screen, learn, claim, isPresenting } = usePanels.getState()
+  // The user's own values are set aside until the presentation has cleaned up.
+  const isLeavingSlides = appState().setAside !== undefined && !isPresenting
+  if (isSlideOpening || isLeavingSlides) return
+  const link = screen ?? learn ?? (isPresenting ? slideAddress() : scenarioAddress())
   isUrlOutdated = !fitsLink(link) || link === claim?.address
   if (!fitsLink(link) || link === lastFragment) return
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.
@@ -343,6 +375,17 @@ function keepLessonValues(...states: [now: OpenPanels, before: OpenPanels]): voi
   if (now && !before) returnToValues(now)
 }
 
+/** Updates the address when a slide or the claims come or go. */
+function followPanels(now: OpenPanels, before: OpenPanels): void {
+  if (!showsScenario(now)) return
+  if (now.isPresenting && !before.isPresenting) presentedLink = withoutPanels(scenarioAddress())
+  const hasOtherSlide = now.isPresenting !== before.isPresenting || now.slide !== before.slide
+  const hasOtherClaims = (now.tab === 'claims') !== (before.tab === 'claims') || now.claim !== before.claim
+  if (!hasOtherSlide && !hasOtherClaims) return
+  clearTimeout(debounceTimer)
+  debounceTimer = setTimeout(writeUrl)
+}
+
 /** Starts syncing the URL and the app state, and opening pasted links. Returns a function that stops it. */
 export function startUrlSync(): () => void {
   const stop = useAppState.subscribe((now, before) => {
@@ -358,6 +401,8 @@ export function startUrlSync(): () => void {
   const stopDialogs = startDialogHistory(writeUrl)
   const stopKeeping = keepScreen(() => !isUrlOutdated && isScenarioAt(fragment()))
   const stopKeepingFragment = keepOverReload(LEFT_FRAGMENT, () => leftFragment)
+  if (usePanels.getState().isPresenting) presentedLink = withoutPanels(scenarioAddress())
+  const stopPanels = usePanels.subscribe(followPanels)
   const stopLessons = usePanels.subscribe(keepLessonValues)
   // After a reload, the link needs the run for its question and its range.
   if (isUrlOutdated)
@@ -368,7 +413,7 @@ export function startUrlSync(): () => void {
   window.addEventListener('popstate', load)
   window.addEventListener('hashchange', load)
   return () => {
-    for (const end of [stop, stopDialogs, stopKeeping, stopKeepingFragment, stopLessons]) end()
+    for (const end of [stop, stopDialogs, stopKeeping, stopKeepingFragment, stopPanels, stopLessons]) end()
     clearTimeout(debounceTimer)
     document.removeEventListener('paste', paste)
     window.removeEventListener('popstate', load)

@@ -59,7 +59,8 @@ export function keepScreen(isInAddress: () => boolean): () => void {
     const isAddressEnough = isInAddress() && !isPresenting
     const showsClaims = tab === 'claims' && claim?.scenario === draft.scenario
     return {
-      panels: { dialog, learn, isPresenting },
+      // The address says whether a scenario is presented.
+      panels: { dialog, learn, isPresenting: isPresenting && learn !== undefined },
       scenario: isAddressEnough ? undefined : chooseScenarioToKeep(state),
       check: received?.scenario === draft.scenario ? received.check : undefined,
       document: showsClaims ? claim.address : undefined,

@@ -43,6 +43,8 @@ export type OpenPanels = {
   readonly learn?: string | undefined
   /** A lesson or the scenario fills the screen. */
   readonly isPresenting?: boolean
+  /** The index of the slide that the presentation of a scenario shows, or starts at. */
+  readonly slide?: number
   /** The presenter has asked for the sliders and the grips, to answer a question. */
   readonly isEditingSlide?: boolean
 }
@@ -60,9 +62,6 @@ export const NO_DRAWER = { hasSettings: false }
 
 /** Whether the page shows the scenario, in its lab or as a review. */
 export const showsScenario = ({ screen, learn }: OpenPanels): boolean => screen === undefined && learn === undefined
-
-/** Describes the first difference that the user went to, for screen readers. */
-export const useFoundDifference = create<string>()(() => '')
 
 export const openDialog = (dialog: OpenPanels['dialog']): void => usePanels.setState({ dialog })
 
@@ -136,5 +135,5 @@ export function startPresenting(): void {
     // The presentation can fail before the page fills the screen.
     if (document.fullscreenElement && !usePanels.getState().isPresenting) void document.exitFullscreen()
   })
-  usePanels.setState({ isPresenting: true })
+  usePanels.setState({ isPresenting: true, slide: 0 })
 }

@@ -8,7 +8,7 @@ import type { StepRun } from '../../analysis/results/steps/stepRun.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { drawHeadings, drawLegend, headingBoxOf, LEGEND_SIZE } from '../../drawing/steps/draw.ts'
-import { HEADINGS_NAME, headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
+import { HEADINGS_NAME, headedColumns, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
 import type { TimelineViewState, ViewStateSource } from '../../drawing/timeline/content.ts'
 import { palette } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
@@ -28,7 +28,7 @@ type Props = Pick<StepsChoice, 'variants' | 'shownUntil' | 'showsAllSteps' | 'ha
   readonly room?: Room | undefined
   /** Renders a variant's band. */
   readonly head: (variant: number) => ReactNode
-  /** The range, the playhead, the selection and the marked range. */
+  /** The range, the playhead and the selection. */
   readonly live?: ViewStateSource | undefined
   readonly onSelect?: ((variant: number, event: EventIndex) => void) | undefined
   /** With it, each heading opens a menu that edits the schedule. */
@@ -73,10 +73,6 @@ export function StepsPicture({
   const playedStep = useLive(live, ({ paleAfter = Infinity }) => (paleAfter < Infinity ? stepOf(paleAfter) : undefined))
   const from = useLive(live, ({ view }) => view.from) ?? 0
   const to = useLive(live, ({ view }) => view.to) ?? run.until
-  const marked = {
-    from: useLive(live, ({ marked }) => marked?.from) ?? 0,
-    to: useLive(live, ({ marked }) => marked?.to) ?? 0,
-  }
   const selectedVariant = useLive(live, ({ selected }) => selected?.group)
   const selectedEvent = useLive(live, ({ selected }) => selected?.event)
   const layout = useMemo(
@@ -131,9 +127,7 @@ export function StepsPicture({
           {headedColumns(layout).map((column) => (
             <div
               key={column.step}
-              className={
-                marked.to > 0 && isInRange(column.step, stepMs, marked) ? 'steps-heading in-range' : 'steps-heading'
-              }
+              className="steps-heading"
               style={placeOf(headingBoxOf(layout, column))}
               data-edited={(edited && edited.first <= column.step && column.step <= edited.last) || undefined}
               title={column.description}

@@ -2,8 +2,7 @@ import { formatRange, isStepBased } from '../../analysis/results/text/instantTex
 import { sameRange } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
-import { zoomOutTo } from '../state/view/markedRange.ts'
-import { axisEnd, showsMinimap, visibleRange } from '../state/view/view.ts'
+import { axisEnd, setVisibleRange, showsMinimap, visibleRange } from '../state/view/view.ts'
 
 type Props = {
   readonly run: StoredRun
@@ -11,7 +10,7 @@ type Props = {
   readonly onLeave: () => void
 }
 
-/** The zoom history: the whole run, each marked range that was zoomed into, and the visible range. */
+/** The visible range, and the way back to the whole run. */
 export function Breadcrumbs({ run, onLeave }: Props) {
   const { scenario, until } = run
   const zoomed = useAppState((state) => !sameRange(visibleRange(state), { from: 0, to: axisEnd(state) }))
@@ -20,28 +19,25 @@ export function Breadcrumbs({ run, onLeave }: Props) {
   const isInitial = useAppState(
     ({ view: { chosen, fitted } }) => chosen.range !== undefined && chosen.range === fitted.opens,
   )
-  const trail = useAppState((state) => state.view.fitted.trail)
   const visible = useAppState((state) => formatRange(scenario, visibleRange(state)))
   if (!zoomed && !minimap) return undefined
   const whole = isStepBased(scenario) ? 'All steps' : `Whole run (${formatDuration(until)})`
   // The automatic initial range needs only the way out. The axis shows where it is.
-  const first = isInitial ? `Show all ${formatDuration(until)}` : whole
-  const outer = zoomed ? [first, ...trail.map((range) => formatRange(scenario, range))] : []
-  if (outer.at(-1) === visible) outer.pop()
-  const goTo = (nth: number): void => {
-    zoomOutTo(nth)
+  const zoomOutLabel = isInitial ? `Show all ${formatDuration(until)}` : whole
+  const zoomOut = (): void => {
+    setVisibleRange(undefined)
     onLeave()
   }
   return (
     <nav className="crumbs" aria-label="Zoom history">
       <ol>
-        {outer.map((text, nth) => (
-          <li key={nth}>
-            <button type="button" className="link" onClick={() => goTo(nth)}>
-              {text}
+        {zoomed && (
+          <li>
+            <button type="button" className="link" onClick={zoomOut}>
+              {zoomOutLabel}
             </button>
           </li>
-        ))}
+        )}
         {!isInitial && <li aria-current="location">{zoomed ? visible : whole}</li>}
       </ol>
     </nav>

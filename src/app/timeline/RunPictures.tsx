@@ -1,6 +1,7 @@
 // The pictures of a run: the timeline, the messages, and the cluster. The cluster has a small timeline below it, the strip.
 
 import { lazy, type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
+import { toldVariantOf } from '../../analysis/present/toldVariants.ts'
 import { emptyFaultLane } from '../../analysis/results/picture/faultLane.ts'
 import { hasSteps } from '../../analysis/results/steps/stepRun.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
@@ -12,7 +13,6 @@ import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
-import { registerShortcuts } from '../frame/shortcuts.ts'
 import { type LiveParts, WithLive } from '../live/WithLive.tsx'
 import type { Navigation } from '../picture/navigation.ts'
 import { Picture, type PictureProps } from '../picture/Picture.tsx'
@@ -35,7 +35,6 @@ import { LabFitButton } from './LabFitButton.tsx'
 import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { ResultButton } from './ResultButton.tsx'
-import { rangeShortcuts } from './rangeShortcuts.ts'
 import { buildStrip } from './strip.ts'
 import { Tools } from './Tools.tsx'
 import { labFaults } from './tools/faultsOnTimeline.ts'
@@ -134,7 +133,7 @@ export function LabPicture({ run, isEmbedded }: Props) {
       {...(!isEmbedded && { selectedTimer, onTimer: selectTimer })}
       navigation={isEmbedded ? navigation : { ...navigation, onLane: clickLane, onWhy: narrow ? showWhy : undefined }}
       tool={toolOf}
-      footer={{ tools: !isEmbedded && <Tools {...{ run, timeline }} />, legend, zoom }}
+      footer={{ tools: !isEmbedded && <Tools run={run} />, legend, zoom }}
     />
   )
 }
@@ -173,10 +172,11 @@ function StripSoFar({ run, isEmbedded, liveStripOf }: Props & Pick<LiveParts, 'l
   const connected = useConnected(run)
   const { timeline } = connected
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
+  const told = useAppState((state) => toldVariantOf(state.view.fitted.shownUntil))
   const hasGrips = useHasGrips(isEmbedded)
   const { layer, ...lanes } = useMemo(
-    () => liveStripOf(run, compared, hasGrips),
-    [liveStripOf, run, compared, hasGrips],
+    () => liveStripOf(run, told === undefined ? compared : [told], hasGrips),
+    [liveStripOf, run, compared, told, hasGrips],
   )
   useLayoutEffect(() => timeline.current?.join(layer), [timeline, layer])
   const faultEdits = hasGrips ? labFaults : undefined
@@ -191,11 +191,8 @@ type Connected = Pick<RunTimelineProps, 'run' | 'navigation' | 'runEnd' | 'onDra
 function useConnected(run: StoredRun): Connected {
   const timeline = useRef<TimelineHandle>(null)
   const isTable = hasSteps(run)
-  // A table of steps has no axis, but shows the marked range. The strip below its cluster has an axis.
-  useEffect(() => {
-    if (timeline.current) return connect(timeline.current)
-    return isTable ? registerShortcuts(rangeShortcuts()) : undefined
-  }, [isTable])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a table of steps has no timeline, so the ref changes with it.
+  useEffect(() => (timeline.current ? connect(timeline.current) : undefined), [isTable])
   const until = useAppState(axisEnd)
   // Only the picture’s own lane of state goes on to the end of the axis.
   const eachNode = useAppState((state) => state.view.chosen.eachNode)

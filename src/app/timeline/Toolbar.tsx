@@ -7,7 +7,7 @@ import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
-import { useFoundDifference, usePanels } from '../state/panels.ts'
+import { usePanels } from '../state/panels.ts'
 import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
 import { useShowsOnlySides, useShowsSides } from '../state/sweepTab.ts'
 import { changeView } from '../state/view/changeView.ts'
@@ -49,9 +49,7 @@ export function Toolbar() {
 
 function RunControls({ run }: { readonly run: StoredRun }) {
   const playing = useAppState((state) => state.playing)
-  const play = useAppState((state) => (state.view.chosen.brush ? 'Play the marked range in a loop' : 'Play'))
   const isUnfinished = useAppState(isPlaybackUnfinished)
-  const foundDifference = useFoundDifference()
   const playback = useRef<HTMLSpanElement>(null)
   // The button that was pressed goes away, so Play takes the focus.
   const stop = (): void => {
@@ -63,7 +61,7 @@ function RunControls({ run }: { readonly run: StoredRun }) {
       <span className="playback" ref={playback}>
         <IconButton
           icon={playing ? 'pause' : 'play'}
-          label={playing ? 'Pause' : play}
+          label={playing ? 'Pause' : 'Play'}
           shortcut="Space"
           onClick={playOrPause}
         />
@@ -91,7 +89,6 @@ function RunControls({ run }: { readonly run: StoredRun }) {
           {(close) => <ViewOptions run={run} close={close} />}
         </Menu>
       </Lazy>
-      <output className="unseen">{foundDifference}</output>
     </>
   )
 }
@@ -131,6 +128,7 @@ function SideSwitch() {
 /** It follows each frame and renders when its text changes, as the heads in Cluster do. So it never lags behind their figures. */
 function Clock({ run }: { readonly run: StoredRun }) {
   const time = useAppState((state) => formatClock(state, run))
+  if (time === undefined) return null
   return (
     <span className="clock" title="Time at the cursor">
       {time}
@@ -138,7 +136,9 @@ function Clock({ run }: { readonly run: StoredRun }) {
   )
 }
 
-function formatClock(state: AppState, run: StoredRun): string {
+/** Returns undefined while no cursor is drawn, because the picture then shows the whole run and not a moment. */
+function formatClock(state: AppState, run: StoredRun): string | undefined {
+  if (isCursorUnmoved(state) && state.view.chosen.tab !== 'cluster') return undefined
   const at = cursorTime(state)
   if (state.playing || isStepBased(run.scenario)) return formatPlayedInstant(run, at)
   // Until the user moves the cursor, it is at an event of the story, and is rounded like that.

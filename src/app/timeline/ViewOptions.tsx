@@ -2,14 +2,13 @@ import { type MouseEvent, useState } from 'react'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { goToFirstDifference, useComparison } from '../results/differences.ts'
 import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { toggleOverlay } from '../state/view/compared.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
-import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
-import { activeOverlay, markedRange, showsMinimap, toggleAxis } from '../state/view/view.ts'
+import { activeOverlay, showsMinimap, toggleAxis } from '../state/view/view.ts'
 import { stepBy } from './cursor/stepping.ts'
+import { fitIn } from './fit.ts'
 import { centerCursor, fitAll, zoomIn, zoomOut } from './zoom.ts'
 
 type Props = { readonly run: StoredRun; readonly close: () => void }
@@ -36,6 +35,7 @@ export function ViewOptions({ run, close }: Props) {
           onChange={(isOn) => changeView({ hideRoutine: !isOn })}
         />
       )}
+      {tab === 'timeline' && isTimed && <LaneSwitches />}
       {tab === 'timeline' && !isTimed && (
         <Switch
           label="Epoch and ISR"
@@ -72,8 +72,33 @@ export function ViewOptions({ run, close }: Props) {
   )
 }
 
+/** The switches that bring back the lanes that do not fit, and unfold details. */
+function LaneSwitches() {
+  const hasLeftOutLanes = useAppState((state) => Boolean(fitIn(state).leftOut?.length) && !state.view.chosen.allTimers)
+  return (
+    <>
+      {hasLeftOutLanes && (
+        <Switch
+          label="Lanes that do not fit"
+          isOn={(state) => state.view.chosen.moreLanes}
+          onChange={(moreLanes) => changeView({ moreLanes })}
+        />
+      )}
+      <Switch
+        label="All timers"
+        isOn={(state) => state.view.chosen.allTimers}
+        onChange={(allTimers) => changeView({ allTimers })}
+      />
+      <Switch
+        label="Each node"
+        isOn={(state) => state.view.chosen.eachNode}
+        onChange={(eachNode) => changeView({ eachNode })}
+      />
+    </>
+  )
+}
+
 function MoreOptions({ run, close }: Props) {
-  const marked = useAppState((state) => markedRange(state) !== undefined)
   const revealed = useAppState((state) => state.view.fitted.revealed.length > 0)
   const { tab, showsWholeRun, isTimed, hasAxis } = useShown(run)
   return (
@@ -81,7 +106,13 @@ function MoreOptions({ run, close }: Props) {
       {tab === 'timeline' && isTimed && (
         <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
       )}
-      {showsWholeRun && <ComparisonOptions run={run} close={close} />}
+      {showsWholeRun && isTimed && run.variants.length > 1 && (
+        <Switch
+          label="Overlay the compared variants"
+          isOn={(state) => activeOverlay(state) !== undefined}
+          onChange={toggleOverlay}
+        />
+      )}
       <hr />
       {hasAxis && !document.querySelector('.timelines-zoom')?.clientWidth && (
         <>
@@ -93,12 +124,6 @@ function MoreOptions({ run, close }: Props) {
       {hasAxis && <hr />}
       <Command label="Previous event" shortcut="," act={() => stepBy(-1)} />
       <Command label="Next event" shortcut="." act={() => stepBy(1)} />
-      {(hasAxis || marked) && <hr />}
-      {marked ? (
-        <Command label="Clear the marked range" shortcut="Esc" act={() => setMarkedRange(undefined)} close={close} />
-      ) : (
-        hasAxis && <Command label="Mark a range" shortcut="[ ]" act={markMiddle} close={close} />
-      )}
       {revealed && <Command label="Hide the extra lanes" act={hideRevealed} close={close} />}
     </>
   )
@@ -106,31 +131,6 @@ function MoreOptions({ run, close }: Props) {
 
 /** The selection is reset too, because it would keep its variant open. */
 const hideRevealed = (): void => changeView({ revealed: [], selected: undefined, playhead: undefined })
-
-function ComparisonOptions({ run, close }: Props) {
-  const comparison = useComparison(run)
-  if (!comparison) return null
-  const equal = comparison.isDone && !comparison.firstDifference
-  return (
-    <>
-      <hr />
-      {!isStepBased(run.scenario) && (
-        <Switch
-          label="Overlay the compared variants"
-          isOn={(state) => activeOverlay(state) !== undefined}
-          onChange={toggleOverlay}
-        />
-      )}
-      <Command
-        label={equal ? 'The compared variants do not differ' : 'Go to the first difference'}
-        shortcut="X"
-        act={goToFirstDifference}
-        close={close}
-        disabled={equal}
-      />
-    </>
-  )
-}
 
 type ItemProps = { readonly label: string; readonly shortcut?: string }
 type SwitchProps = ItemProps & { readonly isOn: (state: AppState) => boolean; readonly onChange: (on: boolean) => void }

@@ -1,12 +1,10 @@
 import type { PictureHandle } from '../../drawing/timeline/Timeline.tsx'
-import { registerShortcuts } from '../frame/shortcuts.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
-import { rangeShortcuts } from './rangeShortcuts.ts'
 import { registerTimeline } from './zoom.ts'
 
 /** Lets buttons, keys and playback control the timeline or the Messages view. Returns a function that disconnects them. */
 export function connect(timeline: PictureHandle): () => void {
-  const stops = [registerTimeline(timeline), followPlayhead(timeline), registerShortcuts(rangeShortcuts(timeline))]
+  const stops = [registerTimeline(timeline), followPlayhead(timeline)]
   return () => {
     for (const stop of stops) stop()
   }

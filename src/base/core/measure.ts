@@ -6,6 +6,8 @@ export type Measure = {
   readonly label: string
   /** Its name in the answer's table. */
   readonly column: string
+  /** A sentence for a beginner that explains the measure's term. Why opens with it. */
+  readonly primer?: string
   /** From 1, if the table always has it. */
   readonly place?: number | undefined
   /** The id of a measure that takes that place in the runs that have it. */

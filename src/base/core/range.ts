@@ -1,4 +1,4 @@
-// A range of simulated time in ms, such as the part of a run that is visible, or the part that the user has marked.
+// A range of simulated time in ms, such as the part of a run that is visible.
 // A run lasts from 0 to `until`.
 
 export type Range = { readonly from: number; readonly to: number }

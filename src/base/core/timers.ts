@@ -60,7 +60,7 @@ export type Timer = {
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
   readonly isInterval?: true
   /** A response resets it, and this peer sends that response: `the leader`. Its lane always draws the request. */
-  readonly racesWith?: { readonly peer: string }
+  readonly racesWith?: { readonly peer: string; readonly request: string }
   /** The message that an interval sends each time: `heartbeat`. */
   readonly sends?: string
   /** The name of the lane with the events that it checks at each expiry (timerChecks.ts). A lab has at most one such timer. */

@@ -49,7 +49,7 @@ export type PresetText = {
   readonly problem: string
   /** Further text that the search matches: error messages, KIPs and issue keys. */
   readonly keywords: readonly string[]
-  /** How Kafka works here, in sentences that no edit of a value makes wrong. */
+  /** How Kafka works here, in whole sentences, which the search matches too. */
   readonly background: string
 }
 

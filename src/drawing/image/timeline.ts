@@ -1,5 +1,5 @@
 // The timeline of an image. The page's own code draws the lanes. This file adds what the page shows as DOM elements:
-// the axis, the heads, the names, the faults, the playhead, the selection and the marked range.
+// the axis, the heads, the names, the faults, the playhead and the selection.
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -50,7 +50,6 @@ export function timelineBlock(snapshot: Snapshot, sheet: Sheet, spacing: Spacing
     ),
   ]
   const plot = [
-    markedRange(snapshot, axis, layout.height, sheet),
     playhead(snapshot, axis, layout.height, sheet),
     drawLanes(scene, axis, axis.x(snapshot.cursor), sheet),
     ...placed.map(({ lane, box }) => faultBars(snapshot, lane, box, axis, sheet)),
@@ -113,14 +112,6 @@ function playhead({ cursor }: Snapshot, { view, x }: Axis, height: number, { pal
   if (cursor < view.from || cursor > view.to) return ''
   const d = `M${Math.round(x(cursor)) - 6} -8h12l-5 7V${height}h-2V-1Z`
   return element('path', { class: 'playhead', d, fill: palette.act, opacity: 0.55 })
-}
-
-function markedRange({ scenario }: Snapshot, axis: Axis, height: number, { palette }: Sheet): string {
-  const [from, to] = scenario.view?.brush ?? [0, 0]
-  const [left, right] = [Math.max(axis.x(from), 0), Math.min(axis.x(to), axis.width)]
-  if (right <= left) return ''
-  const look = { fill: palette.act, 'fill-opacity': 0.08, stroke: palette.act, 'stroke-dasharray': '4 3' }
-  return element('rect', { class: 'marked', x: left, y: -8, width: right - left, height: height + 8, ...look })
 }
 
 /** As in the page, only an event that the user has selected gets an outline. */

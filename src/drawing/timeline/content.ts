@@ -16,8 +16,6 @@ export type TimelineViewState = {
   /** What happens after this time in ms is pale, because playback has not come that far. By default, nothing is. */
   readonly paleAfter?: number
   readonly selected: EventSelection | undefined
-  /** The range that the user has marked, to measure it or zoom into it. */
-  readonly marked?: AxisView | undefined
 }
 
 /** A subscribable source of the view state, such as a store. */

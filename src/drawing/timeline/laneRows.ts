@@ -58,8 +58,6 @@ const FAULT_HEIGHT = 22
 const MIN_NODE_MARGIN = 7
 const RACE_HEIGHT = 16
 const LOW_RACE_HEIGHT = 13
-/** A tighter spacing has no height to spare for an extra row with the request. */
-const MIN_PADDING_FOR_RACE = 4
 
 type RowOptions = {
   /** The browser's font size relative to the default. */
@@ -101,8 +99,8 @@ export function layOutPictureRows(lane: Lane, top: number, { scale, spacing }: R
 
   const { timer } = lane
   // A timer with `racesWith` always keeps room for its request. Any other timer has a `race` only in some runs.
-  if (timer?.racesWith && spacing.padding >= MIN_PADDING_FOR_RACE) return addRaceBelow(rows, scale, spacing)
-  if (timer?.race || timer?.racesWith) return addRaceInside(rows, scale)
+  if (timer?.racesWith) return addRaceBelow(rows, scale, spacing)
+  if (timer?.race) return addRaceInside(rows, scale)
   return rows
 }
 
@@ -119,8 +117,8 @@ function choosePictureSizes({ kind, timer, node }: Lane, rowCount: number, spaci
       // The bar is as high as a small span, but at most 20 px. Only the tall spacings, with a span above 32 px, raise that
       // limit.
       const height = Math.min(smallSpan, Math.max(20, span - 12))
-      // A timer that `checks` something has no resets or losses, and its labels are on its bar.
-      if (timer?.checks) return { above: padding + 3, height, below: padding + 3 }
+      // A timer that `checks` something has no resets or losses, and its labels are on its line.
+      if (timer?.checks) return { above: halfPadding + 4, height, below: halfPadding + 3 }
       // The space below has the resets and losses, and the second line of the name.
       return { above: halfPadding + 4, height, below: halfPadding + 9 }
     }

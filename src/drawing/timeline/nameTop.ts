@@ -32,5 +32,5 @@ export function nameTop({ top, height, states, race }: LaneBox, scale: number, {
 /** The name beside the request that a timer waits for, and its top in pixels. Undefined if there is no room for it. */
 export function raceNameOf({ timer }: Lane, { race, isNameAbove }: LaneBox): { text: string; top: number } | undefined {
   if (!timer?.racesWith || !race?.hasName || isNameAbove) return undefined
-  return { text: 'waits for the response', top: race.top }
+  return { text: timer.racesWith.request, top: race.top }
 }

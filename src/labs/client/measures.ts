@@ -19,7 +19,10 @@ const count = (label: string, column: string, place?: number): Measure => ({
 })
 
 export const connectionMeasures = {
-  metadata: time('Time until metadata arrives', 'Metadata wait', 1),
+  metadata: {
+    ...time('Time until metadata arrives', 'Metadata wait', 1),
+    primer: 'A client first asks any broker for metadata, which says where it must send its records.',
+  },
   leader: time('Time until the connection to the leader opens or fails', 'Leader connection', 1),
   blocked: { ...time('Time that send() blocks', 'send() blocks', 2), harm: 'the record fails' },
   producerId: time('Time until the producer has its ID', 'Producer ID wait'),

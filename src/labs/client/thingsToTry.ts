@@ -23,7 +23,7 @@ export const thingsToTry: ThingsToTry = {
   ],
   'offline-servers': [
     {
-      action: 'Take 7 brokers offline',
+      action: 'Take 7 of 8 brokers offline',
       apply: set('offlineServers', 7),
       outcome: 'Kafka 4.4 waits {v2.metadata}, which is longer than max.block.ms.',
       expected: ['v2.metadata > v2.max.block.ms'],
@@ -46,7 +46,7 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v1.attempts > 2'],
     },
     {
-      action: 'Take 7 brokers offline',
+      action: 'Take 7 of 8 brokers offline',
       apply: set('offlineServers', 7),
       outcome:
         'Even the KIP-601 draft now waits {v2.metadata}, which is longer than max.block.ms. Kafka 2.6 waits {v1.metadata}.',
@@ -75,7 +75,6 @@ export const thingsToTry: ThingsToTry = {
       apply: set('reconnect.backoff.ms', 7000, [2]),
       outcome: 'The client checks its timeouts less often, so it notices the setup timeout only after {closed}.',
       moments: { closed: 'v2, CLOSE' },
-      at: 'closed',
       expected: ['closed ~ 14 s'],
     },
   ],
@@ -112,7 +111,6 @@ export const thingsToTry: ThingsToTry = {
       outcome:
         'With 2 SYN retries, the kernel’s limit equals the setup timeout. The kernel gives up first, at {ended}.',
       moments: { ended: 'v2, KERNEL_TIMEOUT' },
-      at: 'ended',
       expected: ['ended = 7 s'],
     },
   ],

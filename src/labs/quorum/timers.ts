@@ -28,7 +28,7 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
       runBy: 'follower',
       owner,
       input: FETCH,
-      racesWith: { peer: 'the leader' },
+      racesWith: { peer: 'the leader', request: 'Fetch' },
     },
     {
       id: 'election',

@@ -137,7 +137,7 @@ test('a value follows its timer to librdkafka, and has that client’s name in t
 })
 
 test.each([
-  ['learn', '4.4', 'request'],
+  ['learn', '4.4', 'delivery'],
   ['learn/request.timeout.ms', '4.4', 'request'],
   ['learn/socket.timeout.ms', 'librdkafka', 'request'],
   ['learn/message.timeout.ms', 'librdkafka', 'delivery'],

@@ -68,7 +68,7 @@ test('dropped packets cause no error, but a host without an ARP response does', 
   const [, , arp, dropped] = runOf(presetScenario('refused-unreachable-black-hole')).readings
   expect(arp.metadata.value).toBeLessThan(4000)
   expect(dropped.metadata.value).toBeGreaterThanOrEqual(8000)
-  expect(textAt('connecting/7') + textAt('connecting/13')).not.toMatch(/without power|unreachable host/)
+  expect(textAt('connecting/7') + textAt('connecting/14')).not.toMatch(/without power|unreachable host/)
 })
 
 test('the request timeout of a producer does not end a connection attempt', () => {
@@ -76,7 +76,7 @@ test('the request timeout of a producer does not end a connection attempt', () =
   const nextWith = (typed) =>
     instantOf('next', { run: runOf(withTyped(scenarioOfScene(scene), typed).scenario), moments: scene.moments })
   expect(nextWith({ 'request.timeout.ms': '2 s' })).toBe(nextWith({}))
-  expect(textAt('connecting/13')).toContain('A producer’s request timeout')
+  expect(textAt('connecting/14')).toContain('A producer’s request timeout')
 })
 
 test.each([3000, 8000, 10_000, 30_000])(

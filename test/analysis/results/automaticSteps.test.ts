@@ -4,8 +4,6 @@ import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
-import { inCloseUp } from '../../../src/app/present/closeUp.ts'
-import { lengthOf } from '../../../src/base/core/range.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
 import { allPresets, questionsOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -58,9 +56,7 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
       if (event !== undefined) expect(shownUntil[variant]).toBe(playhead)
       expect(range.from <= playhead && playhead <= range.to).toBe(true)
       expect(shownUntil[variant]).toBe(kind === 'result' ? Infinity : playhead)
-      for (const other of run.traces.keys())
-        if (other !== variant)
-          expect(shownUntil[other]).toBe(other < variant && compared.includes(other) ? Infinity : -1)
+      for (const other of run.traces.keys()) if (other !== variant) expect(shownUntil[other]).toBe(-1)
     }
     const end = partsOf(waitsIn(run, variant), measure).at(-1)?.to ?? 0
     for (const { shownUntil } of [steps[0], ...told].filter((step) => step.shownUntil[variant] < 0.9 * end)) {
@@ -133,13 +129,18 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
   expect(text).toMatch(/^A leader needs 2 of the 3 voters/)
 })
 
-test('the slide of an election shows the new leader, in the close-up that the example opens with', () => {
+test('the slide of an election shows the new leader', () => {
   const scenario = scenarioOf('short-fetch')
-  const closeUp = { from: 0, to: 1800 }
-  const steps = presented(scenario).steps.map((step) => inCloseUp(step, closeUp))
+  const steps = presented(scenario).steps
   const { shownUntil, range } = steps.find(({ text }) => /n2 .*leader/.test(text) && !text.includes('Fetch'))
-  const { labels, axis } = drawPicture(pictureIn(scenario, { shownUntil }).groups, closeUp, 1100)
-  expect(labels.find(({ text, x }) => text === 'leader' && x > axis.x(shownUntil[0]))).toBeDefined()
-  expect(lengthOf(range)).toBeLessThanOrEqual(lengthOf(closeUp))
+  const { labels, axis } = drawPicture(pictureIn(scenario, { shownUntil }).groups, range, 1100)
+  expect(labels.find(({ text, x }) => text === 'n2 leads' && x > axis.x(shownUntil[0]))).toBeDefined()
   for (const { playhead = 0, range } of steps) expect(playhead).toBeLessThanOrEqual(range.to)
+})
+
+test('a slide is about one variant, on an axis that its story fills', () => {
+  const { steps } = presented(scenarioOf('unanswered'))
+  const told = steps.filter(({ variant }) => variant !== undefined)
+  for (const { shownUntil } of told) expect(shownUntil.filter((at) => at >= 0)).toHaveLength(1)
+  for (const { range } of told.filter(({ variant }) => variant === 1)) expect(range.to).toBeLessThan(60_000)
 })

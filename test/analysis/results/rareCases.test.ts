@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
-import { summarizeRange } from '../../../src/analysis/results/text/rangeSummary.ts'
 import { curveQuestionOf, describePoint } from '../../../src/analysis/sweep/curve.ts'
 import { differsOnlyInOwnValue, readQuestion } from '../../../src/analysis/sweep/question.ts'
 import { worstRequirementOf } from '../../../src/analysis/sweep/runs.ts'
@@ -50,11 +49,6 @@ test('a group tells a skipped record, a skipped time and its limit of events', (
 test('a crash can skip a record of librdkafka, even if no tested run shows it', async () => {
   const file = { ...skipping, world: { faults: [crash] }, requirements: ['skipped = 0'] }
   expect((await command('verify -', JSON.stringify(file))).code).not.toBe(0)
-})
-
-test('a range of a group counts its rebalances', () => {
-  const { model, traces, until } = runOf(scenarioOf(skipping))
-  expect(summarizeRange(model.events, traces[0], { from: 0, to: until })).toContain('1 rebalance')
 })
 
 test('each event of a failover with consumers is in one of its filters', () => {

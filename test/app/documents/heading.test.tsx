@@ -105,6 +105,6 @@ test('the claim about the choice of a node opens with each node and each choice'
     expect.stringContaining('broker 3'),
   ])
   expect(choices.getAllByRole('listitem', { name: /KIP/ })).toHaveLength(3)
-  fireEvent.click(await screen.findByRole('button', { name: 'More lanes' }))
-  expect(screen.getByRole('checkbox', { name: 'Each node' }).checked).toBe(true)
+  fireEvent.click(await screen.findByRole('button', { name: 'View' }))
+  expect((await screen.findByRole('checkbox', { name: 'Each node' })).checked).toBe(true)
 })

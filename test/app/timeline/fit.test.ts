@@ -45,7 +45,7 @@ test('a low window leaves out timers that play no part, then those that do not e
   ])
 })
 
-test('More lanes brings back what is left out', () => {
+test('the View menu brings back what is left out', () => {
   openLab(latestScenario('offline-servers'))
   changeView({ moreLanes: true })
   expect(namesWithin({ height: 100, isNarrow: false })).toEqual(namesWithin({ height: 900, isNarrow: false }))
@@ -98,8 +98,8 @@ test('a table of steps grows in a large room, and needs no scrolling then', () =
 
 test.each([
   [[1400, -1], 0],
-  [[Infinity, 1200], 1],
-])('a low slide up to %o keeps the roles of variant %i, and the result of the other', (shownUntil, told) => {
+  [[-1, 1200], 1],
+])('a low slide up to %o keeps the leader of variant %i, and nothing of the other', (shownUntil, told) => {
   openLab(latestScenario('short-fetch-timeout'))
   changeView({ shownUntil })
   const fit = fitIn({ ...appState(), room: { height: 260, isNarrow: false, isPresented: true } })
@@ -107,5 +107,5 @@ test.each([
     lanesWithin(fit, group, variant).lanes.map(({ kind }) => kind),
   )
   expect(kinds[told]).toContain('state')
-  expect(kinds[1 - told]).toEqual(['result'])
+  expect(kinds[1 - told]).toEqual([])
 })

@@ -110,11 +110,11 @@ test('selecting an event does not change the lanes of the timers', () => {
   expect(visibleLaneGroups(appState())).toBe(before)
 })
 
-test('Each node adds the lanes of the nodes, and a link stores that', () => {
+test('Each node adds the lanes of the nodes, and a link stores that', async () => {
   const nodes = () => visibleLaneGroups(appState())[0].lanes.filter(({ node }) => node)
   const link = linkOf(appState())
-  fireEvent.click(screen.getByRole('button', { name: 'More lanes' }))
-  fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByRole('checkbox', { name: 'Each node' }))
   expect(nodes()).toHaveLength(currentScenario().world.nodes.length)
   expect(linkOf(appState())).toContain('eachNode=yes')
   fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
@@ -122,10 +122,10 @@ test('Each node adds the lanes of the nodes, and a link stores that', () => {
   expect(linkOf(appState())).toBe(link)
 })
 
-test('All timers adds lanes below the picture, and a link stores that', () => {
+test('All timers adds lanes below the picture, and a link stores that', async () => {
   const { lanes } = visibleLaneGroups(appState())[0]
-  fireEvent.click(screen.getByRole('button', { name: 'More lanes' }))
-  fireEvent.click(screen.getByRole('checkbox', { name: 'All timers' }))
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByRole('checkbox', { name: 'All timers' }))
   const unfolded = visibleLaneGroups(appState())[0].lanes
   expect(unfolded.length).toBeGreaterThan(lanes.length)
   expect(unfolded.slice(0, lanes.length)).toEqual(lanes)

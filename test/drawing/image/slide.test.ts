@@ -7,7 +7,6 @@ import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.t
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
-import { givenValuesIn } from '../../../src/app/present/givenValues.ts'
 import { withSentMessages } from '../../../src/app/present/sentMessages.ts'
 import { memoize } from '../../../src/base/core/memoize.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -42,13 +41,12 @@ function talkOf(scenario, tab) {
   const whole = snapshotIn(scenario, {})
   return withSentMessages(whole, automaticStepsOf(whole, { compared: whole.compared, tab })).map((step) => {
     const { caption, text, range, playhead, shownUntil } = step
-    const given = step.kind === 'situation' ? givenValuesIn(whole, whole.compared, undefined) : undefined
     const view = { ...scenario.view, tab: step.tab, playhead }
     const snapshot = { ...whole, scenario: { ...scenario, view }, cursor: playhead ?? whole.cursor }
     const { groups: shown, faults } = timelineLanesOf(snapshot, snapshot.groups, { open: snapshot.drawn, shownUntil })
     return {
       step,
-      slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text], given }),
+      slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text] }),
     }
   })
 }
@@ -99,7 +97,7 @@ test('the slide that says that a record is sent has its arrow, and nothing of wh
 })
 
 test.each([
-  ['KIP-1236', {}, /a message travels for 100.ms/, /BeginQuorumEpoch|›|^100$|^reset$|noticed late/m],
+  ['KIP-1236', {}, /a message on the network/, /BeginQuorumEpoch|›|^100$|^reset$|noticed late/m],
   ['KIP-19', { tab: 'cluster', playhead: 26_000 }, /Request timeout/, /other record|pending|written|batch|Leads/],
   ['KIP-601', { tab: 'messages' }, /SYN, lost/, /more SYNs|are offline/],
 ])('the slide of %s leaves out what distracts from its point', (number, view, point, clutter) => {

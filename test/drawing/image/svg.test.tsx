@@ -67,13 +67,13 @@ test('the image follows the range, the axis and the overlay', () => {
   expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ SYN retries')
 })
 
-test('the playhead, the selection and the marked range are drawn only if they are in view', () => {
+test('the playhead and the selection are drawn only if they are in view', () => {
   const scenario = {
     ...twoDead.scenario,
-    view: { brush: [9000, 12_000], selected: [twoDead.selected.variant, twoDead.selected.event] },
+    view: { selected: [twoDead.selected.variant, twoDead.selected.event] },
   }
-  const marks = '.playhead, .selected, .marked'
-  expect(drawn({ scenario }).querySelectorAll(marks)).toHaveLength(3)
+  const marks = '.playhead, .selected'
+  expect(drawn({ scenario }).querySelectorAll(marks)).toHaveLength(2)
   expect(drawn({ scenario, range: { from: 140_000, to: 145_000 } }).querySelectorAll(marks)).toHaveLength(0)
 })
 

@@ -101,7 +101,7 @@ test('the fetch timer has the Fetch below it, even if the response is too late',
     expect.arrayContaining([
       'the leader holds it for 500 ms',
       expect.stringContaining('after 700 ms: too late'),
-      'response after 700 ms',
+      'after 700 ms',
     ]),
   )
   expect(textsOfPicture(scenarioOf('short-fetch'), view, 390).join()).toMatch(/too late.*500 ms/)

@@ -137,7 +137,7 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
 test('the example of KIP-1236 labels only the repeats, and has the arriving Fetches only among all timers', () => {
   const scenario = fromLink('#c1.short-fetch.2')
   const namesIn = (view) => pictureIn(scenario, view).groups[0].lanes.map(({ name }) => name)
-  const names = ['Elections', 'Fetch timeout', 'BeginQuorumEpoch', 'Roles']
+  const names = ['Elections', 'Fetch timeout', 'BeginQuorumEpoch', 'Leader']
   expect(namesIn({})).toEqual(names)
   expect(namesIn({ allTimers: true }).slice(0, 5)).toEqual([...names, 'Arriving Fetches'])
 

@@ -1,4 +1,4 @@
-// The rows of the lane Roles, compared with the lane that Each node draws for each of their nodes.
+// The lane Leader, compared with the lanes that Each node draws.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -37,17 +37,19 @@ const anyScenario = fc
     }),
   )
 
-const spansOf = ({ labels }, { from, to, label }) =>
-  [...from].map((at, i) => `${at} to ${to[i]}: ${labelText(labels[label[i]])}`)
+function labelAt({ labels, tracks: [{ from, label }] }, at) {
+  return labelText(labels[label[[...from].findLastIndex((start) => start <= at)]])
+}
 
-test('each voter is in one row of Roles, and that row shows exactly what the voter does', () => {
+test('the lane Leader names a node exactly while some node works as the leader', () => {
   const law = fc.property(anyScenario, (scenario) => {
     const [trace] = runScenario(scenario).traces
     const world = quorumWorldOf(scenario, 0)
-    const roles = stateLaneOf(trace, world)
-    for (const own of nodeStatesOf(trace, world)) {
-      const rows = roles.tracks.filter(({ name }) => name.includes(own.node))
-      expect(rows.map((row) => spansOf(roles, row))).toEqual([spansOf(own, own.tracks[0])])
+    const leaderLane = stateLaneOf(trace, world)
+    const nodeLanes = nodeStatesOf(trace, world)
+    for (const at of [leaderLane, ...nodeLanes].flatMap(({ tracks }) => [...tracks[0].from])) {
+      const leaders = nodeLanes.filter((lane) => labelAt(lane, at) === 'leader').map(({ node }) => `${node} leads`)
+      expect(leaders.length > 0 ? leaders : ['no leader']).toContain(labelAt(leaderLane, at))
     }
   })
   fc.assert(law, { seed: 1236, numRuns: sampledRuns(200) })

@@ -8,7 +8,7 @@ import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { words } from '../../../src/base/core/trace/words.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
-import { marginsOf, quorumHistory, tightestReset } from '../../../src/labs/quorum/results/history.ts'
+import { quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { quorumMetric } from '../../../src/labs/quorum/results/metric.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import { waitsOf } from '../../../src/labs/quorum/results/waits.ts'
@@ -246,9 +246,9 @@ describe('a margin', () => {
 
   it('is F - W - 2L in a steady quorum, at every fetch', () => {
     const { trace } = play('kraft-3.9', 3, { F: 1500, latency: ms(100) })
-    for (const { resets, least } of marginsOf(trace, [2, 3])) {
+    for (const follower of [2, 3]) {
+      const resets = quorumHistory(trace).resets.filter(({ node }) => node === follower)
       expect(new Set(resets.map(({ left }) => left))).toEqual(new Set([800]))
-      expect(least).toBe(tightestReset(resets))
     }
   })
 })

@@ -34,11 +34,10 @@ test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is
 
 test('a follower waits after a repair until it has a response', () => {
   const world = { nodes: 5, latency: 100, faults: [{ kind: 'pause', node: 0, at: 1000, until: 2000 }] }
-  const [{ state, periods }] = expectTimerLaws(
-    parse({ lab: 'quorum', until: 5000, world, variants: [{ kafka: '4.3' }] }),
-  ).groups
-  expect(state.tracks.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
+  const scenario = parse({ lab: 'quorum', until: 5000, world, variants: [{ kafka: '4.3' }] })
+  const { run, groups } = expectTimerLaws(scenario)
+  const [{ periods }] = groups
   const response = periods.find(({ timer, node, endedAt }) => timer === 'fetch' && node === 'n3' && endedAt > 2000)
-  const { from, tone } = state.tracks[2]
+  const { from, tone } = run.model.nodeStates(run.traces[0], scenario, 0)[2].tracks[0]
   expect([...from].filter((_, i) => tones[tone[i]] === 'healthy')).toEqual([0, response.endedAt])
 })

@@ -1,13 +1,12 @@
 // The result, differences and causes of a replication run.
 
 import { describe, expect, test } from 'vitest'
-import { Comparison, describeFirstDifference } from '../../../src/analysis/results/story/firstDifference.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { type EventIndex, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/simulation/replication/trace/events.ts'
 import { causesOf, decidedBy, sentence, variantResult } from '../../support/results.ts'
-import { modelOf, presetScenario, tracesOf } from '../../support/run.ts'
+import { presetScenario, tracesOf } from '../../support/run.ts'
 
 const runPreset = (id: string) => {
   const scenario = presetScenario(id)
@@ -110,17 +109,6 @@ describe('the setting that decides, by its name in the release', () => {
     const trace = traces[variant]!
     expect(decidedBy(trace, eventOf(trace, kind), scenario, variant)).toBe(setting && `${setting}=${value}`)
   })
-})
-
-test('the first difference is at a step', () => {
-  const { scenario, traces } = runPreset('kip-101-two-crashes')
-  const comparison = new Comparison(traces[2] as Trace, traces[3] as Trace)
-  comparison.advance()
-  expect(
-    toPlainText(
-      describeFirstDifference({ scenario, traces, model: modelOf(scenario) }, [2, 3], comparison.firstDifference),
-    ),
-  ).toMatch(/^The first difference is at step 8\./)
 })
 
 describe('why', () => {

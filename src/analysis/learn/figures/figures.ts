@@ -96,7 +96,7 @@ const producer: Figure = {
     NEWEST,
     { kafka: LIBRDKAFKA, change: 'Python, Go, .NET' },
   ],
-  opening: { situation: 'offline', timer: 'request' },
+  opening: { situation: 'offline', timer: 'delivery' },
 }
 
 const group = (nodes: number, ...faults: readonly object[]): object => ({ nodes, workload: { partitions: 3 }, faults })

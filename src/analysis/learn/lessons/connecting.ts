@@ -179,8 +179,12 @@ export const connecting: Lesson = {
     },
     {
       scene: task,
-      text: '',
+      text: 'This chart tries many values of the setup timeout. A short one causes false alarms, and a long one delays recovery. Choose a value between.',
       sides: { timeout: SETUP, limit: 10_000, delay: 900 },
+    },
+    {
+      scene: both,
+      text: '',
       summary: [
         'An offline broker does not send an error.',
         'A producer’s request timeout does not cover connecting.',

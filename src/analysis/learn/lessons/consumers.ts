@@ -142,8 +142,12 @@ export const consumers: Lesson = {
     },
     {
       scene: task,
-      text: '',
+      text: 'This chart tries many values of the session timeout. A short one causes false alarms, and a long one delays recovery. Choose a value between.',
       sides: { timeout: SESSION, limit: 20_000, delay: 5000 },
+    },
+    {
+      scene: both,
+      text: '',
       summary: [
         '`session.timeout.ms` detects a dead process.',
         '`max.poll.interval.ms` detects a stuck application.',

@@ -50,11 +50,12 @@ export const quorum: Lesson = {
   title: 'KRaft and its fetch timeout',
   settings: [FETCH, 'controller.quorum.election.timeout.ms', 'controller.quorum.request.timeout.ms'],
   picture: { measure: 'elections', timers: ['fetch'] },
+  omittedTimers: ['check-quorum', 'begin-epoch'],
   steps: [
     {
       scene: healthy,
       at: 'fetch',
-      text: 'In KRaft, a group of controllers, the quorum, stores the cluster’s metadata. Here, one controller is the [leader|leads], and two are followers.',
+      text: 'In KRaft, a quorum of controllers stores the cluster’s metadata. One is the [leader|leads], and two are followers. Each leader’s term is an epoch.',
     },
     {
       scene: healthy,
@@ -165,8 +166,12 @@ export const quorum: Lesson = {
     },
     {
       scene: task,
-      text: '',
+      text: 'This chart tries many values of the fetch timeout. A short one causes false alarms, and a long one delays recovery. Choose a value between.',
       sides: { timeout: FETCH, limit: 12_000, delay: 800 },
+    },
+    {
+      scene: both,
+      text: '',
       summary: [
         'The leader’s responses reset the fetch timer.',
         'The timeout must cover 500 ms, a round trip and any pause.',

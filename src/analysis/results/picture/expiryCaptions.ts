@@ -16,7 +16,7 @@ export function expiryCaptionsOf(slots: CaptionSlots, shown: ShownTimer): string
   // The requests of one connection time out together.
   const count = new Set([...periods, ...hidden].map((each) => `${each.node} ${each.peer} ${each.endedAt}`)).size
   const isOnce = periods.length === 1 || count === 1
-  const forms = isOnce ? captionsOfOne(slots, periods[0]) : captionsOfSeveral(slots, count)
+  const forms = isOnce ? captionsOfOne(slots, periods[0]) : captionsOfSeveral(slots, count, hidden.length > 0)
   const [longest] = forms
   const brief = isOnce ? `Times out after ${slots.limit}` : `Times out ${formatTimes(count)}`
 
@@ -55,9 +55,17 @@ function captionsOfOne(slots: CaptionSlots, period: TimerPeriod): string[] {
   return [`${node} times out after ${limit}${formula}`, `${node} times out after ${limit}`, ...shortest]
 }
 
-function captionsOfSeveral({ limit, formula, nodes, runsOnNodes, where }: CaptionSlots, count: number): string[] {
+function captionsOfSeveral(
+  { limit, formula, nodes, runsOnNodes, where }: CaptionSlots,
+  count: number,
+  hasHidden: boolean,
+): string[] {
   const times = formatTimes(count)
-  const shorter = [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`, `${limit} each`, limit]
+  // A bare count would contradict a lane that draws fewer bars.
+  const counted = hasHidden
+    ? [`Times out after ${limit}`, `Expires after ${limit}`]
+    : [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`]
+  const shorter = [...counted, `${limit} each`, limit]
   const isOnceEachOfTwo = count === 2 && nodes.length === 2
   if (isOnceEachOfTwo && runsOnNodes)
     return [`Times out after ${limit}${formula} on ${nodes[0]}, and again on ${nodes[1]}`, ...shorter]

@@ -79,10 +79,15 @@ export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: Legend
   const occurs = (tone: Tone): boolean =>
     timers.some(({ owner }) => owner === tone) ||
     lanes.some((lane) => lane.result && lane.tracks.some((track) => hasWidePart(track, tone)))
-  const isLate = timers.some(({ periods }) =>
-    periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
-  )
-  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['timeout noticed late'] : [])]
+  const isLate = timers
+    .filter(({ checks }) => !checks)
+    .some(({ periods }) =>
+      periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
+    )
+  const grays: string[] = []
+  if (timers.some(({ racesWith, race }) => racesWith && race)) grays.push('a message on the network')
+  if (occurs('pending')) grays.push('another wait')
+  if (isLate) grays.push('timeout noticed late')
   const faults = [...new Set(lanes.flatMap((lane) => (lane.kind === 'state' ? faultStatesOf(lane) : [])))]
   const faultMeaning = faults.length > MAX_FAULT_STATES ? 'failed or stopped' : faults.join(', ')
   const entries: [LegendSample, string, boolean][] = [

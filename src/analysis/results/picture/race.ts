@@ -8,6 +8,8 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { Timer, TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
+import type { CaptionContext } from './captionSlots.ts'
+import type { ShownTimer } from './shownPeriods.ts'
 import { hasExpired } from './shownPeriods.ts'
 
 type RaceStep = Race['steps'][number]
@@ -34,6 +36,33 @@ export function findRace(
     if (isWorthDrawing) return buildRace(timer, period, exchange, now, isExactIn(scenario))
   }
   return undefined
+}
+
+/** More requests than this would be too narrow to show their parts. */
+const MAX_REPEATS = 16
+
+/**
+ * Adds the requests of the other periods, so that the row shows the rhythm of a timer that responses reset. It adds all
+ * or none, because a row with only some of them would say that the requests stop.
+ */
+export function withRepeats(
+  race: Race | undefined,
+  { run, variant, at }: CaptionContext,
+  { timer, periods, all }: ShownTimer,
+): Race | undefined {
+  if (!race || !timer.racesWith) return race
+  const candidates = periods.some(hasExpired) ? periods : all.filter(({ node }) => node === periods[0].node)
+  const isComplete = candidates.length <= MAX_REPEATS && candidates.every(({ routine }) => !routine)
+  if (!isComplete) return race
+
+  const repeats: Race[] = []
+  for (const period of candidates) {
+    const repeat = findRace(run, variant, timer, [period], at)
+    if (!repeat || repeat.steps.length === 0) continue
+    const isFree = [race, ...repeats].every(({ from, to }) => repeat.to <= from || to <= repeat.from)
+    if (isFree) repeats.push(repeat)
+  }
+  return { ...race, repeats }
 }
 
 /**

@@ -289,7 +289,7 @@ export const hasFailedConnection = ({ stoppedBy }: TimerPeriod): boolean =>
   stoppedBy === 'refusal' || stoppedBy === 'connection reset' || stoppedBy === 'unreachable'
 
 /** A time below this share of a limit can hardly be seen, and is not worth a figure. */
-export const NEGLIGIBLE_SHARE = 0.02
+const NEGLIGIBLE_SHARE = 0.02
 
 /** Returns whether a period uses a visible share of its limit. */
 export const usesVisibleTime = (period: TimerPeriod): boolean => measureUsedShare(period) >= NEGLIGIBLE_SHARE

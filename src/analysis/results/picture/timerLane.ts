@@ -10,7 +10,7 @@ import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import type { Run } from '../run.ts'
 import type { CaptionContext } from './captionSlots.ts'
 import { periodsSoFar, resetsSoFar } from './periodsSoFar.ts'
-import { findRace } from './race.ts'
+import { findRace, withRepeats } from './race.ts'
 import { listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
 import { keepEventIfKnownAt } from './shownUntil.ts'
 import { timerCaptionsOf } from './timerCaptions.ts'
@@ -44,20 +44,25 @@ export function timerLaneOf(
     const hasEnded = period.endedAt < shownUntilMs
     return hasEnded && !strongPeriods.has(period) ? { ...period, isPale: true } : period
   })
+  const firstRace = findRace(run, variant, timer, choosePeriodsForRace(inWholeRun), shownUntilMs)
+  const race = withRepeats(firstRace, context, inWholeRun)
+
   return {
     id: `timer ${timer.id}`,
     kind: 'timer',
     name: timer.name,
-    about: timer.runBy,
+    // The name of the request takes the place of the subtitle.
+    about: timer.racesWith ? '' : timer.runBy,
     labels: labels.all,
     tracks: [track],
     captions: timerCaptionsOf(soFar, context),
     timer: {
       ...timer,
       periods: coloredPeriods,
-      resets: resetsSoFar(listResets(timer, periods, all), shownUntilMs),
+      // The responses of the repeats already show the resets.
+      resets: race?.repeats ? [] : resetsSoFar(listResets(timer, periods, all), shownUntilMs),
       periodLabels,
-      race: findRace(run, variant, timer, choosePeriodsForRace(inWholeRun), shownUntilMs),
+      race,
     },
   }
 }

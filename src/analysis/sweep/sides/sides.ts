@@ -175,7 +175,7 @@ function listPresetFailures(scenario: Scenario): Fault[] {
 }
 
 /** Returns the faults that are on in any variant. */
-export function listEnabledFaults({ world, variants }: Scenario): Fault[] {
+function listEnabledFaults({ world, variants }: Scenario): Fault[] {
   return world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
 }
 

@@ -1,6 +1,6 @@
-// The figures with which Learn opens. The address is their only state: each choice and each edit writes a new one.
+// The figures below the lessons of Learn. The address is their only state: each choice and each edit writes a new one.
 
-import { lazy, useEffect, useMemo, useRef } from 'react'
+import { lazy, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { addressOf, lessons } from '../../../analysis/learn/course.ts'
 import { addressOfFigure, parseFigureAddress } from '../../../analysis/learn/figures/address.ts'
 import { contentsOf, LIBRDKAFKA } from '../../../analysis/learn/figures/figure.ts'
@@ -18,7 +18,6 @@ import { HistoryButtons } from '../../frame/UndoButtons.tsx'
 import { useDocumentTitle } from '../../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../../results/HeadlineView.tsx'
 import { editCourseAddress, navigateToCourse, navigateToScenario } from '../../state/addressBar.ts'
-import { goToElement } from '../../state/panels.ts'
 import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureRuns.ts'
 import { reportDrawn } from '../../state/run.ts'
 import type { StoredRun } from '../../state/state.ts'
@@ -45,7 +44,9 @@ const hasSameTimers = (a: FigureState, b: FigureState): boolean =>
 /** A fault has no editor in a figure, so a click on it focuses the choice of a situation. */
 const focusSituation = (): void => document.querySelector<HTMLElement>('.figure-choices [aria-pressed=true]')?.focus()
 
-export function FigureScreen({ address }: { readonly address: string }) {
+type Props = { readonly address: string; readonly scrollsIntoView: boolean }
+
+export function FigureScreen({ address, scrollsIntoView }: Props) {
   const { state, problems } = useMemo(() => parseFigureAddress(address), [address])
   const { edited, shown, error } = useFigureRun(state)
   const isStopped = useRunsStopped()
@@ -73,12 +74,18 @@ export function FigureScreen({ address }: { readonly address: string }) {
   const openInLab = (): void =>
     void navigateToScenario({ ...edited.scenario, view: { allTimers: true } }, { wayBack: wayBack() })
   const uneditedHeadline = shown?.isEditable ? headlineText(headlineIn(shown.usual, shown.state)) : undefined
+  const box = useRef<HTMLDivElement>(null)
+  // The page is long enough to scroll only once the figure is drawn.
+  const isDrawn = shown !== undefined
+  useLayoutEffect(() => {
+    if (scrollsIntoView && isDrawn) box.current?.scrollIntoView?.()
+  }, [scrollsIntoView, isDrawn])
   useDocumentTitle(`${state.figure.name}: ${TITLE}`)
   useEffect(() => {
     if (error) reportDrawn()
   }, [error])
   return (
-    <div className="figure-screen">
+    <div className="figure-screen" ref={box}>
       {problems.map((problem, n) => (
         <p key={n} className="notice warn" role="alert">
           {problem}
@@ -112,9 +119,6 @@ export function FigureScreen({ address }: { readonly address: string }) {
           )}
           <button type="button" className="link" onClick={openInLab}>
             Open in the lab
-          </button>
-          <button type="button" className="link" onClick={() => goToElement('lessons', 'start')}>
-            Go to the {lessons.length} lessons
           </button>
         </div>
       </div>

@@ -62,7 +62,6 @@ export function withoutEdits(view: ViewState): ViewState {
     // The visible range, the range that the page had chosen, and the history of zooms.
     range: undefined,
     opens: undefined,
-    trail: [],
     picksRange: true,
     selected: undefined,
   })

@@ -1,5 +1,4 @@
-// Plays a run: in each animation frame, the cursor moves on, until the result or the end of the run. In a marked range,
-// it loops.
+// Plays a run: in each animation frame, the cursor moves on, until the result or the end of the run.
 //
 // The user chooses a pace in real ms per simulated second, and the code works with the speed in simulated ms per real ms.
 // For example, a pace of 100 is a speed of 10, so a frame of 16 ms moves the cursor by 160 ms. Without a chosen pace,
@@ -23,10 +22,10 @@ import { type AppState, appState, cannotRun, isDrag, type Range, type StoredRun,
 import type { Advance } from './automaticPace.ts'
 import { changeView, type ViewAction } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
-import { cursorTime, isZoomed, markedRange, seek, withoutSweep, withPlayheadAt } from './view.ts'
+import { cursorTime, isZoomed, seek, withoutSweep, withPlayheadAt } from './view.ts'
 
 /** The selectable paces, in real ms per simulated second. */
-export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
+export const paces: readonly number[] = [10, 100, 500, 1000, 10_000]
 
 /** The pace at which a simulated second takes a real one. */
 export const REAL_TIME = 1000
@@ -112,13 +111,11 @@ export function currentSpeedOf(state: AppState): number | undefined {
 }
 
 /**
- * Returns the range that the user has marked on the axis, or else the run from its start. At the automatic speed,
+ * Returns the range to play, which begins at the start of the run. At the automatic speed,
  * playback stops early: with the result, unless the user has zoomed or has placed the cursor after it. Without such a
  * result, it stops at the end of the range that the page has chosen, until the user zooms or edits.
  */
 export function rangeToPlay(state: AppState, run: StoredRun, cursorAt: number = cursorTime(state)): Range {
-  const marked = markedRange(state)
-  if (marked) return marked
   if (fixedSpeedOf(state)) return { from: 0, to: run.until }
 
   const resultAt = findResultEnd(run, comparedIn(run, state.view.chosen.compared))
@@ -150,13 +147,8 @@ function playFrame(playbackId: number, lastFrameAt: number, now: number): void {
 
   const range = rangeToPlay(state, run)
   const reachedAt = advanceCursor(state, run, range, now - lastFrameAt)
-  const isPastEnd = reachedAt >= range.to
-  const isOver = isPastEnd && markedRange(state) === undefined
-  // At the end, playback stops, or starts over if the range is a marked one.
-  let playedTo = reachedAt
-  if (isOver) playedTo = range.to
-  else if (isPastEnd) playedTo = range.from + ((reachedAt - range.to) % (range.to - range.from))
-
+  const isOver = reachedAt >= range.to
+  const playedTo = Math.min(reachedAt, range.to)
   // Each change of the store runs the selectors of the whole page, so a frame makes only one.
   const playhead = isOver ? playedTo : toPlayhead(run, playedTo, range)
   changeView({ ...withPlayheadAt(state, playhead), isSelectionAutomatic: true, playedTo })

@@ -25,16 +25,7 @@ import { advanceAutomatically } from './automaticPace.ts'
 import { changeView } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import { fixedSpeedOf, isCursorUnmoved, playFrom, rangeToPlay } from './playback.ts'
-import {
-  axisEnd,
-  cursorTime,
-  lastEventRef,
-  markedRange,
-  pickedMoment,
-  setVisibleRange,
-  visibleRange,
-  withoutSweep,
-} from './view.ts'
+import { axisEnd, cursorTime, lastEventRef, pickedMoment, setVisibleRange, visibleRange, withoutSweep } from './view.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
 /** After a skip, playback takes this many real ms to reach the timeout. */
@@ -109,15 +100,13 @@ function findNeededLength(variants: readonly VariantToSearch[], stop: Stop | und
   return Math.min(Math.max(...lengthsMs, lengthForStopMs), limits.untilMs)
 }
 
-/** Scrolls the timeline to an instant that is out of view, and removes a marked range that does not contain it. */
+/** Scrolls the timeline to an instant that is out of view. */
 function scrollIntoView(at: number): void {
   const visible = visibleRange(appState())
   if (at < visible.from || at >= visible.to) {
     const shiftMs = at - visible.from - POSITION_IN_VIEW * lengthOf(visible)
     setVisibleRange(shiftView(visible, shiftMs, axisEnd(appState())))
   }
-  const marked = markedRange(appState())
-  if (marked && (at < marked.from || at >= marked.to)) changeView({ brush: undefined })
 }
 
 /** Puts a paused cursor on the stop. Playback continues from shortly before it, but not from before `earliestAt`. */

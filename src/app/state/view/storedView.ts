@@ -53,12 +53,10 @@ export function writeStoredView(state: AppState): View | undefined {
   return Object.keys(view).length > 0 ? view : undefined
 }
 
-/** Returns the keys for the marked range, the playhead and the selected event. */
+/** Returns the keys for the playhead and the selected event. */
 function writeCursor(state: AppState, runEndAt: number): View {
-  const { brush, selected } = state.view.chosen
+  const { selected } = state.view.chosen
   const keys: WritableView = {}
-  const marked = brush && roundOutward(brush, runEndAt)
-  if (marked) keys.brush = [marked.from, marked.to]
 
   // Without a playhead, the Cluster tab picks a moment to draw. The recipient should see the same one.
   const playhead = state.view.chosen.playhead ?? pickedMoment(state)
@@ -78,7 +76,6 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   if (chosen.axis === 'elastic') keys.axis = chosen.axis
   if (chosen.overlay?.every((variant) => variant < variantCount)) keys.overlay = chosen.overlay
   // `only` limits the list of events to the differences between variants.
-  if (chosen.only) keys.only = chosen.only
 
   // An overlay already names the compared variants.
   if (chosen.compared && !chosen.overlay && hasFurtherVariants) {
@@ -198,8 +195,9 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
   const { from, to, brush, selected, compared, tab, ...otherKeys } = view ?? {}
   const keptAxis = view?.range && { from: view.range[0], to: view.range[1] }
   const hasZoom = from !== undefined && to !== undefined && (from > 0 || to < endOf(scenario))
-  const range = hasZoom ? { from, to } : keptAxis
-  const marked = brush && { from: brush[0], to: brush[1] }
+  // Older links can have a marked range, which opens as a zoom.
+  const markedRange = brush && { from: brush[0], to: brush[1] }
+  const range = markedRange ?? (hasZoom ? { from, to } : keptAxis)
   const pair = view?.overlay ?? compared
   return changedView(initialView, {
     ...otherKeys,
@@ -213,9 +211,6 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
     given: range,
     range,
     picksRange: leavesRangeOpen(view) || tab === 'sweep',
-    // `trail` is the history of zooms. A visible range that equals the marked range counts as a zoom into it.
-    trail: range && sameRange(range, marked) ? [range] : [],
-    brush: marked,
     selected: selected && { variant: selected[0], event: selected[1] },
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     ...readUnfoldedLanes(view),

@@ -24,8 +24,6 @@ export type ChosenView = {
   readonly drawnRun: number
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
-  /** The range marked on the time axis, if any. */
-  readonly brush: Range | undefined
   /** The cursor shared by the timeline and the event list. Undefined means the time of the selected event. */
   readonly playhead: number | undefined
   /** The event that the Why panel explains. Undefined means the run's default selection. */
@@ -48,8 +46,6 @@ export type ChosenView = {
   readonly realRun: boolean
   /** The compared variants, if they are drawn in one lane group. */
   readonly overlay: Overlay | undefined
-  /** Limits the event list to differences between the compared variants. */
-  readonly only: 'differences' | undefined
   /** What is shown instead of the timeline. */
   readonly tab: Exclude<View['tab'], 'review'>
   /** The variant that a review shows, and the ids of its selected failure and measure. Undefined means the default. */
@@ -77,8 +73,6 @@ export type FittedView = {
   readonly picksRange: boolean
   /** Whether Cluster chooses its own moment. It does once the user has opened that tab, so a link keeps the moment of the story. */
   readonly picksMoment: boolean
-  /** The zoom history: nested ranges, outermost first. */
-  readonly trail: readonly Range[]
   /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
   readonly kept: KeptPicture | undefined
   /** The user has set the length of the run, so no edit extends it. */
@@ -109,7 +103,6 @@ export const initialView: ViewState = {
     question: undefined,
     drawnRun: 0,
     range: undefined,
-    brush: undefined,
     playhead: undefined,
     selected: undefined,
     axis: 'linear',
@@ -122,7 +115,6 @@ export const initialView: ViewState = {
     allVariants: false,
     realRun: false,
     overlay: undefined,
-    only: undefined,
     tab: undefined,
     reviewed: 0,
     row: undefined,
@@ -138,7 +130,6 @@ export const initialView: ViewState = {
     given: undefined,
     picksRange: false,
     picksMoment: false,
-    trail: [],
     kept: undefined,
     hasOwnLength: false,
     chosenLast: undefined,

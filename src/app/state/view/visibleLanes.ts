@@ -1,5 +1,6 @@
 // The lanes that the page draws, cached per run.
 
+import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
 import { drawnVariants } from '../../../analysis/results/picture/drawnVariants.ts'
 import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/picture/timelineLanes.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
@@ -8,8 +9,11 @@ import { comparedIn } from '../results.ts'
 import type { AppState, StoredRun } from '../state.ts'
 import { shownUntilIn } from './hiddenFuture.ts'
 
-export const drawnVariantsIn = (run: StoredRun, { view: { chosen } }: AppState): number[] =>
-  drawnVariants(run.variants.length, comparedIn(run, chosen.compared), chosen.selected?.variant, chosen.allVariants)
+export function drawnVariantsIn(run: StoredRun, { view: { chosen, fitted } }: AppState): readonly number[] {
+  const compared = comparedIn(run, chosen.compared)
+  const drawn = drawnVariants(run.variants.length, compared, chosen.selected?.variant, chosen.allVariants)
+  return slideVariantsOf(drawn, fitted.shownUntil)
+}
 
 /** Returns the variants that stay open once an event of this variant is selected. It is the same list if none is added. */
 export function revealedFor(state: AppState, variant: number): readonly number[] {

@@ -13,10 +13,10 @@ import { findParts } from '../../../drawing/timeline/overlay/overlay.ts'
 import { headlineTimes } from '../../state/results.ts'
 import type { StoredRun } from '../../state/state.ts'
 import { changeView } from '../../state/view/changeView.ts'
-import { setMarkedRange } from '../../state/view/markedRange.ts'
 import { seek, setVisibleRange } from '../../state/view/view.ts'
+import './tools.css'
 
-const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
+const parts = ['strip', 'canvas', 'before', 'after', 'box', 'cursor'] as const
 
 const partsOf = (root: HTMLElement): MinimapElements => ({ root, ...findParts(root, 'minimap', parts) })
 
@@ -44,7 +44,7 @@ export function Minimap({ run, live }: { readonly run: StoredRun; readonly live:
       aria-valuemin={0}
       aria-valuenow={0}
       tabIndex={0}
-      title="Drag the box to pan, or its edges to zoom. Drag outside it to show another range. Shift+drag marks a range."
+      title="Drag the box to pan, or its edges to zoom. Drag outside it to show another range."
       ref={root}
       onFocus={keepOpen}
       onPointerDownCapture={keepOpen}
@@ -54,7 +54,6 @@ export function Minimap({ run, live }: { readonly run: StoredRun; readonly live:
         <canvas className="minimap-canvas" aria-hidden="true" />
         <div className="minimap-before" />
         <div className="minimap-after" />
-        <div className="minimap-marked" hidden />
         <div className="minimap-box" />
         <div className="minimap-cursor" />
       </div>
@@ -76,7 +75,6 @@ function contentOf(run: StoredRun): MinimapContent {
         ? `Whole run, ${formatRunEnd(run.scenario, until)}`
         : `${formatRange(run.scenario, { from, to })} of ${formatRunEnd(run.scenario, until)}`,
     onView: setVisibleRange,
-    onMark: setMarkedRange,
     onCursor: seek,
   }
 }

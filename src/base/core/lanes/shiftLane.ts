@@ -1,7 +1,7 @@
 // Moves a lane along the time axis, so that runs whose faults start at different times can share one axis.
 
 import type { Range } from '../range.ts'
-import type { Lane, TimerMarks } from './lane.ts'
+import type { Lane, Race, TimerMarks } from './lane.ts'
 
 /** The lane of a result or a timer, `ms` earlier. Its marks still select the same events. */
 export function laneEarlier(lane: Lane, ms: number): Lane {
@@ -18,6 +18,11 @@ export function laneEarlier(lane: Lane, ms: number): Lane {
 
 function timerEarlier({ periods, resets, race, ...timer }: TimerMarks, ms: number): TimerMarks {
   const earlier = <Item extends Range>(item: Item): Item => ({ ...item, from: item.from - ms, to: item.to - ms })
+  const raceEarlier = (each: Race): Race => ({
+    ...earlier(each),
+    steps: each.steps.map(earlier),
+    repeats: each.repeats?.map(raceEarlier),
+  })
   return {
     ...timer,
     periods: periods.map((period) => ({
@@ -28,6 +33,6 @@ function timerEarlier({ periods, resets, race, ...timer }: TimerMarks, ms: numbe
       losses: period.losses?.map((at) => at - ms),
     })),
     resets: resets.map(earlier),
-    race: race && { ...earlier(race), steps: race.steps.map(earlier) },
+    race: race && raceEarlier(race),
   }
 }

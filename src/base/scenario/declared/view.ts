@@ -86,14 +86,14 @@ const viewFields = {
   axis: choice(['elastic', 'linear'], { help: 'The scale of the time axis.' }),
   brush: pair(instant(), instant(), {
     of: 'times',
-    help: 'The start and end of the marked range, in ms.',
+    help: 'The start and end of a range to zoom to, in ms. Older links have it.',
     check: (range, place) =>
       range[0] < range[1]
         ? range
         : refuse(place, 'The marked range must end after it starts.', 'Use a start time and a later end time.'),
   }),
   overlay: twoVariants('The variants that are drawn in the same lanes.'),
-  only: choice(['differences'], { help: 'Limits the event list to the differences between the compared variants.' }),
+  only: choice(['differences'], { help: 'Older links have this filter of the event list. It has no effect.' }),
   opened: pair(lane, index({ name: 'The first batch', max: limits.records - 1 }), {
     of: 'values (a lane and its first batch)',
     help: 'If it is present, the timeline shows the lanes of each node. Its values are ignored.',

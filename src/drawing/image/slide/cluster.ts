@@ -1,7 +1,7 @@
 // The cluster on a slide: the variants side by side, or one of them if they need more room. Sizes are in pixels.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
-import { begunVariantsOf } from '../../../analysis/present/toldVariants.ts'
+import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
 import type { HeadContent } from '../../../analysis/results/headline/heads.ts'
 import { formatShortInstant } from '../../../analysis/results/text/instantText.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
@@ -32,7 +32,7 @@ export function clusterPicture(snapshot: Snapshot, { namesTime }: Pick<SlideWord
     return { note, versions: withFewerVariants(snapshot).flatMap(listVersions) }
   }
   // The variants share the cursor, so while they are told in turn, only the last one is drawn. The caption has its time.
-  return { versions: listVersions({ ...snapshot, drawn: begunVariantsOf(drawn, shownUntil).slice(-1) }) }
+  return { versions: listVersions({ ...snapshot, drawn: slideVariantsOf(drawn, shownUntil).slice(-1) }) }
 }
 
 function listVersions(snapshot: Snapshot): PictureVersion[] {

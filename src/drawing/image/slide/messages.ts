@@ -2,7 +2,7 @@
 // that the rest is left out. Times are in ms.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
-import { begunVariantsOf } from '../../../analysis/present/toldVariants.ts'
+import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
 import { shownUntilOf } from '../../../analysis/results/picture/shownUntil.ts'
 import { ascending } from '../../cluster/history.ts'
 import { layOutDiagrams } from '../../messages/diagram.ts'
@@ -24,7 +24,7 @@ const MAX_TEXTS = 12
 
 export function messagesPicture(snapshot: Snapshot): SlidePicture {
   // All messages of a range are a list to scroll through, so a slide has the story.
-  const story = { ...snapshot, allMessages: false, drawn: begunVariantsOf(snapshot.drawn, snapshot.shownUntil) }
+  const story = { ...snapshot, allMessages: false, drawn: slideVariantsOf(snapshot.drawn, snapshot.shownUntil) }
   return { note: 'Time is not drawn to scale', versions: withFewerVariants(story).flatMap(listVersions) }
 }
 

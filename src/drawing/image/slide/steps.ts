@@ -1,7 +1,7 @@
 // A table of steps on a slide. It has the steps that fit its width, and its rows get lower before a variant is left out.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
-import { begunVariantsOf } from '../../../analysis/present/toldVariants.ts'
+import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
 import type { StepRun } from '../../../analysis/results/steps/stepRun.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { sum } from '../../../base/core/sum.ts'
@@ -18,7 +18,7 @@ const STRETCHES = [1.5, 1.25, 1.1, 1, 0.9, 0.8, 0.75]
 const LEAST_STACKED_STRETCH = 0.9
 
 export function stepsPicture(snapshot: Snapshot & StepRun): SlidePicture {
-  const begun = { ...snapshot, drawn: begunVariantsOf(snapshot.drawn, snapshot.shownUntil) }
+  const begun = { ...snapshot, drawn: slideVariantsOf(snapshot.drawn, snapshot.shownUntil) }
   const { range, note } = chooseSteps(begun)
   const choices = withFewerVariants({ ...begun, range })
   return { note, versions: choices.flatMap((shown) => STRETCHES.map((stretch) => versionOf(shown, stretch))) }

@@ -1,7 +1,7 @@
 // The timeline on a slide. If its lanes are too high, it leaves out the least important ones. The results always stay.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
-import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
+import { slideVariantsOf, toldVariantOf } from '../../../analysis/present/toldVariants.ts'
 import { legendOf } from '../../../analysis/results/picture/legend.ts'
 import type { Lane, Race } from '../../../base/core/lanes/lane.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS } from '../../timeline/laneRows.ts'
@@ -25,8 +25,10 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
   // The cursor of the page is always somewhere. On a slide, it means something only if somebody has put it there.
   const hasPlayhead = snapshot.scenario.view?.playhead !== undefined
   const cursor = hasPlayhead ? snapshot.cursor : NO_CURSOR
+  const drawn = slideVariantsOf(snapshot.drawn, snapshot.shownUntil)
+  const told = without({ ...snapshot, cursor, drawn }, (_, variant) => !drawn.includes(variant))
   // The key of a setting is in smaller letters than a slide allows.
-  let shown = withoutSubtitles(mapLanes({ ...snapshot, cursor }, withPlainTimer), ({ hasKey }) => hasKey === true)
+  let shown = withoutSubtitles(mapLanes(told, withPlainTimer), ({ hasKey }) => hasKey === true)
   // Larger text is worth more than taller bars, as long as the lanes are not cramped.
   for (const zoom of ZOOMS) {
     for (const spacing of [...TALL_SPACINGS, ...SPACINGS.slice(0, 2)]) yield { zoom, ...versionOf(shown, spacing) }
@@ -41,7 +43,7 @@ function* listVersions(snapshot: Snapshot): Generator<PictureVersion> {
   // In a tighter spacing, the subtitle of a lane would touch the next name.
   shown = withoutSubtitles(shown, ({ kind }) => kind !== undefined)
   for (const spacing of SPACINGS.slice(2)) yield versionOf(shown, spacing)
-  for (const isLeftOut of listOmissions(snapshot)) {
+  for (const isLeftOut of OMISSIONS) {
     shown = without(shown, isLeftOut)
     for (const spacing of SPACINGS) yield versionOf(shown, spacing)
   }
@@ -93,18 +95,14 @@ function slideLegendOf({ shown }: Snapshot): ReturnType<typeof legendOf> {
   return [...entries, ['pending', commonTime ? `a message travels for ${commonTime}` : 'a message travels']]
 }
 
-/** Returns what is left out, in order. Each omission adds to those before it. */
-function listOmissions({ shownUntil }: Snapshot): Omission[] {
-  const told = toldVariantOf(shownUntil)
-  return [
-    ({ isUnfolded }) => isUnfolded === true,
-    ({ kind }, variant) => told !== undefined && variant !== told && kind !== 'result',
-    ({ kind }) => kind === 'state',
-    ({ timer }) => timer !== undefined && !timer.periods.some(({ end }) => end === 'expired'),
-    ({ kind }) => kind !== 'result' && kind !== 'timer',
-    ({ kind }) => kind !== 'result',
-  ]
-}
+/** What is left out, in order. Each omission adds to those before it. */
+const OMISSIONS: readonly Omission[] = [
+  ({ isUnfolded }) => isUnfolded === true,
+  ({ kind }) => kind === 'state',
+  ({ timer }) => timer !== undefined && !timer.periods.some(({ end }) => end === 'expired'),
+  ({ kind }) => kind !== 'result' && kind !== 'timer',
+  ({ kind }) => kind !== 'result',
+]
 
 const without = (snapshot: Snapshot, isLeftOut: Omission): Snapshot => ({
   ...snapshot,

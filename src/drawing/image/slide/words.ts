@@ -9,19 +9,11 @@ import { sentenceBlock, shownAnswerOf } from '../headline.ts'
 import type { Sheet } from '../sheet.ts'
 import { spansBlock, type TextSpan } from '../spans.ts'
 
-/** The values that some variants have in common, such as `max.block.ms 60 s`. */
-type ValueGroup = {
-  readonly name: string
-  readonly values: readonly { readonly label: string; readonly text: string }[]
-}
-
 export type SlideWords = Pick<Headline, 'sentence'> & {
   /** The small line above the sentence. */
   readonly caption: string
   /** The caption already says which instant is shown. */
   readonly namesTime?: boolean
-  /** The values that the audience needs to answer an opening question. */
-  readonly given?: readonly ValueGroup[] | undefined
 }
 
 /** The font sizes of the sentence. It takes the largest with which it fits into one line. */
@@ -30,7 +22,6 @@ const SENTENCE_LINE_HEIGHT_EMS = 1.35
 /** The shares of the width in which a sentence of several lines is tried. */
 const WIDTH_SHARES = [0.6, 0.7, 0.8, 0.9]
 const SMALL = { size: 13, lineHeight: 18 }
-const VALUE_GAP = 8
 
 /** Returns the title and the headline of a run. */
 export function answerWordsOf(snapshot: Snapshot): SlideWords {
@@ -39,12 +30,11 @@ export function answerWordsOf(snapshot: Snapshot): SlideWords {
   return { caption: summary.title || labOf(snapshot.scenario).title, sentence }
 }
 
-export function wordsBlock({ caption, sentence, given = [] }: SlideWords, sheet: Sheet): ImageBlock {
+export function wordsBlock({ caption, sentence }: SlideWords, sheet: Sheet): ImageBlock {
   return stack([
     smallBlock([{ text: caption, size: SMALL.size, color: sheet.palette.ink2 }], sheet),
     gap(2),
     fittedSentence(sentence, sheet),
-    ...given.map((group) => smallBlock(valueSpans(group, sheet), sheet)),
   ])
 }
 
@@ -60,16 +50,6 @@ function fittedSentence(sentence: Headline['sentence'], sheet: Sheet): ImageBloc
   const widest = draw(size, sheet.width)
   const narrower = WIDTH_SHARES.map((share) => draw(size, share * sheet.width))
   return narrower.find(({ height }) => height === widest.height) ?? widest
-}
-
-function valueSpans({ name, values }: ValueGroup, { palette }: Sheet): TextSpan[] {
-  const strong = { size: SMALL.size, isBold: true, color: palette.ink }
-  const spans: TextSpan[] = [{ ...strong, text: name && `${name}:` }]
-  for (const { label, text } of values) {
-    spans.push({ text: ` ${label}`, size: SMALL.size, color: palette.ink2, indent: VALUE_GAP })
-    spans.push({ ...strong, text: ` ${text}` })
-  }
-  return spans
 }
 
 const smallBlock = (spans: readonly TextSpan[], { width }: Sheet): ImageBlock =>

@@ -81,7 +81,7 @@ export class FaultLayer implements TimelineLayer {
   }
 
   grab(point: PlotPoint, event: PointerEvent): DragHandler | undefined {
-    const control = event.shiftKey ? undefined : this.controlOf(event)
+    const control = this.controlOf(event)
     const part = control?.partOf(event.target)
     if (!control || !part || (control.fault.hasFixedStart && part !== 'end')) return undefined
     return this.drag.start(control, part, point, nextGesture())

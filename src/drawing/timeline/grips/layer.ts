@@ -73,11 +73,11 @@ export class TimerGripLayer implements TimelineLayer {
     this.showNote(this.dragged ?? this.hovered ?? (isNoted ? focused : undefined), axis, layout)
   }
 
-  grab(point: PlotPoint, { target, shiftKey }: PointerEvent): DragHandler | undefined {
+  grab(point: PlotPoint, { target }: PointerEvent): DragHandler | undefined {
     const axis = this.timeline.axis()
     const pressed = this.gripOf(target)
     const end = pressed?.end ?? findNearestTimerEnd(this.ends, axis, point, GRIP_RADIUS)
-    if (!end || shiftKey) return undefined
+    if (!end) return undefined
     const offset = point.x - (pressed?.x ?? axis.x(end.deadline))
     const gesture = nextGesture()
     const stop = (): void => {

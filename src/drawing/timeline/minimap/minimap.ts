@@ -1,8 +1,7 @@
 // Renders the minimap and handles its input. The canvas is redrawn only when the run, the theme or the size changes.
-// Otherwise only the view box, the playhead and the marked range move, at most once per frame.
+// Otherwise only the view box and the playhead move, at most once per frame.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { rangeBetween } from '../../../base/core/range.ts'
 import type { AxisView } from '../axis/axis.ts'
 import { clampView, wholeRunView } from '../axis/view.ts'
 import { CanvasSurface } from '../canvas.ts'
@@ -27,22 +26,19 @@ export type MinimapContent = {
   /** Describes the view for screen readers, such as `10 s to 14 s of 150 s`. */
   readonly spoken: (view: AxisView) => string
   readonly onView: (view: AxisView) => void
-  readonly onMark: (marked: AxisView | undefined) => void
   readonly onCursor: (at: number) => void
 }
 
 /** The elements of the minimap, by CSS class. */
 export type MinimapElements = Readonly<
-  Record<'root' | 'strip' | 'canvas' | 'before' | 'after' | 'box' | 'marked' | 'cursor', HTMLElement>
+  Record<'root' | 'strip' | 'canvas' | 'before' | 'after' | 'box' | 'cursor', HTMLElement>
 >
 
 type Drag = {
   readonly pointer: number
   readonly hold: ViewBoxPart
-  readonly marks: boolean
   readonly startX: number
   readonly view: AxisView
-  readonly marked: AxisView | undefined
   moved: boolean
 }
 
@@ -152,8 +148,7 @@ export class MinimapRenderer {
     const view = this.view()
     const strip = this.strip()
     const hold = viewBoxPartAt(strip, viewBoxOf(strip, view), startX)
-    const marked = this.live.get().marked
-    this.drag = { pointer: event.pointerId, hold, marks: event.shiftKey, startX, view, marked, moved: false }
+    this.drag = { pointer: event.pointerId, hold, startX, view, moved: false }
   }
 
   private onPointerMove(event: PointerEvent): void {
@@ -161,15 +156,14 @@ export class MinimapRenderer {
     const strip = this.strip()
     const { drag } = this
     if (!drag) {
-      const hold = event.shiftKey ? 'ground' : viewBoxPartAt(strip, viewBoxOf(strip, this.view()), x)
+      const hold = viewBoxPartAt(strip, viewBoxOf(strip, this.view()), x)
       this.parts.strip.style.cursor = CURSORS[hold]
       return
     }
     if (drag.pointer !== event.pointerId || (!drag.moved && Math.abs(x - drag.startX) < DRAG_THRESHOLD)) return
     if (!drag.moved) this.parts.strip.setPointerCapture(event.pointerId)
     drag.moved = true
-    if (drag.marks) this.content.onMark(rangeBetween(instantAtX(strip, drag.startX), instantAtX(strip, x), strip.until))
-    else this.content.onView(viewAfterDrag(strip, drag.hold, drag.view, drag.startX, x))
+    this.content.onView(viewAfterDrag(strip, drag.hold, drag.view, drag.startX, x))
   }
 
   private onPointerUp(event: PointerEvent): void {
@@ -198,8 +192,7 @@ export class MinimapRenderer {
     const { drag } = this
     this.drag = undefined
     if (!drag?.moved) return
-    if (drag.marks) this.content.onMark(drag.marked)
-    else this.content.onView(drag.view)
+    this.content.onView(drag.view)
   }
 
   private draw(): void {
@@ -207,14 +200,9 @@ export class MinimapRenderer {
     const { root } = this.parts
     const strip = this.strip()
     if (this.stale) this.drawRun()
-    const { cursor, marked } = this.live.get()
+    const { cursor } = this.live.get()
     const view = this.view()
     this.placeBox(strip, view)
-    const from = marked && xOf(strip, marked.from)
-    placeElement(
-      this.parts.marked,
-      marked && from !== undefined ? { x: from, width: Math.max(xOf(strip, marked.to) - from, 2) } : undefined,
-    )
     placeElement(this.parts.cursor, { x: Math.min(xOf(strip, cursor), strip.width - 1) })
     root.setAttribute('aria-valuemax', String(this.content.until))
     root.setAttribute('aria-valuenow', String(Math.round(Math.min(view.from, this.content.until))))

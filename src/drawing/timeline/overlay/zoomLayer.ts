@@ -60,8 +60,8 @@ export class ZoomLayer implements TimelineLayer {
   place(): void {}
 
   /** With Shift, a drag marks a range instead. */
-  grab(start: PlotPoint, { target, shiftKey }: PointerEvent): DragHandler | undefined {
-    if (shiftKey || !(target as Element).closest('.timeline-axis')) return undefined
+  grab(start: PlotPoint, { target }: PointerEvent): DragHandler | undefined {
+    if (!(target as Element).closest('.timeline-axis')) return undefined
     const { timeline, range } = this
     const inPlot = ({ x }: PlotPoint): number => Math.min(Math.max(x, 0), timeline.axis().width)
     const from = inPlot(start)

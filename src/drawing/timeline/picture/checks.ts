@@ -67,6 +67,7 @@ export function drawVerdicts(
   const streaks = streaksOf(paint, periods)
   const actions = streaks.filter(({ verdict }) => verdict.tone)
   const others = streaks.filter(({ verdict }) => !verdict.tone)
+  const labeled = new Set<string | undefined>()
   for (const streak of [...actions, ...others]) {
     const { verdict, places } = streak
     const ink = inkOf(theme, verdict.tone)
@@ -74,20 +75,22 @@ export function drawVerdicts(
     drawDots(paint, places, y, ink)
     for (const x of places) words.addLine(y, x - DOT_RADIUS, x + DOT_RADIUS)
 
-    const slot = { y, ink, rank: LABEL_RANK.inside }
-    for (const { from, to, texts } of labelsOf(streak, (text) => widthOf(text, font))) {
-      const slots = texts.flatMap((text): LabelSlot[] => {
-        const reach = VERDICT_OFFSET + widthOf(text, font) + DOT_RADIUS
-        const ofText = { ...slot, texts: [text], slides: true }
-        return [
-          { ...ofText, from: to + VERDICT_OFFSET, to: Math.min(to + reach, axis.width), align: 'start' },
-          { ...ofText, from: Math.max(from - reach, 0), to: from - VERDICT_OFFSET, align: 'end' },
-          // A long streak can fill the lane, so its label may cover its dots.
-          { ...ofText, from, to, align: 'middle', over: true, isChip: true },
-        ]
-      })
-      words.request(font, slots)
-    }
+    // A verdict that repeats is labeled once, and its color tells the rest.
+    if (labeled.has(verdict.texts.at(-1))) continue
+    labeled.add(verdict.texts.at(-1))
+    const slot = { y, ink, rank: LABEL_RANK.inside, isChip: true }
+    const { from, to, texts } = labelOf(streak, (text) => widthOf(text, font))
+    const slots = texts.flatMap((text): LabelSlot[] => {
+      const reach = VERDICT_OFFSET + widthOf(text, font) + DOT_RADIUS
+      const ofText = { ...slot, texts: [text], slides: true }
+      return [
+        { ...ofText, from: to + VERDICT_OFFSET, to: Math.min(to + reach, axis.width), align: 'start' },
+        { ...ofText, from: Math.max(from - reach, 0), to: from - VERDICT_OFFSET, align: 'end' },
+        // A long streak can fill the lane, so its label may cover its dots.
+        { ...ofText, from, to, align: 'middle', over: true },
+      ]
+    })
+    words.request(font, slots)
   }
 }
 
@@ -115,14 +118,14 @@ function streaksOf({ axis }: DrawContext, periods: TimerMarks['periods']): Strea
 /** The forms of a label, from long to short. Its range is that of its dots. */
 type VerdictLabel = Range & { readonly texts: readonly string[] }
 
-/** Returns a label for each expiry of a streak, or one with their number if they are too close for that. */
-function labelsOf({ verdict, places }: Streak, widthOf: (text: string) => number): VerdictLabel[] {
+/** Returns a label for the first expiry of a streak, or one with their number if they are too close for that. */
+function labelOf({ verdict, places }: Streak, widthOf: (text: string) => number): VerdictLabel {
   const [first, last] = [places[0], places[places.length - 1]]
   const distance = places.length > 1 ? (last - first) / (places.length - 1) : Infinity
   const fitting = verdict.texts.filter((text) => widthOf(text) + VERDICT_GAP <= distance)
-  if (fitting.length === verdict.texts.length) return places.map((x) => ({ from: x, to: x, texts: fitting }))
+  if (fitting.length === verdict.texts.length) return { from: first, to: first, texts: fitting }
   const counted = verdict.texts.map((text) => `${text} ${formatTimes(places.length)}`)
-  return [{ from: first, to: last, texts: [...counted, ...verdict.texts.slice(-1)] }]
+  return { from: first, to: last, texts: [...counted, ...verdict.texts.slice(-1)] }
 }
 
 /** Draws a dot at each place. Dots that are too close to tell apart become a band. */

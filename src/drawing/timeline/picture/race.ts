@@ -6,6 +6,7 @@ import { type Race, tones } from '../../../base/core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext } from '../marks/mark.ts'
+import type { Edges } from './bars.ts'
 import { barEdgesOf, fillPaleBar, isInView } from './bars.ts'
 import { INSET, placesBeside } from './captions.ts'
 
@@ -15,7 +16,22 @@ const OPACITY = { trip: 0.4, atPeer: 0.16 }
 const END_RADIUS = 4
 
 export function drawRace(paint: DrawContext, race: Race, box: Box, words: LabelPlacer): void {
-  if (!isInView(paint, race)) return
+  const repeats = race.repeats?.filter((repeat) => isInView(paint, repeat)) ?? []
+  for (const step of repeats.flatMap(({ steps }) => steps)) if (isInView(paint, step)) drawStep(paint, step, box)
+  for (const repeat of repeats) {
+    const { left, right } = barEdgesOf(paint, repeat, 0)
+    words.addLine(centerY(box), left, right + END_RADIUS)
+  }
+  if (isInView(paint, race)) drawLabeledSteps(paint, race, box, words)
+
+  // The next request starts where a response arrives, so the dots come last.
+  for (const each of [race, ...repeats].filter((request) => isInView(paint, request))) {
+    const { right, isCut } = barEdgesOf(paint, each, 0)
+    if (!isCut) drawEnd(paint, each, right, centerY(box))
+  }
+}
+
+function drawLabeledSteps(paint: DrawContext, race: Race, box: Box, words: LabelPlacer): void {
   const { theme } = paint
   const slot = { y: centerY(box), rank: LABEL_RANK.inside }
   const whole = barEdgesOf(paint, race, 0)
@@ -23,14 +39,15 @@ export function drawRace(paint: DrawContext, race: Race, box: Box, words: LabelP
   const ink = isBad ? theme.fail : theme.ink2
   const texts = race.captions.map((text) => (whole.isCut ? `${text} ›` : text))
   const onSteps = { from: whole.left, to: whole.right - 2 * INSET, align: 'end', ink, isChip: true } as const
-  const places = [...placesBeside(paint, [whole], ink, INSET + END_RADIUS), onSteps]
+  const besides = placesBeside(paint, [whole], ink, INSET + END_RADIUS)
+  // Among its repeats, a response in time needs no words that would cover its parts.
+  const places = isBad || !race.repeats?.length ? [...besides, onSteps] : besides
   words.request(
     isBad ? theme.smallFont : theme.quietFont,
     places.map((place) => ({ ...place, ...slot, texts })),
   )
   for (const step of race.steps.filter((each) => isInView(paint, each))) {
-    const edges = barEdgesOf(paint, step, 1)
-    fillPaleBar(paint, edges, box, theme.looks[tones.indexOf('pending')], step.isTrip ? OPACITY.trip : OPACITY.atPeer)
+    const edges = drawStep(paint, step, box)
     const place = { ...slot, align: 'middle', slides: true, ink: theme.ink } as const
     // The way back ends at the dot of the response, so only its shortest label may fill it.
     words.request(theme.quietFont, [
@@ -43,7 +60,13 @@ export function drawRace(paint: DrawContext, race: Race, box: Box, words: LabelP
       },
     ])
   }
-  if (!whole.isCut) drawEnd(paint, race, whole.right, slot.y)
+}
+
+function drawStep(paint: DrawContext, step: Race['steps'][number], box: Box): Edges {
+  const edges = barEdgesOf(paint, step, 1)
+  const look = paint.theme.looks[tones.indexOf('pending')]
+  fillPaleBar(paint, edges, box, look, step.isTrip ? OPACITY.trip : OPACITY.atPeer)
+  return edges
 }
 
 function drawEnd({ canvas, theme }: DrawContext, { end }: Race, x: number, y: number): void {

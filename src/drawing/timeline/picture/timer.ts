@@ -21,6 +21,8 @@ import { requestTimerLabels } from './timerLabels.ts'
 /** Below a label, a bar has this height, and its red ticks stand out by this much. */
 const THIN_HEIGHT = 6
 const THIN_OVERHANG = 2
+/** The periods of a timer that checks something are a line of this height. */
+const CHECK_LINE_HEIGHT = 2
 /** The center of the resets and losses is this far below the bar. */
 const BELOW = 5
 /** The red tick of an expiry is at least this high, so that it stands out of a grip on both sides. */
@@ -75,7 +77,7 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   if (timer.checks) {
     // Its expiries are routine, so only the dots of its verdicts stand out.
     const paleBars = bars.map((bar): PeriodBar => ({ ...bar, isPale: true }))
-    drawPeriods(paint, lane, timer, paleBars, box)
+    drawPeriods(paint, lane, timer, paleBars, { top: Math.round(y - CHECK_LINE_HEIGHT / 2), height: CHECK_LINE_HEIGHT })
     return drawVerdicts(paint, timer, box, words, widthOf)
   }
 

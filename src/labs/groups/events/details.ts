@@ -1,7 +1,6 @@
-// Classifies events for the event list, the summary of a range and the fault tool.
+// Classifies events for the event list and the fault tool.
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
-import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { type EventIndex, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
@@ -26,20 +25,6 @@ const topicByKind = new Map(
   Object.entries(kindsByTopic).flatMap(([topic, kinds]) => kinds.map((each) => [each, topic] as const)),
 )
 
-const notableByKind = new Map<number, readonly [one: string, many: string]>([
-  [FAULT, ['fault starts', 'faults start']],
-  [kind.POLL_TIMEOUT, ['poll timeout', 'poll timeouts']],
-  [kind.REMOVED, ['member removed', 'members removed']],
-  [kind.TARGET, ['rebalance', 'rebalances']],
-  [kind.COMMIT_FAILED, ['failed commit', 'failed commits']],
-])
-
-function notableOf(trace: Trace, event: EventIndex): string | undefined {
-  const what = kindOf(trace, event)
-  if (what === kind.STATE && kind.startsRebalance(trace, event)) return 'rebalance'
-  return notableByKind.get(what)?.[0]
-}
-
 const snapLabels = new Map([
   [kind.ASSIGNED, 'assigned'],
   [kind.REMOVED, 'removed'],
@@ -56,10 +41,8 @@ function snapText(trace: Trace, event: EventIndex): string | undefined {
   return label && `${nameAt(trace, event)}: ${label}`
 }
 
-export const eventDetails: Pick<LabEvents, 'topics' | 'topicOf' | 'notable' | 'notableOf' | 'snapText'> = {
+export const eventDetails: Pick<LabEvents, 'topics' | 'topicOf' | 'snapText'> = {
   topics: ['events', 'faults', ...Object.keys(kindsByTopic), 'everything'],
   topicOf: (what) => topicByKind.get(what) ?? 'faults',
-  notable: [...notableByKind.values()],
-  notableOf,
   snapText,
 }

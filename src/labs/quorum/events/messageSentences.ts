@@ -121,6 +121,8 @@ export function describeArrived(trace: Trace, event: EventIndex): QuorumEventTex
 function effectNote(trace: Trace, event: EventIndex): string {
   const message = wordAt(trace, event, 'message')
   const sent = sentEventOf(trace, event)
+  const isOwnFetch = message === 'Fetch' && peerName(trace, event) === subjectAt(trace, event).name
+  if (isOwnFetch) return 'A node that knows no leader asks any of the bootstrap servers, and it is one of them itself.'
   const error = errorOf(trace, sent)
   if (error !== undefined) return `The error is ${error}.`
   if (message === 'BeginQuorumEpoch' && !changesRole(trace, event))

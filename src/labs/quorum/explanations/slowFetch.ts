@@ -2,8 +2,8 @@
 
 import { armedByOf, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { latencyAt } from '../results/formula.ts'
 import { quorumHistory, type StateInterval } from '../results/history.ts'
+import { latencyAt } from '../results/latencies.ts'
 import { areLinked } from '../results/workingLeader.ts'
 
 export type SlowFetch = {

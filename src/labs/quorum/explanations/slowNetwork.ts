@@ -10,7 +10,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
-import { roundTripAt } from '../results/formula.ts'
+import { roundTripAt } from '../results/latencies.ts'
 import { findExpiredStateTimer } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import { leaderMissesFetches } from './majority.ts'

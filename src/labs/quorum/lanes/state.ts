@@ -1,10 +1,8 @@
-// Builds the lane of the timeline that shows each node's role over time, such as "leader", "frozen" or "waits for n1".
+// Builds the lane that names the working leader, and the lanes of "Each node", which show each node's role over time,
+// such as "leader", "frozen" or "waits for n1".
 //
-// It shows what works, which a node may not know yet. A leader that is cut off is drawn as "no majority", and its
+// They show what works, which a node may not know yet. A leader that is cut off is drawn as "no majority", and its
 // followers wait until they have a response again.
-//
-// Each node has its own track, so a track never shows what only some of its nodes do. The number of tracks does not
-// depend on the run either, so the lanes below stay in place while a user drags a timer.
 //
 // Three different times of trouble occur below. A leader is unavailable while it cannot commit, for example because it
 // is frozen or cut off. A cut is a time in which a link drops messages. A response gap is a follower's time after
@@ -34,12 +32,6 @@ import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateI
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeOf, raftNodeName } from '../trace/queries.ts'
 
-/**
- * Observers are drawn only if there are at most this many nodes in all. With more voters than this, the lane has a
- * single track, which names the working leader.
- */
-const MAX_NODES = 5
-
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
   ['Follower', 'healthy'],
@@ -63,20 +55,9 @@ type RunFacts = {
 
 export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const run = readRunFacts(trace, world)
-  // All tracks of a lane share one table of label texts.
   const labels = new Labels()
-  if (world.voters.length > MAX_NODES) {
-    const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
-    return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
-  }
-  const fetches = readFetchResults(trace)
-  const allNodes = [...world.voters, ...world.observers]
-  const drawnNodes = allNodes.length <= MAX_NODES ? allNodes : world.voters
-  const tracks = drawnNodes.map((node) => ({
-    ...buildNodeTrack(run, fetches, labels, node),
-    name: raftNodeName(trace, node),
-  }))
-  return { id: 'state', name: 'Roles', about: '', labels: labels.all, tracks }
+  const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
+  return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
 }
 
 /** Returns the roles of each voter and observer. */
@@ -159,11 +140,7 @@ function findLookOfNode(run: RunFacts, { node, gapsByLeader }: ResponseGaps, at:
 
   const { role, leader } = state
   if (role === 'Leader' && !isWorkingLeader(run, node, at)) return { tone: 'fault', label: 'no majority', state }
-  if (role !== 'Follower') {
-    const label = role === 'Prospective' ? 'pre-vote' : role.toLowerCase()
-    return { tone: roleTones.get(role) ?? 'plain', label, state }
-  }
-
+  if (role !== 'Follower') return { tone: roleTones.get(role) ?? 'plain', label: role.toLowerCase(), state }
   const isCutOff = run.world.cuts.some((cut) => cut.at <= at && at < cut.until && isBetween(cut, node, leader))
   const lacksResponse = isInAnyRange(gapsByLeader.get(leader) ?? [], at)
   if (!isWorkingLeader(run, leader, at) || isCutOff || lacksResponse)

@@ -9,14 +9,7 @@ export const page: LabPage = {
   World: lazy(() => import('./World.tsx')),
   Checks: lazy(() => import('./Checks.tsx')),
 
-  sections: [
-    {
-      id: 'margins',
-      title: 'Margins and elections',
-      keywords: 'formula fetch timeout votes epoch',
-      Contents: lazy(() => import('./Margins.tsx')),
-    },
-  ],
+  sections: [],
   help: {
     subject: 'This lab simulates a KRaft quorum whose nodes fail or lose messages, millisecond by millisecond',
   },

@@ -54,7 +54,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'short-fetch-timeout',
     link: 'short-fetch',
-    revision: 2,
+    revision: 3,
     title: 'A healthy quorum and its fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the 1000 ms minimum of KIP-1236 prevent that?',
     picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
@@ -66,7 +66,6 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 500 }, '500 ms timeout'),
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
     ],
-    view: { range: [0, 1800] },
   }),
   quorumPreset({
     id: 'half-the-fetch-timeout',

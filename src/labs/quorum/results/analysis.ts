@@ -18,12 +18,17 @@ export type QuorumAnalysis = {
   readonly elections: readonly number[]
 }
 
+/** After the first election, the picture has room for this many idle Fetches. */
+const MAX_FETCHES_IN_VIEW = 8
+
 export function analyzeRun(trace: Trace, world: QuorumWorld): QuorumAnalysis & { readonly opens: InitialView } {
   const unnecessary = electionsOf(trace, world)
     .filter(({ need }) => need === 'unnecessary')
     .map(({ trigger, at, won, event }) => ({ from: trigger.at, to: won?.at ?? at, event }))
   const elections = electionsOf(trace, world).map(({ event }) => event)
   const counted = rangeOfEvents(trace, [...elections, ...fetchTimeouts(trace).map(({ event }) => event)])
-  const opens = { ...openingViewOf(trace, world), counted }
+  const view = openingViewOf(trace, world)
+  const readableUntil = view.to + MAX_FETCHES_IN_VIEW * (world.config.maxFetchWait + 2 * world.latency)
+  const opens = { ...view, counted, readableUntil: unnecessary.length > 0 ? readableUntil : undefined }
   return { unnecessary, elections, unavailable: unavailableLeaders(trace, world), opens }
 }

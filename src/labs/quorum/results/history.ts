@@ -247,21 +247,6 @@ function mergeAdjacent(periods: readonly RunInterval[]): RunInterval[] {
   return all
 }
 
-/** A node's fetch timer resets, and the one with the least time left. */
-export type NodeMargins = {
-  readonly node: number
-  readonly resets: readonly FetchTimerReset[]
-  readonly least: FetchTimerReset | undefined
-}
-
-export function marginsOf(trace: Trace, nodes: readonly number[]): NodeMargins[] {
-  const { resets } = quorumHistory(trace)
-  return nodes.map((node) => {
-    const own = resets.filter((reset) => reset.node === node)
-    return { node, resets: own, least: tightestReset(own) }
-  })
-}
-
 /** The earliest reset wins a tie. Undefined for an empty list. */
 export const tightestReset = (resets: readonly FetchTimerReset[]): FetchTimerReset | undefined =>
   resets.reduce<FetchTimerReset | undefined>(

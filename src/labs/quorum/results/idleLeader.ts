@@ -17,8 +17,8 @@ import {
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
-import { maxLatency } from './formula.ts'
 import type { StateInterval } from './history.ts'
+import { maxLatency } from './latencies.ts'
 
 /** When a leader stops waiting, and the event at which it does. The event is -1 if no majority has fetched by then. */
 type IdleEnd = { readonly at: number; readonly event: EventIndex }

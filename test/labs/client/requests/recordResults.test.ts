@@ -1,7 +1,6 @@
 // The results of a producer run: the outcome of its records, what decided it, the causes, and the running timers.
 
 import { describe, expect, test } from 'vitest'
-import { summarizeRange } from '../../../../src/analysis/results/text/rangeSummary.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { subjectAt } from '../../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
@@ -10,7 +9,7 @@ import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/shared/c
 import { lanesOf, runningTimers } from '../../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { headlineTextsOf, sentence, variantResult } from '../../../support/results.ts'
-import { modelOf, runOf, traceOf } from '../../../support/run.ts'
+import { runOf, traceOf } from '../../../support/run.ts'
 import { transcript } from '../../../support/transcript.ts'
 
 type Asking = Partial<Omit<ProduceWorkload, 'kind' | 'calls'>> & {
@@ -155,17 +154,6 @@ test('an attempt that fails names the error of each batch, before any callback h
     'PRODUCE request 2 to broker 1 gets a response with NOT_LEADER_OR_FOLLOWER for batch 2.',
     'Batch 2 is queued for its 1st retry after NOT_LEADER_OR_FOLLOWER. It returns to its place in partition 1.',
   ])
-})
-
-test('a range summary counts the outcomes of records', () => {
-  const trace = traceOf(produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }))
-  expect(summarizeRange(modelOf(trace).events, trace, { from: 0, to: 60 })).toMatch(
-    / · 1 fault started · 1 record succeeded · 1 connection ready$/,
-  )
-  expect(summarizeRange(modelOf(trace).events, trace, { from: 1_000, to: 1_150 })).toMatch(
-    / · 1 attempt failed · 1 request timeout$/,
-  )
-  expect(summarizeRange(modelOf(trace).events, trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
 })
 
 test('a transcript describes the calls of the application', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { instant, ms } from '../../../../src/base/core/time.ts'
-import { conditionsOf, type TimerCondition } from '../../../../src/labs/quorum/results/formula.ts'
 import type { QuorumBehavior } from '../../../../src/simulation/quorum/input/behavior.ts'
 import type { QuorumWorld } from '../../../../src/simulation/quorum/input/world.ts'
+import { conditionsOf, type TimerCondition } from '../../../support/quorum/conditions.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 
 /** A world of 3 voters with this fetch timeout (F), this one-way latency, and the switches that the rules read. */

@@ -20,12 +20,15 @@ import { errorPhrase } from '../../../../base/kafka/vocabulary.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../../simulation/client/trace/producerEvents.ts'
 import { BATCH_EXPIRED, BATCH_EXPIRED_UNSENT } from '../../../../simulation/client/trace/producerRules.ts'
-import { REBOOTSTRAP_TRIGGERED } from '../../../../simulation/client/trace/rules.ts'
+import {
+  REBOOTSTRAP_TRIGGERED,
+  SETUP_TIMED_OUT,
+  SETUP_TIMED_OUT_LAZY,
+} from '../../../../simulation/client/trace/rules.ts'
 import { RECORD_TIMED_OUT } from '../../../../simulation/client/trace/sparseRules.ts'
 import { followsIdleDrop } from '../results/idleDrop.ts'
 import { overtakenBy } from '../results/overtaking.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
-import { notableOf } from './notable.ts'
 import { isProducerTrace, peerOf } from './peers.ts'
 import { isApiCallEvent } from './requests/callSentences.ts'
 
@@ -131,6 +134,6 @@ const lossBefore = (trace: Trace, event: EventIndex): number | undefined =>
 
 /** Undefined for a connection attempt, whose timeout says it all. */
 function closingOf(trace: Trace, event: EventIndex): string | undefined {
-  if (notableOf(trace, event) === 'setup timeout') return undefined
+  if (hasRule(trace, event, SETUP_TIMED_OUT) || hasRule(trace, event, SETUP_TIMED_OUT_LAZY)) return undefined
   return `the ${isProducerTrace(trace) ? 'producer' : 'client'} disconnects from ${subjectAt(trace, event).name}`
 }

@@ -49,7 +49,7 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
       const count = (counts.get(cause) ?? 0) + 1
       counts.set(cause, count)
       for (const period of timeouts)
-        Object.assign(period, { error, outcome: `${failureOf(trace, event, count)} ${error}` })
+        Object.assign(period, { error, outcome: describeFailure(trace, event, count, `${error}`) })
       break
     }
   }
@@ -75,6 +75,14 @@ function findResponse(trace: Trace, event: EventIndex): number | undefined {
   )
     if (hasKind(trace, eventIndex, RECEIVE)) return eventIndex
   return undefined
+}
+
+/** The wait for metadata does not end with the send() that has started it, because the Sender thread does the work. */
+function describeFailure(trace: Trace, event: EventIndex, records: number, error: string): string {
+  const isSendForMetadata = hasKind(trace, event, UNBLOCKED) && wordAt(trace, event, 'what') === 'send()'
+  const goesOn = timeOf(trace, trace.eventCount - 1) > timeOf(trace, event)
+  if (isSendForMetadata && goesOn) return 'the record fails, but the client keeps trying'
+  return `${failureOf(trace, event, records)} ${error}`
 }
 
 /** After max.block.ms, send() returns a future that has failed (KafkaProducer.doSend catches each ApiException). */

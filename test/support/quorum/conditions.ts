@@ -1,11 +1,18 @@
 // The conditions under which a follower's fetch timer never expires, with the values of a run. They assume an idle log,
 // where each Fetch waits for the maximum time. New records shorten that wait.
+//
+// The checks in Settings are tested against these formulas, which are written down independently of them.
 
-import { FETCH, REQUEST, settingKeys } from '../../../simulation/quorum/input/settingKeys.ts'
-import { type QuorumWorld, RECONNECT_BACKOFF_MS, SETUP_ROUND_TRIPS } from '../../../simulation/quorum/input/world.ts'
+import { maxLatency } from '../../../src/labs/quorum/results/latencies.ts'
+import { FETCH, REQUEST, settingKeys } from '../../../src/simulation/quorum/input/settingKeys.ts'
+import {
+  type QuorumWorld,
+  RECONNECT_BACKOFF_MS,
+  SETUP_ROUND_TRIPS,
+} from '../../../src/simulation/quorum/input/world.ts'
 
 /** One term of a sum: `times` * `value`, in ms. `key` is its setting, if any. */
-export type Term = {
+type Term = {
   readonly label: string
   readonly times: number
   readonly value: number
@@ -32,23 +39,6 @@ export type TimerCondition = {
   readonly holds: boolean
   /** An assumption, or the reason why the condition fails whatever its margin. */
   readonly note?: string
-}
-
-/** The highest one-way latency of a link during the run, in ms. */
-export function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
-  const own = latencies.filter((entry) => entry.from === from && entry.to === to)
-  const atFirst = own.some(({ at }) => at <= 0) ? [] : [latency]
-  return Math.max(...atFirst, ...own.map((entry) => entry.latency))
-}
-
-/** Returns the time in ms that a request and its response spend on the network, with the latencies at an instant. */
-export function roundTripAt(world: QuorumWorld, a: number, b: number, at: number): number {
-  return latencyAt(world, a, b, at) + latencyAt(world, b, a, at)
-}
-
-/** Returns the time in ms that a message spends on the network if it is sent at an instant. */
-export function latencyAt({ latency, latencies }: QuorumWorld, from: number, to: number, at: number): number {
-  return latencies.findLast((entry) => entry.from === from && entry.to === to && entry.at <= at)?.latency ?? latency
 }
 
 const setting = (label: string, key: string, value: number): Term => ({ label, key, value, times: 1, from: 'setting' })
@@ -131,4 +121,4 @@ function condition(
   return { id, property, left, than, right, spare, holds: spare > 0 }
 }
 
-export const sumOf = (terms: readonly Term[]): number => terms.reduce((sum, { value, times }) => sum + value * times, 0)
+const sumOf = (terms: readonly Term[]): number => terms.reduce((sum, { value, times }) => sum + value * times, 0)

@@ -1,0 +1,98 @@
+// The address says what is shown, so another window that opens it shows the same slide, lesson or claim.
+
+import { expect, test } from '@playwright/test'
+import { holdTrials, openLab } from './lab.ts'
+
+const DOCUMENTS = ['kip-601', 'kip-19', 'kip-1236', 'kafka-1555']
+
+const wordsOf = (page) =>
+  page.locator('h1, .step-buttons, .lesson-text, [role=tab][aria-selected=true]').allInnerTexts()
+
+/** Opens the page's address in a window that has kept nothing, and expects the same words there. */
+async function expectSameAtAddress(page, other) {
+  await other.goto('about:blank')
+  await other.goto(page.url())
+  await expect.poll(() => wordsOf(other)).toEqual(await wordsOf(page))
+}
+
+test.beforeEach(holdTrials)
+
+for (const document of DOCUMENTS) {
+  test(`each slide of ${document} has an address`, async ({ page, context }) => {
+    test.slow()
+    const other = await context.newPage()
+    await openLab(page, document)
+    await page.getByRole('button', { name: 'Present' }).click()
+    const next = page.getByRole('button', { name: 'Next', exact: true })
+    for (let number = 1; ; number++) {
+      await expect(page).toHaveURL(new RegExp(`#${document}/slide/${number}$`))
+      await expectSameAtAddress(page, other)
+      if ((await next.getAttribute('aria-disabled')) === 'true') break
+      await next.click()
+    }
+    await other.getByRole('button', { name: 'Exit' }).click()
+    await expect(other).toHaveURL(new RegExp(`#${document}$`))
+  })
+
+  test(`each claim of ${document} has an address`, async ({ page, context }) => {
+    test.slow()
+    const other = await context.newPage()
+    await openLab(page, document)
+    const claims = page.getByRole('list', { name: 'Claims' }).getByRole('link')
+    await expect(claims.first()).toBeVisible()
+    for (let index = 0; index < (await claims.count()); index++) {
+      const before = await page.locator('h1').textContent()
+      await claims.nth(index).click()
+      await expect(page.locator('h1')).not.toHaveText(before)
+      await expectSameAtAddress(page, other)
+    }
+  })
+}
+
+test('the claims are in the address, also beside another example', async ({ page, context }) => {
+  await openLab(page, 'offline-servers')
+  await page.getByRole('button', { name: 'Is KIP-601 right?' }).click()
+  await expect(page).toHaveURL(/#kip-601$/)
+
+  await openLab(page, 'all-dead')
+  await page.getByRole('button', { name: 'Is KIP-601 right?' }).click()
+  await expect(page).toHaveURL(/\/claims$/)
+  await expectSameAtAddress(page, await context.newPage())
+  await page.getByRole('tab', { name: 'Why' }).click()
+  await expect(page).not.toHaveURL(/claims/)
+})
+
+test('the link beside a title opens its lesson, and each step has an address', async ({ page, context }) => {
+  const other = await context.newPage()
+  await openLab(page, 'unanswered-request')
+  await page.getByRole('link', { name: 'New to this? Take the lesson' }).click()
+  for (let number = 1; number <= 7; number++) {
+    await expect(page.getByRole('progressbar', { name: `Step ${number} of 7` })).toBeVisible()
+    await expect(page.locator('.lesson-text')).not.toBeEmpty()
+    await expectSameAtAddress(page, other)
+    if (await page.getByRole('button', { name: 'Show me' }).isVisible()) await page.keyboard.press('ArrowRight')
+    await page.locator('.step-buttons .primary').click()
+  }
+})
+
+test('the slides can be edited, and the edited ones have addresses too', async ({ page, context }) => {
+  await openLab(page, 'offline-servers')
+  await page.getByRole('button', { name: 'Steps and presenting' }).click()
+  await page.getByRole('button', { name: 'Edit these slides' }).click()
+  await page.getByRole('textbox', { name: 'Sentence of step 2', exact: true }).fill('Our outage begins.')
+  await page.getByRole('button', { name: /^Present \d\d steps/ }).click()
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect(page).toHaveURL(/\/slide\/2$/)
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await expect(other.getByText('Our outage begins.')).toBeVisible()
+})
+
+for (const document of DOCUMENTS)
+  test(`a phone shows both results of ${document} without scrolling`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 })
+    await openLab(page, document)
+    const bars = page.locator('.outcome-bars > li')
+    await expect(bars).toHaveCount(2)
+    await expect(bars.last()).toBeInViewport({ ratio: 1 })
+  })
