@@ -58,7 +58,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await inBothThemes(page, () => expectAccessible(page, '.side'))
   await page.getByRole('button', { name: 'Done' }).click()
   await page.getByRole('tab', { name: 'Events' }).click()
-  await openSection(page, 'Explanation')
+  await openSection(page, 'Steps and presenting')
   await inBothThemes(page, () => expectAccessible(page, '.input-bar', '.side', '.sections'))
 })
 

@@ -30,7 +30,7 @@ test('a run returns to its step of the lesson, with the answer that was given', 
   await openLab(page, 'learn/record/7')
   await page.getByRole('button', { name: /^After 60\ss/ }).click()
   await button(page, 'Open in the lab').click()
-  await expect(wayBack(page)).toHaveText('‹ Lesson 2, step 7')
+  await expect(wayBack(page)).toHaveText('‹ Lesson 3, step 7')
   await expect(marked(page)).toHaveText('Learn')
   await page.getByRole('textbox', { name: 'Latency' }).fill('7')
   await pictured(page)
@@ -40,7 +40,7 @@ test('a run returns to its step of the lesson, with the answer that was given', 
   await page.goBack()
   await wayBack(page).waitFor()
   await page.reload()
-  await expect(wayBack(page)).toHaveText('‹ Lesson 2, step 7')
+  await expect(wayBack(page)).toHaveText('‹ Lesson 3, step 7')
 })
 
 test('a run returns to its failure of the review, and the review to the pasted text', async ({ page }) => {

@@ -59,7 +59,7 @@ test('the address is set once in the page', async ({ page }) => {
   await holdTrials({ page })
   await openLab(page)
   await button(page, 'Share').click()
-  await expect(page.getByText('Links open only on this computer')).toBeVisible()
+  await expect(page.getByText('It opens only on this computer')).toBeVisible()
   await button(page, 'More formats').click()
   await button(page, 'Set your team’s address').click()
   const field = page.getByRole('textbox', { name: /^Address/ })

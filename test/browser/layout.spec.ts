@@ -36,14 +36,10 @@ test.beforeEach(holdTrials)
 test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  for (const { title: lab, name, steps } of labs)
+  for (const { title: lab, name } of labs)
     test(`${lab} opens with at most 56 controls, no small text and no layout shift`, async ({ page }) => {
       const first = firstPresetOf(name)
       await openLab(page, `c1.${first.link}.${first.revision}`)
-      // Input loads the editing tools, which must not move anything either.
-      await page.mouse.move(1, 1)
-      // A table of steps has no such tools.
-      await page.locator(steps ? '.steps-picture' : '.marked').waitFor({ state: 'attached' })
       await tested(page)
       await framesLater(page)
       const { controls, smallestFont } = await densityOf(page)

@@ -148,7 +148,7 @@ test('a scenario without steps is presented in large text, with its answer last'
   await holdTrials({ page })
   await page.setViewportSize({ width: 1024, height: 768 })
   await openLab(page)
-  await button(await openSection(page, 'Steps and presenting'), 'Present').click()
+  await page.getByRole('button', { name: /^Present/ }).click()
   await expect(page.locator('h1')).toHaveText(/\?$/)
   await expect(page.locator('.present')).not.toContainText('262')
   while (await button(page, 'Next').isEnabled()) await button(page, 'Next').click()

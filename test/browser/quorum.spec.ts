@@ -31,12 +31,11 @@ test.beforeEach(async ({ page }) => {
   await settled(page)
   // The editing tools load at the first input.
   await page.mouse.move(5, 5)
-  await page.locator('.marked').waitFor({ state: 'attached' })
 })
 
 test('a compared variant has a lane for each node', async ({ page }) => {
   const names = page.locator('.timeline-group').nth(1).locator('.timeline-name:not([data-kind=timer])')
-  await expect(names).toHaveText([/^Elections/, /^Roles/, /^n1/, /^n2/, /^n3/])
+  await expect(names).toHaveText([/^Elections/, /^Leader/, /^n1/, /^n2/, /^n3/])
 })
 
 test('a double click on the bar of a healthy node adds a fault of that node', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { chooseFromMenu, holdTrials, openExamples, openLab, pictured } from './lab.ts'
+import { holdTrials, openExamples, openLab, pictured } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -78,7 +78,7 @@ test('a reload keeps the check open, and asks before it discards pasted text', a
 test('reloads keep the step of Present, and the values and the view behind it', async ({ page }) => {
   await openOwnScenario(page)
   await expectOwnScenario(page)
-  await chooseFromMenu(page, 'Present')
+  await page.getByRole('button', { name: /^Present/ }).click()
   for (const step of [2, 3]) {
     await button(page, 'Next').click()
     await page.reload()

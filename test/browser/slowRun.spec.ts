@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { builtFileAt, chooseFromMenu, figure, headline, holdTrials, OLD, openLab, pictured, tested } from './lab.ts'
+import { builtFileAt, figure, headline, holdTrials, OLD, openLab, pictured, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 /** Keeps the worker for edits silent until `release`. */
@@ -102,7 +102,7 @@ test('the run of a lesson can be stopped and run again', async ({ page }) => {
 test('the lab stays usable if the script of Present is missing', async ({ page }) => {
   await openLab(page)
   await page.route('**/assets/*', (route) => route.fulfill({ status: 404 }))
-  await chooseFromMenu(page, 'Present')
+  await page.getByRole('button', { name: /^Present/ }).click()
   await expect(page.locator('.notices')).toContainText('could not be loaded')
   await latency(page).fill('77')
   await pictured(page)
@@ -112,7 +112,7 @@ test('the lab stays usable if the script of Present is missing', async ({ page }
 
 test('a presentation says that its run was stopped, and can run it again', async ({ page }) => {
   await openLab(page)
-  await chooseFromMenu(page, 'Present')
+  await page.getByRole('button', { name: /^Present/ }).click()
   await button(page, 'Sliders').click()
   await page.evaluate(holdRuns)
   await latency(page).fill('77')

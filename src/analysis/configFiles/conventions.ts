@@ -12,6 +12,7 @@
 //
 // Such a documented way is a convention.
 
+import { memoize } from '../../base/core/memoize.ts'
 import { definitionOf } from '../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../base/kafka/verdicts/types.ts'
 import { assumed, type ConventionId, chosen, type Fact, type FrameworkId, guessed, shown } from './context.ts'
@@ -210,7 +211,7 @@ function isAtTopOfFile(pair: Pair, candidate: SectionCandidate, { options, isApp
   if (isApplication) return false
   // A pasted text is taken as Kafka's own file, unless it has a pair without a key, such as one that stands for a
   // container.
-  if (isPasted(options.name)) return !candidate.neighbors.some(({ key }) => key === '')
+  if (isPasted(options.name)) return !hasPairWithoutKey(candidate)
   const isSettingsFile = format === 'properties' || SETTINGS_FILE.test(options.name ?? '')
   return isSettingsFile && !hasMostlyForeignKeys(candidate)
 }
@@ -219,13 +220,15 @@ function isAtTopOfFile(pair: Pair, candidate: SectionCandidate, { options, isApp
  * Returns whether the file seems to be an application's own, which reads it key by key. A foreign key is one that is no
  * setting of Kafka. If the only settings have common names such as `retries`, a single foreign key is enough.
  */
-function hasMostlyForeignKeys({ component, pairs, neighbors, framework }: SectionCandidate): boolean {
+const hasMostlyForeignKeys = memoize(({ component, pairs, neighbors, framework }: SectionCandidate): boolean => {
   if (component === 'broker' || framework?.value === 'streams') return false
   const foreignPairs = neighbors.filter(({ key }) => !isAnySetting(key) && !/schema|serial|^confluent\./.test(key))
   const hasDistinctiveSetting = pairs.some(({ key }) => isAnySetting(key) && !isCommonName(key))
   if (!hasDistinctiveSetting) return foreignPairs.length > 0
   return foreignPairs.length > Math.max(TOLERATED_FOREIGN_KEYS, neighbors.length / 2)
-}
+})
+
+const hasPairWithoutKey = memoize(({ neighbors }: SectionCandidate): boolean => neighbors.some(({ key }) => key === ''))
 
 /** Returns whether a heading such as `# producer` or an option such as `--producer-property` says whose setting this is. */
 function isNamedByText(pair: Pair, candidate: SectionCandidate): boolean {

@@ -6,6 +6,7 @@ import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { setInput } from '../../base/scenario/inputs/inputs.ts'
 import { raisedValueOf } from '../../base/scenario/inputs/valueInUse.ts'
+import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { formatFieldDuration } from './values.ts'
 
@@ -55,5 +56,14 @@ function refusalOf(scenario: Scenario, variant: number, input: Input, value: num
   const changed = setInput(scenario, input, [variant], value)
   const [problem] = configRejectionsOf(changed)
   if (problem) return problem.what
+  const bound = findExceededBound(changed, variant, input)
+  if (bound && !findExceededBound(scenario, variant, input)) return bound
   return rejectedClientOf(scenario, variant) ? undefined : rejectedClientOf(changed, variant)?.reason
+}
+
+/** Returns the sentence about a broker's default bound that the input's value exceeds. */
+function findExceededBound(scenario: Scenario, variant: number, input: Input): string | undefined {
+  const marks = partOf(scenario.lab, 'model').settingMarks?.(scenario, variant) ?? []
+  const key = input.path(scenario, variant)
+  return marks.find((mark) => mark.isOutOfRange && key.endsWith(mark.key))?.text
 }

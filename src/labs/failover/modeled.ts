@@ -23,7 +23,7 @@ export const modeledFailover: readonly ModeledFact[] = [
     models:
       'Followers fetch with long polls and truncate to the leader’s log. With acks=all, a write waits for the whole ISR, and blocks the later requests of its connection. The leader removes a follower that lags. Up to 2.6, an isolated leader then waits for ZooKeeper, and blocks the writes and reads of the first partition that it checks.',
     leavesOut:
-      'Bandwidth. The startup time and the catch-up time are inputs, and do not depend on the size of a log. A real leader can block a partition of another topic instead, including the offsets topic.',
+      'Bandwidth, and the time that a message takes to transfer. We only calculate whether the socket buffers allow the rate at the given latency. The startup time and the catch-up time are inputs, and do not depend on the size of a log. A real leader can block a partition of another topic instead, including the offsets topic.',
     held: 'real failovers',
   },
   {

@@ -36,7 +36,7 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Connections after a request timeout',
     models:
-      'The network client closes the connection of an unanswered request after one or two request timeouts, and a retry waits for that. Real controllers show both, and we assume that both are equally likely. The new connection takes 50 ms and two round trips.',
+      'The network client closes the connection of an unanswered request after one or two request timeouts, and a retry waits for that. Real controllers needed two for 3 of 76 lost responses in Kafka 3.7.2, and for 15 of 76 in 4.4.0. The simulation tosses a coin, which overstates that for Kafka 3.7. The new connection takes 50 ms and two round trips.',
     leavesOut:
       'All other connection setup, TLS and SASL. A real request also waits while an earlier one to that node is in flight. Here it waits only if the earlier one has timed out.',
     held: 'real lost Fetches',

@@ -21,12 +21,12 @@ import { longestLatencyOf } from '../../simulation/network/zones.ts'
 import { ELECTION, FETCH, REQUEST } from '../../simulation/quorum/input/settingKeys.ts'
 import { zoneNetworkOf } from '../shared/zones.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
+import { DEFAULT_REQUEST_TIMEOUT_MS } from './scenario/linkSpeed.ts'
 import { faultsByNode } from './scenario/zones.ts'
 
 const TIMEOUT_MEASURES = ['elections', 'timeouts']
 const OUTAGE_MEASURES = ['leaderless']
 
-const DEFAULT_REQUEST_TIMEOUT_MS = 2000
 const DEFAULT_FETCH_TIMEOUT_MS = 2000
 const DEFAULT_ELECTION_TIMEOUT_MS = 1000
 const MIN_FETCH_TIMEOUT_MS = 1500

@@ -66,6 +66,8 @@ function describeDeployment(chart: Chart, top: Chart): Deployment {
   return {
     brokers: countBrokers(chart) ?? topBrokers,
     kafka,
+    // Only Bitnami's chart counts controllers. It sets no rack unless its values ask for one, which is a fact of its own.
+    lacksRack: layout !== undefined,
     layout: hasZooKeeper ? undefined : layout,
     defaults: hasZooKeeper ? [zooKeeperAddress] : [],
     // A chart can add settings that its values do not show.

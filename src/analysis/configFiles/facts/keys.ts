@@ -27,6 +27,9 @@ const RANDOM_VALUE = /\$\{(random\.|quarkus\.uuid)|randomUUID/
 /** Bitnami's chart has the topics that it creates below this prefix. */
 const PROVISIONING = /^(kafka\.)?provisioning\./
 
+/** The chart always passes a factor when it creates a topic, so the broker's default does not apply (provisioning/job.yaml). */
+const DEFAULT_PROVISIONING_FACTOR = 1
+
 /** Returns the facts that the keys of a file show. */
 export function findFactsInKeys(keys: readonly FileKey[]): FileFact[] {
   const factsOfSingleKeys = keys.map(findFactInKey).filter((fact) => fact !== undefined)
@@ -85,11 +88,18 @@ function findProvisionedTopics(allKeys: readonly FileKey[]): FileFact[] {
     if (prefix) topicPrefixes.add(prefix)
   }
   const commonFactor = keysByName.get('replicationFactor')
-  const topicFactors = [...topicPrefixes].map((prefix) => keysByName.get(`${prefix}replicationFactor`) ?? commonFactor)
-  const factors = topicPrefixes.size > 0 ? topicFactors : [commonFactor]
-  return factors
-    .filter((factor) => factor !== undefined)
-    .map(({ value, line }) => ({ kind: 'new topic', replicas: parseKnownCount(resolvePlaceholders(value)), line }))
+  if (topicPrefixes.size === 0) return commonFactor ? [toNewTopic(commonFactor)] : []
+
+  return [...topicPrefixes].map((prefix): FileFact => {
+    const factor = keysByName.get(`${prefix}replicationFactor`) ?? commonFactor
+    if (factor) return toNewTopic(factor)
+    const { line } = keysByName.get(`${prefix}name`) ?? provisioningKeys[0]
+    return { kind: 'new topic', replicas: DEFAULT_PROVISIONING_FACTOR, line }
+  })
+}
+
+function toNewTopic({ value, line }: FileKey): FileFact {
+  return { kind: 'new topic', replicas: parseKnownCount(resolvePlaceholders(value)), line }
 }
 
 /** Returns the topics that the image wurstmeister/kafka creates from a list such as `orders:6:3`, which has 3 replicas. */

@@ -8,6 +8,10 @@ import { type Document, isCollection, isScalar, type LineCounter, visit } from '
 import type { AddNote } from '../pair.ts'
 
 const INVALID_NOTE = 'This is not valid YAML or JSON, so settings may be missing. Check the indentation and the quotes.'
+const NO_BREAK_SPACE_NOTE =
+  'This line has an invisible no-break space (U+00A0), which is not valid YAML here, so settings may be missing. Replace it with an ordinary space.'
+/** Matches a no-break space after the colon of a key, or in the indentation. */
+const MISPLACED_SPACE = /:\u00a0|^ *\u00a0/m
 const INSERTED_NOTE = 'The template inserts text here that may contain settings. Check the output of the template.'
 
 /** Matches the `{{` or `{%` of a Go or Jinja template. */
@@ -97,6 +101,12 @@ export function noteFirstError(
   const mistakeOffset = findMistakeOffset(document, text, error.pos[0])
   const documentText = text.slice(document.range?.[0], document.range?.[2])
   if (isTemplate && !KAFKA_NAME.test(documentText)) return
+
+  const spaceOffset = documentText.search(MISPLACED_SPACE)
+  if (spaceOffset >= 0) {
+    const { line } = lineCounter.linePos((document.range?.[0] ?? 0) + spaceOffset)
+    return note(line, NO_BREAK_SPACE_NOTE, 'unread')
+  }
 
   // An error at the end of the file is reported at the last line that has text.
   const lastCharacterOffset = text.trimEnd().length - 1

@@ -56,10 +56,13 @@ export function notesOf(run: Run, compared: Compared): Note[] {
       all,
       scenarioCaveatsOf(scenario).filter((text) => !doubts.includes(text)),
     ),
+    ...byVariant({ id: 'untested', level: 'warning' }, all, (variant) =>
+      ofLab[variant].filter((note) => note.isUntested),
+    ),
     ...shared({ id: 'untested', level: 'warning' }, all, doubts),
     ...shared({ id: 'no fault', level: 'fact' }, all, [describeMissingFault(run, statedPair)]),
     ...byVariant({ id: 'lab', level: labLevel }, isRejected ? [] : stated, (variant) =>
-      ofLab[variant].filter((note) => !isMethod(note)),
+      ofLab[variant].filter((note) => !isMethod(note) && !note.isUntested),
     ),
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),

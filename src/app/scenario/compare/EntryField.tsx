@@ -91,7 +91,8 @@ export function EntryField({ scenario, pair, hasRows }: Props) {
           onChange={(event) => {
             setOutcome(undefined)
             setInUse(true)
-            setText(event.target.value)
+            // An East Asian keyboard types full-width signs and digits, such as ＝.
+            setText(event.target.value.normalize('NFKC'))
           }}
           onPaste={takeLines}
         />

@@ -20,7 +20,7 @@ import { readInput } from '../../../analysis/configFiles/read.ts'
 import { mayHaveRole } from '../../../analysis/configFiles/serverRoles.ts'
 import { type ConfigInput, isForLibrdkafka, type Section } from '../../../analysis/configFiles/types.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
@@ -203,5 +203,10 @@ function isMissingInLibrdkafka({ variants, world }: Scenario, key: string): bool
 function describeUnreadLines({ sections, notes }: ConfigInput): string[] {
   if (sections.length === 0) return notes.map(({ says }) => says)
   const ignoredLines = sections.flatMap(({ ignored }) => ignored)
-  return [...ignoredLines, ...notes].map(({ line, says }) => `Line ${line}: ${says}`)
+  const linesByRemark = groupBy([...ignoredLines, ...notes], ({ says }) => says)
+  return [...linesByRemark].map(([says, [{ line }, ...others]]) =>
+    others.length === 0
+      ? `Line ${line}: ${says}`
+      : `Line ${line} and ${formatCount(others.length, 'more line')}: ${says}`,
+  )
 }

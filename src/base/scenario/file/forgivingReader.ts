@@ -13,7 +13,7 @@ import type { Component } from '../../kafka/settings/types.ts'
 import type { Open } from '../edit/openSettings.ts'
 import { messageLabel } from '../faults.ts'
 import { readField } from '../fields/field.ts'
-import { type Lab, nodesWordOf } from '../lab.ts'
+import type { Lab } from '../lab.ts'
 import { labSummaries, loadedLabs } from '../labs.ts'
 import { ignoredSetting } from '../openRules.ts'
 import type { Bounds } from '../parse/bounds.ts'
@@ -22,6 +22,7 @@ import { parseSettingNumber } from '../parse/settingValues.ts'
 import { accountFor, type GivenSetting, isUsed, readClusterLayout } from './accounts.ts'
 import { brokerSettingsOf, type VariantFault } from './brokerSettings.ts'
 import { DEFAULT_FILE_RELEASE, type Defaults, defaultsOf } from './defaults.ts'
+import { explainIgnoredNodes, isWordForNodes } from './nodesKey.ts'
 import { asSimulatedChoice, sectionsOf } from './settingSections.ts'
 import { type KeysRead, warnAboutSettingAccount, warnAboutUnknownKeys } from './unknownKeys.ts'
 
@@ -48,11 +49,8 @@ const labelsOf = (word: string): string[] => [
   messageLabel(word),
 ]
 
-/** Returns the field that a written key stands for. People write the page's word for the nodes, and some plurals as singulars. */
-function fieldNameOf(key: string, path: string, lab: Lab): string {
-  if (path === 'world' && matchWord(key, [nodesWordOf(lab)])) return 'nodes'
-  const hasOnlyControllers = lab.host === 'node'
-  if (path === 'world' && hasOnlyControllers && matchWord(key, ['controllers'])) return 'nodes'
+/** Returns the field that a written key stands for. People write some plurals as singulars. */
+function fieldNameOf(key: string, path: string): string {
   if (/^variants\.\d+$/.test(path) && matchWord(key, ['client'])) return 'clients'
   if (/^variants\.\d+\.clients$/.test(path) && matchWord(key, ['consumer'])) return 'consumers'
   return key
@@ -84,6 +82,7 @@ export class ForgivingReader extends Reader {
   private readonly repeatedPaths = new Set<string>()
   /** Where the file has each setting, by its path under the component. */
   private readonly writtenPaths = new Map<string, string>()
+  private nodesPath = 'world.nodes'
   private readonly lab: Lab
   private readonly defaults: Defaults
 
@@ -127,11 +126,29 @@ export class ForgivingReader extends Reader {
       return undefined
     }
     const isKnobs = path.endsWith('.knobs')
-    const entries = Object.entries(input).map(([key, value]): Entry => [fieldNameOf(key, path, this.lab), value])
+    const written = path === 'world' ? this.withNodesKey(Object.entries(input)) : Object.entries(input)
+    const entries = written.map(([key, value]): Entry => [fieldNameOf(key, path), value])
     const given = this.known(entries, path, isKnobs ? Object.keys(this.lab.switches) : keys)
     for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
       this.add(childPath(path, key), 'This release has no such switch.', 'Remove it, or choose a release that has it.')
     return { has: (key) => given.has(key), get: (key) => given.get(key) ?? this.defaults(path, key) }
+  }
+
+  /** Renames the page's word for the nodes to `nodes`, and warns about such a word if it cannot stand for them. */
+  private withNodesKey(entries: readonly Entry[]): Entry[] {
+    const hasNodes = entries.some(([key]) => matchWord(key, ['nodes']))
+    return entries.flatMap(([key, value]): Entry[] => {
+      if (!isWordForNodes(key)) return [[key, value]]
+      const hint = explainIgnoredNodes(key, value, this.lab, hasNodes)
+      if (hint) this.warn(childPath('world', key), 'This field is not known and is ignored.', hint)
+      else this.nodesPath = childPath('world', key)
+      return hint ? [] : [['nodes', value]]
+    })
+  }
+
+  /** A problem of the nodes names their key as the file has it. */
+  override add(path: string, what: string, hint: string): void {
+    super.add(path.replace(/^world\.nodes\b/, this.nodesPath), what, hint)
   }
 
   /** The entries that spell one of `keys`. The others become warnings, unless it `takesAny`. */
@@ -329,7 +346,9 @@ export class ForgivingReader extends Reader {
   override list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
     if (path !== 'world.nodes' || !isScalar(input)) return super.list(input, path, least, most, of)
     const bounds = { name: `The number of ${of}`, min: least, max: most, unit: '' } as const
-    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.nodes.fresh(i + 1))
+    return Array.from({ length: this.integer(input, this.nodesPath, bounds, least) }, (_, i) =>
+      this.lab.nodes.fresh(i + 1),
+    )
   }
 
   override integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {

@@ -106,7 +106,10 @@ function chooseHint(key: string, object: KeysRead, allObjects: readonly KeysRead
   const settingHint = explainExistingSetting(key, object)
   if (settingHint !== undefined) return settingHint
 
-  const similarKey = findSimilarKey(key, object.known)
+  // A field of the workload is no typo, although `zones` is spelled almost like `nodes`.
+  const workload = allObjects.find(({ path }) => path === 'world.workload')
+  const isOfWorkload = object.path === 'world' && matchWord(key, workload?.known ?? [])
+  const similarKey = isOfWorkload ? undefined : findSimilarKey(key, object.known)
   if (similarKey) return `Did you mean "${similarKey}"?`
   if (holdsSettings(object)) return 'Check its spelling, or remove it.'
 

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
 import { performWith } from '../../../base/runs/trial.ts'
 import { readJson } from '../../../base/scenario/file/json.ts'
@@ -173,7 +174,10 @@ function asksAboutCluster({
 async function findConfigurations(args: readonly string[], terminal: Terminal): Promise<string[]> {
   const paths: string[] = []
   for (const argument of args) {
-    if ((await findUnexpectedKindOfArgument(argument, 'scenario')) !== 'configuration') continue
+    const kind = await findUnexpectedKindOfArgument(argument, 'scenario')
+    const isNamedAsConfiguration =
+      kind === undefined && /\.(properties|ya?ml|env|conf)$/i.test(argument) && existsSync(argument)
+    if (kind !== 'configuration' && !isNamedAsConfiguration) continue
     try {
       await readScenario(argument, { ...terminal, warn: () => undefined })
     } catch (error) {

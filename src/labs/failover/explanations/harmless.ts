@@ -9,6 +9,7 @@ import { isConsumerFault } from '../consumerFaults.ts'
 import { isConnectionFault } from '../faults.ts'
 import { handoversOf } from '../results/failoverRun.ts'
 import { lacksMajorityIn } from '../results/outages.ts'
+import { findThroughputLimits } from '../scenario/throughput.ts'
 import { isControllerFault } from '../scenario/zones.ts'
 import { brokerName, isElection } from '../trace/queries.ts'
 import type { Facts } from './facts.ts'
@@ -36,6 +37,8 @@ const isOfOneBroker = ({ kind }: Fault): boolean =>
 
 export function nothingFails(facts: Facts): WrittenExplanation | undefined {
   if (startedFaultsOf(facts).length > 0 || facts.outages.length > 0) return undefined
+  if (findThroughputLimits(facts.scenario, 0).length > 0)
+    return { text: 'This run has no fault, but a real cluster could not carry these records over this distance.' }
   return {
     text: 'Nothing fails in this run. The leader handles each record at once, so nobody has to wait for a timeout.',
   }

@@ -25,6 +25,7 @@ import { zoneNetworkOf } from '../../shared/zones.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { describeMissingOffsets, describeRefusedCommits } from '../scenario/offsetsTopic.ts'
+import { findThroughputLimits } from '../scenario/throughput.ts'
 import { failoverOf } from '../scenario/types.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
 import { findHiddenRisks } from './hiddenRisks.ts'
@@ -86,6 +87,7 @@ function listAssumableDoubts(scenario: Scenario, requirement: Requirement, readi
     if (doubt) doubts.push(doubt)
   }
   doubts.push(...findHiddenRisks(facts, readings, requirement))
+  for (const limit of findThroughputLimits(scenario, ONLY_VARIANT)) doubts.push({ ...limit, effect: 'no pass' })
   if (mayLoseZooKeeper(scenario)) doubts.push(NEEDS_THIRD_SITE)
   return doubts
 }

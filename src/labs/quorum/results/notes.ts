@@ -5,14 +5,19 @@ import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { DEFAULT_REQUEST_TIMEOUT_MS, describeNeededSpeed } from '../scenario/linkSpeed.ts'
 import { findLimitEvent } from '../trace/queries.ts'
 import { quorumWorldOf } from './variantWorlds.ts'
 import { leaderlessTime } from './workingLeader.ts'
 
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   if (findLimitEvent(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
-  if (leaderlessTime(trace, quorumWorldOf(scenario, variant)) > 0) return []
-  return followerRemarks(scenario).map((text) => ({ text, needsAll: true }))
+  const world = quorumWorldOf(scenario, variant)
+  const { requestTimeout } = world.config
+  const isShortened = requestTimeout < DEFAULT_REQUEST_TIMEOUT_MS
+  const costs = asNotes([isShortened && describeNeededSpeed(scenario.variants[variant].kafka, requestTimeout)])
+  if (leaderlessTime(trace, world) > 0) return costs
+  return [...followerRemarks(scenario).map((text): LabNote => ({ text, needsAll: true })), ...costs]
 }
 
 /** People count nodes from 1, and then fail a follower in place of the leader. */

@@ -262,9 +262,11 @@ function checkElectionTimeout(input: AdviceInput): TimeoutAdvice {
   const trip = Math.max(0, ...pairs.map(([a, b]) => roundTrip(input, a, b)))
   const way = Math.max(0, ...pairs.map(([a, b]) => oneWay(input, a, b)))
   const rounds = behavior.preVote === 'asked' ? 2 : 1
-  const sum = rounds * trip + way
+  // Followers do not talk to each other, so their idle connection is closed (connections.max.idle.ms).
+  const connectMs = SETUP_ROUND_TRIPS * trip
+  const sum = connectMs + rounds * trip + way
   const holds = config.electionTimeout > sum
-  const parts = `An election takes ${sum} ms: ${trip} ms ${rounds === 2 ? 'each for the pre-vote and' : 'for'} the vote, and ${way} ms to announce the leader. The election timeout of ${config.electionTimeout} ms`
+  const parts = `An election takes up to ${sum} ms: ${connectMs} ms to open a connection between followers, which the runs leave out, ${trip} ms ${rounds === 2 ? 'each for the pre-vote and' : 'for'} the vote, and ${way} ms to announce the leader. The election timeout of ${config.electionTimeout} ms`
   return {
     key: ELECTION,
     rule: 'election',

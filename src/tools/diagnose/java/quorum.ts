@@ -29,6 +29,16 @@ export const quorumMessages: readonly JavaMessage[] = [
     'Election was not granted, transitioning',
     'Election timed out before receiving sufficient',
   ].map((keyword) => ({ ...failedElection, keyword })),
+  ...withoutTimer('Completed transition to CandidateState', {
+    id: 'raft-election',
+    event: 'other',
+    title: 'A controller starts an election',
+    source: 'QuorumState',
+    meaning:
+      'This controller knows no leader, or has not heard from its leader within the fetch timeout, so it asks the others for their votes. That is normal when the controllers start, and when the active one stops. Until one is elected, partitions cannot get new leaders.',
+    causes: ['controller-stopped', 'controller-paused', 'no-majority', 'controller-disk'],
+    isMinor: true,
+  }),
   ...withoutTimer('requesting AllocateProducerIds|waiting for next producer ID block', {
     ...needsController,
     id: 'producer-id-block',

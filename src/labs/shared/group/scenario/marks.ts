@@ -43,7 +43,14 @@ function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfi
     if (value >= min && value <= max) return []
     const [side, limit] = value < min ? ['min', min] : ['max', max]
     const setting = `${key.replace('consumer.', `consumer.${side}.`)}=${limit}`
-    return [{ key, label: OUT_OF_RANGE, text: `A broker with the default ${setting} rejects this ${key}.` }]
+    return [
+      {
+        key,
+        label: OUT_OF_RANGE,
+        isOutOfRange: true,
+        text: `A broker with the default ${setting} rejects this ${key}.`,
+      },
+    ]
   }
   return [
     ...unused(

@@ -6,6 +6,7 @@ import type { Configuration, SectionRemark } from '../../check.ts'
 import { numberInForce, valueInForce } from '../../valuesInForce.ts'
 
 /** A file that names one of these has made its choice. */
+const MAX_IDEMPOTENT_IN_FLIGHT = 5
 const DECIDING_KEYS = ['enable.idempotence', 'transactional.id']
 
 export function remarkOnIdempotence({ component, entries }: Section, config: Configuration): SectionRemark | undefined {
@@ -14,5 +15,12 @@ export function remarkOnIdempotence({ component, entries }: Section, config: Con
   // Idempotence needs acks=all and retries.
   const canBeIdempotent =
     numberInForce(config, 'retries') > 0 && !['0', '1'].includes(valueInForce(config, 'acks') ?? '')
-  return canBeIdempotent && !hasChosen ? { says: DUPLICATE_RISK } : undefined
+  if (!canBeIdempotent || hasChosen) return undefined
+  // librdkafka lowers its own default, but rejects a configured value (rd_kafka_conf_finalize).
+  const inFlight = entries.findLast(({ key }) => key.startsWith('max.in.flight'))
+  const hasTooManyInFlight = inFlight !== undefined && Number(inFlight.value) > MAX_IDEMPOTENT_IN_FLIGHT
+  if (!hasTooManyInFlight) return { says: DUPLICATE_RISK }
+  return {
+    says: `${DUPLICATE_RISK} You must then also lower ${inFlight.key} to ${MAX_IDEMPOTENT_IN_FLIGHT}, or the producer does not start.`,
+  }
 }
