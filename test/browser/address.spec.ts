@@ -22,7 +22,7 @@ for (const document of DOCUMENTS) {
     test.slow()
     const other = await context.newPage()
     await openLab(page, document)
-    await page.getByRole('button', { name: 'Present' }).click()
+    await page.getByRole('button', { name: 'Present', exact: true }).click()
     const next = page.getByRole('button', { name: 'Next', exact: true })
     for (let number = 1; ; number++) {
       await expect(page).toHaveURL(new RegExp(`#${document}/slide/${number}$`))

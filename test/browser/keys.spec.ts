@@ -141,7 +141,7 @@ test('the first Tab reaches the skip link, Enter chooses a row of the results, a
   await page.keyboard.press('Tab')
   await expect(page.locator('.answer').getByRole('link').first()).toBeFocused()
   await (await outcomes(page)).getByRole('button', { name: 'send()' }).press('Enter')
-  await expect(page.locator(clock)).toContainText('60')
+  await expect(page.locator('h1')).toContainText('60')
   await openSettings(page)
   const slider = await settingSlider(page, SETUP)
   await slider.focus()

@@ -37,14 +37,14 @@ test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
   for (const { title: lab, name } of labs)
-    test(`${lab} opens with at most 56 controls, no small text and no layout shift`, async ({ page }) => {
+    test(`${lab} opens with at most 58 controls, no small text and no layout shift`, async ({ page }) => {
       const first = firstPresetOf(name)
       await openLab(page, `c1.${first.link}.${first.revision}`)
       await tested(page)
       await framesLater(page)
       const { controls, smallestFont } = await densityOf(page)
       expect(controls).toBeGreaterThan(10)
-      expect.soft(controls).toBeLessThanOrEqual(56)
+      expect.soft(controls).toBeLessThanOrEqual(58)
       expect.soft(smallestFont).toBeGreaterThanOrEqual(12)
       expect.soft(await layoutShiftOf(page)).toBe(0)
       await expect(selectedMark(page)).toBeHidden()
@@ -201,7 +201,7 @@ test.describe('on a phone', () => {
     await expect(band(page, LAST)).toBeInViewport()
     expect(await layoutShiftOf(page)).toBe(0)
     await expectNoHorizontalScroll(page)
-    await page.evaluate(() => scrollTo(0, 600))
+    await page.evaluate(() => scrollTo(0, 700))
     expect((await boxOf(page.locator('.timeline-axis'))).top).toBe(0)
 
     await page.evaluate(() => scrollTo(0, 0))

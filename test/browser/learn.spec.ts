@@ -15,15 +15,15 @@ test('a whole lesson goes forward and back, and the overview remembers it', { ta
   await page.getByRole('link', { name: /^1\. Connecting to a broker/ }).click()
 
   const texts: string[] = []
-  for (let step = 1; step <= 13; step++) {
+  for (let step = 1; step <= 14; step++) {
     await atStep(page, step)
     await expect(text(page)).not.toBeEmpty()
     if (await button(page, 'Show me').isVisible()) await button(page, 'Show me').click()
     texts[step] = await text(page).textContent()
-    if (step < 13) await button(page, 'Next').click()
+    if (step < 14) await button(page, 'Next').click()
   }
   expect(texts[11]).toMatch(/127\ss in Kafka 2.6/)
-  for (let step = 12; step >= 1; step--) {
+  for (let step = 13; step >= 1; step--) {
     await button(page, 'Back').click()
     await expect(text(page)).toHaveText(texts[step])
   }

@@ -53,6 +53,8 @@ test('the Share menu exports the run in each format, and typed text stays text',
     await share.press('Enter')
     await expect(page.getByRole('button', { name: 'Copy as Markdown' })).toHaveAccessibleDescription(/pull request/)
     await expectAccessible(page, '.share')
+    // The HTML file comes first, because the link opens only on this computer.
+    await page.keyboard.press('ArrowDown')
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
     await expect(page.getByText(/^Link copied/)).toBeVisible()

@@ -35,8 +35,8 @@ const measureGapBelowAnswer = (page) =>
     return Math.round(timelines.top - answer.bottom)
   })
 
-/** On a phone, the other runs of the first variant and the line of a drawback can push the second result down this far. */
-const PHONE_SCROLL = 64
+/** On a phone, the two bars below the headline and the line of a drawback can push the second result down this far. */
+const PHONE_SCROLL = 80
 
 /** Both results are above the bars at the bottom of the window, and no text overlaps or is cut. */
 async function expectReadable(page) {

@@ -13,17 +13,15 @@ const ends = async (page: Page) => {
 }
 
 /** Drags within an element. `from` and `to` are fractions of its width. */
-async function drag(page: Page, selector: string, from: number, to: number, shift = false): Promise<void> {
+async function drag(page: Page, selector: string, from: number, to: number): Promise<void> {
   await settled(page)
   const box = await page.locator(selector).boundingBox()
   if (box === null) throw new Error(`no ${selector}`)
   const y = box.y + Math.min(box.height / 2, 100)
-  if (shift) await page.keyboard.down('Shift')
   await page.mouse.move(box.x + box.width * from, y)
   await page.mouse.down()
   for (const share of [0.25, 0.5, 0.75, 1]) await page.mouse.move(box.x + box.width * (from + (to - from) * share), y)
   await page.mouse.up()
-  if (shift) await page.keyboard.up('Shift')
 }
 
 const strip = '.minimap-strip'

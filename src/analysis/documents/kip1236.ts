@@ -86,7 +86,7 @@ export const kip1236: KafkaDocument = {
         measure: 'elections',
         timers: ['begin-epoch', 'fetch'],
         moment: 'v1, SENT, n2, Fetch, #2',
-        messages: ['SENT, n1, BeginQuorumEpoch', 'SENT, n2, Fetch, #2'],
+        messages: ['SENT, n1, BeginQuorumEpoch', 'SENT, n2, Fetch', 'SENT, n2, Fetch, #2'],
         until: 350,
       },
       findings: [
