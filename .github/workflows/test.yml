@@ -15,6 +15,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
       - run: npm test
   # The two jobs below run what `npm run test:all` runs, on several machines. The job above has the types and the linter.
   unit-tests:
@@ -35,6 +36,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
       - run: npm run test:all -- ${{ matrix.paths }}
   browser-tests:
     runs-on: ubuntu-latest
@@ -44,6 +46,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
       - run: node scripts/setup.mjs --browser
       - run: npm run unused
       - run: npm run build
@@ -69,6 +72,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
       # This also builds the page and the command.
       - run: npm ci
       - run: node lib/cli.js site _site

@@ -9,11 +9,12 @@ import { entriesOfProposal } from './proposal.ts'
 import { listedFailuresOf, mainMeasureOf } from './shownFailures.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 
-/** The case that a draft has for the failure with this id, if any.  */
-export const caseOfDraft = (draft: ReviewDraft | undefined, failureId: string): Case | undefined =>
-  draft?.row === failureId && draft.seed !== undefined
-    ? { arrangement: draft.target ?? 0, seed: draft.seed, delay: draft.delay ?? 0 }
-    : undefined
+/** Returns the case that a draft has for the failure with this id, if any. */
+export function caseOfDraft(draft: ReviewDraft | undefined, failureId: string): Case | undefined {
+  if (draft?.row !== failureId || draft.seed === undefined) return undefined
+  const { target = 0, seed, delay = 0 } = draft
+  return { arrangement: target, seed, delay }
+}
 
 /** Our changes, and the case that is drawn for `failure`. Until that failure has its worst cases, it keeps the case of the previous draft, `earlier`. */
 export function draftOf(
@@ -24,17 +25,16 @@ export function draftOf(
   earlier?: ReviewDraft,
 ): ReviewDraft {
   const { changes } = variant
+  const row = result.failure.id
+  // The user's own proposal is a part of the scenario already.
   const set = changes && !changes.isOwn ? entriesOfProposal(changes.proposal) : []
+  const draft: ReviewDraft = set.length > 0 ? { set, row } : { row }
+
   const failures = drawnFailuresOf(variant, result)
-  const where = isCompared(failures)
-    ? drawnCaseOf(review, failures, measure).where
-    : caseOfDraft(earlier, result.failure.id)
-  return {
-    ...(set.length > 0 && { set }),
-    row: result.failure.id,
-    ...(where && { seed: where.seed, delay: where.delay }),
-    ...(where?.arrangement ? { target: where.arrangement } : {}),
-  }
+  const where = isCompared(failures) ? drawnCaseOf(review, failures, measure).where : caseOfDraft(earlier, row)
+  if (!where) return draft
+  const { seed, delay, arrangement } = where
+  return arrangement ? { ...draft, seed, delay, target: arrangement } : { ...draft, seed, delay }
 }
 
 /** The scenario for a link to a complete review. It opens on the first failure of the first variant. */

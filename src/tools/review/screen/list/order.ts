@@ -19,17 +19,26 @@ export type ListOrder = {
   readonly isFixed: boolean
 }
 
-const todayOf = (system: Scenario): string =>
-  encode(system.variants.reduce((each, _, variant) => withProposal(each, variant, undefined), system))
+/** Returns the link of a system without its proposals. */
+function encodeToday(system: Scenario): string {
+  let today = system
+  for (const variant of system.variants.keys()) today = withProposal(today, variant, undefined)
+  return encode(today)
+}
+
+/** Returns whether the last edit changed only the proposal. */
+function isOrderFixed(before: ListOrder, system: Scenario): boolean {
+  const isUnedited = system === before.system || encode(system) === encode(before.system)
+  if (isUnedited) return before.isFixed
+  return encodeToday(system) === encodeToday(before.system)
+}
 
 /** The failures of all variants. Those that fail in any variant are first. */
 function sortedIdsOf({ variants }: Review): string[] {
   const failures = variants.flatMap(listedFailuresOf)
-  return [
-    ...new Set(
-      [...failures.filter((failure) => verdictOf(failure) === 'fails'), ...failures].map(({ failure }) => failure.id),
-    ),
-  ]
+  const failing = failures.filter((result) => verdictOf(result) === 'fails')
+  const ids = [...failing, ...failures].map(({ failure }) => failure.id)
+  return [...new Set(ids)]
 }
 
 /** `before` is the order on screen, and `isInUse` says that the pointer or the keyboard focus is in the list. */
@@ -37,10 +46,7 @@ export function nextOrder(before: ListOrder | undefined, review: Review, isInUse
   const { system, variants } = review
   const ids = sortedIdsOf(review)
   if (!before) return { ids, system, isFixed: false }
-  const isFixed =
-    system === before.system || encode(system) === encode(before.system)
-      ? before.isFixed
-      : todayOf(system) === todayOf(before.system)
+  const isFixed = isOrderFixed(before, system)
   const hasValues = variants.every(({ failures }) => failures.every(({ status }) => status !== undefined))
   if (hasValues && !isFixed && !isInUse) return { ids, system, isFixed }
   const kept = before.ids.filter((id) => ids.includes(id))
