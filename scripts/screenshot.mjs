@@ -47,7 +47,7 @@ const pictures = [
   ['first-screen', '', '.answer[data-tested]'],
   ['compare', ISOLATED_LEADER, '.answer[data-tested]'],
   ['share', '', '.answer[data-tested]', openShareMenu],
-  ['learn', 'learn', '.timer-help dl'],
+  ['learn', 'learn/producer', '.timer-help dl'],
   ['both-sides', 'c1.my-crash.2', '.sweep[aria-busy=false]', chooseSessionTimeout],
   ['sweep', '', '.sweep[aria-busy=false]', sweepProposal],
   ['review', 'review', '.review-list[aria-busy=false]'],

@@ -16,9 +16,6 @@ import { centerSelection, fitAll, panBy, zoomIn, zoomOut } from '../timeline/zoo
 
 type KeyAction = (event: KeyboardEvent) => void
 
-/** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */
-export type ConditionalShortcuts = { readonly [key: string]: { readonly when: () => boolean; readonly act: KeyAction } }
-
 /** An action is undefined if there is no such step. */
 export type UndoActions = Record<'undo' | 'redo', (() => void) | undefined>
 
@@ -70,8 +67,6 @@ const FIELD_SELECTOR = 'input, select, textarea, [contenteditable], dialog'
 /** Elements that Space or Enter activates. */
 const BUTTON_SELECTOR = 'button, a, summary, label'
 
-let registeredShortcuts: ConditionalShortcuts = {}
-
 /** Starts listening for shortcuts. Returns a function that stops listening. */
 export function listenForShortcuts(showHelp: () => void): () => void {
   return listenForKeys((event) => findAction(event, showHelp))
@@ -83,14 +78,6 @@ export function listenForShortcuts(showHelp: () => void): () => void {
  */
 export function listenForUndo(history?: UndoActions): () => void {
   return listenForKeys((event) => (hasCommandKey(event) ? findUndoAction(event, history) : undefined))
-}
-
-/** Replaces the registered shortcuts. Returns a function that removes them. */
-export function registerShortcuts(shortcuts: ConditionalShortcuts): () => void {
-  registeredShortcuts = shortcuts
-  return () => {
-    registeredShortcuts = {}
-  }
 }
 
 function listenForKeys(chooseAction: (event: KeyboardEvent) => KeyAction | undefined): () => void {
@@ -107,17 +94,11 @@ function listenForKeys(chooseAction: (event: KeyboardEvent) => KeyAction | undef
 /** Returns what a key does, or undefined if it is left to the browser or the focused element. */
 function findAction(event: KeyboardEvent, showHelp: () => void): KeyAction | undefined {
   const { key } = event
-  // Many keyboard layouts need AltGr or Option to type a bracket, so those do not count as modifiers then.
-  const isComposedBracket = event.altKey && (key === '[' || key === ']')
-  if (!isComposedBracket) {
-    if (hasCommandKey(event)) return findUndoAction(event)
-    if (event.altKey) return undefined
-  }
+  if (hasCommandKey(event)) return findUndoAction(event)
+  if (event.altKey) return undefined
   if (isHandledElsewhere(event)) return undefined
   if (key === '?') return showHelp
 
-  const registered = Object.hasOwn(registeredShortcuts, key) ? registeredShortcuts[key] : undefined
-  if (registered?.when()) return registered.act
   if (key === 'Escape') return isPlaybackUnfinished(appState()) ? showWholeRun : undefined
   if (Object.hasOwn(nonLetterShortcuts, key)) return nonLetterShortcuts[key]
   const areLettersOn = appState().letters

@@ -44,7 +44,12 @@ describe('the first reason', () => {
     ],
     ['frozen-broker-full-buffer', 'outage', 'request.timeout.ms', /notices .* too late/],
     ['frozen-broker-full-buffer', 'blocked', 'buffer.memory', /fill buffer.memory/],
-    ['killed-during-patching', 'outage', 'min.insync.replicas', /in sync, and min.insync.replicas=2 requires more/],
+    [
+      'killed-during-patching',
+      'outage',
+      'min.insync.replicas',
+      /too few replicas are in sync for min.insync.replicas=2/,
+    ],
     ['no-spare-consumer', 'lagGrowth', 'nodes', /cannot keep up.*7 consumers/],
     ['two-data-centers', 'failed', 'delivery.timeout.ms', /The controllers have no majority/],
   ])('of %s about %s suspects %s', (name, measure, suspect, text) => {

@@ -92,13 +92,13 @@ test.each([
   expect(readSides(scenario, { timeout }).faultsAre).toBe(side)
 })
 
-test.each(sampledInputs([1, 6, 7]))('lesson %i ends with a range that the learner has to reach', (number) => {
-  const { scene, sides } = lessons[number - 1].steps.at(-1)
+test.each(sampledInputs([1, 7, 8]))('lesson %i ends with a range that the learner has to reach', (number) => {
+  const { scene, sides } = lessons[number - 1].steps.at(-2)
   const sweep = sweptSides(scenarioOfScene(scene), sides)
   const [{ ownPosition: at }] = sweep.variants
   expect(safeRangesOf(sweep).map(({ from, to }) => from <= at && at <= to)).toEqual([false])
   // The value that solves the task before it is in that range.
-  const solved = withTyped(scenarioOfScene(scene), lessons[number - 1].steps.at(-2).task.solution).scenario
+  const solved = withTyped(scenarioOfScene(scene), lessons[number - 1].steps.at(-3).task.solution).scenario
   const solution = sweep.question.axes[0].input.get(solved, 0)
   expect(safeRangesOf(sweep).map(({ from, to }) => from <= solution && solution <= to)).toEqual([true])
 })

@@ -60,3 +60,7 @@ test('the proposed buffers remove each limit', () => {
   })
   fc.assert(law, { seed: 1, numRuns: 60 })
 })
+
+test('a buffer with its default size is not an open setting', () => {
+  expect(parse(fileOf({}, { 'socket.send.buffer.bytes': 102_400 })).unsimulated).toBeUndefined()
+})

@@ -119,7 +119,7 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
   const scenario = fromLink('#c1.half-fetch.2')
   const claim = { measure: 'repeats', timers: ['begin-epoch', 'fetch'], moments: [] }
   const texts = textsOfPicture(scenario, { question: claim, range: { from: 0, to: 4000 } })
-  expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again', 'Sent again to n3'])
+  expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again to n3'])
   expect(texts).toEqual(
     expect.arrayContaining(['900 ms, with UpdateRaftVoter', 'No Fetch for 700 ms', 'Usually 700 ms apart']),
   )

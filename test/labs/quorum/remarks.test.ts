@@ -136,8 +136,8 @@ describe('timeout advice', () => {
     expect(tight?.description).toContain('Half the fetch timeout is 520 ms. The leader may announce itself again')
   })
 
-  test('an election takes 1 round trip, or 2 with pre-vote, plus the announcement', () => {
-    const far = edit.setWorld(start, { latency: 250 })
+  test('an election takes 1 round trip, or 2 with pre-vote, plus the connection and the announcement', () => {
+    const far = edit.setWorld(start, { latency: 130 })
     expect(advice(far, 1, 'election')[0]).toMatchObject({ holds: true })
     expect(advice(far, 3, 'election')[0]).toMatchObject({ holds: false, key: ELECTION })
   })
@@ -158,6 +158,7 @@ describe('timeout advice', () => {
     expect(marks(edit.setWorld(edit.setSetting(shown, 1, FETCH, 1000), { latency: 250 }))).toEqual([
       [FETCH, 'accepts'],
       [REQUEST, 'accepts'],
+      [ELECTION, 'accepts'],
     ])
   })
 

@@ -15,3 +15,9 @@ export type SocketBuffer = keyof typeof SOCKET_BUFFERS
 export const FETCHERS_KEY = 'num.replica.fetchers'
 
 export const limitsThroughput = (key: string): boolean => key in SOCKET_BUFFERS || key === FETCHERS_KEY
+
+/** Returns whether a value is the one that the calculation assumes anyway. Kafka's own server.properties repeats two of them. */
+export function isUsualForThroughput(key: string, value: unknown): boolean {
+  const defaults: { readonly [key: string]: number } = { ...SOCKET_BUFFERS, [FETCHERS_KEY]: 1 }
+  return defaults[key] === Number(value)
+}

@@ -67,7 +67,7 @@ export function drawVerdicts(
   const streaks = streaksOf(paint, periods)
   const actions = streaks.filter(({ verdict }) => verdict.tone)
   const others = streaks.filter(({ verdict }) => !verdict.tone)
-  const labeled = new Set<string | undefined>()
+  const labeled = new Set<string>()
   for (const streak of [...actions, ...others]) {
     const { verdict, places } = streak
     const ink = inkOf(theme, verdict.tone)
@@ -76,8 +76,8 @@ export function drawVerdicts(
     for (const x of places) words.addLine(y, x - DOT_RADIUS, x + DOT_RADIUS)
 
     // A verdict that repeats is labeled once, and its color tells the rest.
-    if (labeled.has(verdict.texts.at(-1))) continue
-    labeled.add(verdict.texts.at(-1))
+    if (labeled.has(verdict.texts[0])) continue
+    labeled.add(verdict.texts[0])
     const slot = { y, ink, rank: LABEL_RANK.inside, isChip: true }
     const { from, to, texts } = labelOf(streak, (text) => widthOf(text, font))
     const slots = texts.flatMap((text): LabelSlot[] => {

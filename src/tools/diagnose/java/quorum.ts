@@ -35,7 +35,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     title: 'A controller starts an election',
     source: 'QuorumState',
     meaning:
-      'This controller knows no leader, or has not heard from its leader within the fetch timeout, so it asks the others for their votes. That is normal when the controllers start, and when the active one stops. Until one is elected, partitions cannot get new leaders.',
+      'This controller knows no leader, or has not heard from its leader within the fetch timeout, so it asks the others for their votes. That happens when the controllers start, and when the active one stops. Until one is elected, partitions cannot get new leaders.',
     causes: ['controller-stopped', 'controller-paused', 'no-majority', 'controller-disk'],
     isMinor: true,
   }),
