@@ -40,6 +40,16 @@ test.each([
   expect(writtenExplanationOf(runScenario(editedPreset(id, values)), variant, measure)?.text).toContain(words),
 )
 
+test.each([
+  ['2.8', {}, true],
+  ['3.8', { acks: '1', 'enable.idempotence': 'false' }, false],
+])('a loss with Kafka %s and %o is blamed on the default of acks: %s', (kafka, cluster, isByDefault) => {
+  const scenario = { ...editedPreset('isolated-leader', {}), variants: [{ name: 'Today', kafka, config: { cluster } }] }
+  const { text } = writtenExplanationOf(runScenario(scenario), 0, 'lost')
+  expect(text).toContain('acks=1')
+  expect(text.includes('the default of this release')).toBe(isByDefault)
+})
+
 const [kill, freeze, offline] = ['kill', 'pause', 'black hole'].map((kind) => fault(kind, 0, 5000))
 const controllerDies = (controller: number) => ({ kind: 'kill controller', controller, at: 2000 })
 const consumerFault = (kind: string, until?: number) => ({ kind, consumer: 1, at: 5000, ...(until && { until }) })

@@ -34,7 +34,7 @@ export function recordsAreLost(facts: Facts): WrittenExplanation | undefined {
 }
 
 function hasWeakDefaultAcks({ scenario, input }: Facts): boolean {
-  return !input.config.waitsForIsr && effectiveValueOf(scenario.variants[0], 'acks')?.changed === false
+  return !input.config.waitsForIsr && effectiveValueOf(scenario.variants[0], 'acks', 'cluster')?.changed === false
 }
 
 /** Returns the step after which all lost records are gone: a truncation, an election, or else the last of these records. */
