@@ -46,6 +46,8 @@ export type World = ValuesOf<typeof networkFields> & {
 /** One configuration to run the scenario with. `kafka` is a version or draft that the lab's `releases` cover. */
 export type Variant = {
   readonly name: string
+  /** The user proposes this variant as a change of another one. Ask `isProposal`, which also reads the name. */
+  readonly proposal?: true
   readonly kafka: string
   /** The clients that are not Java clients of `kafka`. `parse` fills it from `targets`, so no other code reads those. */
   readonly clients?: Clients

@@ -14,10 +14,12 @@ import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { joinWords } from '../../../src/base/core/wording.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
+import { setVariantName } from '../../../src/base/scenario/edit/edit.ts'
+import { isProposal } from '../../../src/base/scenario/edit/proposal.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
-import { decode } from '../../../src/base/scenario/link/link.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { withPageQuestion } from '../../../src/entry/cli/snapshot.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
@@ -40,6 +42,15 @@ const tableText = (run): string =>
       .join('\n'),
   )
 const verdict = (run): string => normalizeSpaces(withTable(run, PAIR).analysis.verdict)
+
+test('a renamed proposal stays a proposal, also in its link', () => {
+  const proposal = withProposal(presetOf('broker-dies').scenario, { 'request.timeout.ms': 10_000 })
+  const renamed = setVariantName(proposal, 1, 'Plan B')
+  expect(renamed.variants.map(isProposal)).toEqual([false, true])
+  expect(comparisonLine(drawn(renamed))).toContain('“Plan B” uses request.timeout.ms=10000 instead of 30000.')
+  expect(decode(encode(renamed)).scenario.variants).toEqual(renamed.variants)
+  expect(setVariantName(proposal, 0, 'Plan A').variants[0]).not.toHaveProperty('proposal')
+})
 
 describe('laws', () => {
   /** Each timer of the scenario is proposed a little shorter, and much shorter. */

@@ -11,7 +11,7 @@ import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { clientInputIds } from '../../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
-import { PROPOSAL, TODAY } from '../../../base/scenario/proposalNames.ts'
+import { PROPOSAL, PROPOSAL_NAMES, TODAY } from '../../../base/scenario/proposalNames.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
@@ -29,12 +29,13 @@ export function findProposalPhrase(scenario: Scenario, variant: number): string 
   // A name that two variants share is shown with additions.
   if (variantName(scenario, variant) !== name) return undefined
   if (name === TODAY) return 'today'
-  return isProposal(scenario.variants[variant]) ? `with ${nameProposal(scenario, variant)}` : undefined
+  return PROPOSAL_NAMES.includes(name) ? `with ${nameProposal(scenario, variant)}` : undefined
 }
 
 function nameProposal(scenario: Scenario, variant: number): string {
   const name = variantName(scenario, variant)
-  return name === PROPOSAL ? 'the proposal' : lowerFirst(name)
+  if (name === PROPOSAL) return 'the proposal'
+  return PROPOSAL_NAMES.includes(name) ? lowerFirst(name) : `“${name}”`
 }
 
 /** Returns the sentences that need no trials: that the variants are identical, or what each proposal among them is. */

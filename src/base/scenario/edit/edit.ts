@@ -13,6 +13,7 @@ import { nodeLimitOf, normalizeFault } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
 import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
+import { PROPOSAL_NAMES } from '../proposalNames.ts'
 import { endOf, type Patch, type Scenario, type Variant, type World } from '../scenario.ts'
 import { clientRolesOf, isSwitchOfOtherClient, storedClients, withAutomaticNames } from '../variantClients.ts'
 import { translatedValues, type Values } from './clientSettings.ts'
@@ -216,8 +217,13 @@ export function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenar
   })
 }
 
-export const setVariantName = (scenario: Scenario, variant: number, name: string): Scenario =>
-  editVariant(scenario, variant, (old) => ({ ...old, name }))
+/** Renames a variant. A proposal stays a proposal under any name. */
+export function setVariantName(scenario: Scenario, variant: number, name: string): Scenario {
+  return editVariant(scenario, variant, (old) => {
+    const losesProposalName = PROPOSAL_NAMES.includes(old.name) && !PROPOSAL_NAMES.includes(name)
+    return losesProposalName ? { ...old, name, proposal: true } : { ...old, name }
+  })
+}
 
 /** Sets a variant's overrides of the shared world. Undefined removes an override. */
 export function setVariantWorld(

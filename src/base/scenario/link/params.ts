@@ -91,13 +91,14 @@ const hasDefaultClientFields = ({ kernel, service, jitter, selectOvershootMs }: 
   JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(noClientDefaults)
 
 function putVariant(
-  { name, kafka, clients, knobs, config, parked, world }: Variant,
+  { name, proposal, kafka, clients, knobs, config, parked, world }: Variant,
   usualName: string,
   at: string,
   put: PutParam,
 ): void {
   put(`${at}kafka`, kafka)
   if (name !== usualName) put(`${at}name`, name)
+  if (proposal) put(`${at}proposal`, 'true')
   for (const [role, client] of Object.entries(clients ?? {})) put(`${at}clients.${role}`, client)
   for (const [knob, value] of Object.entries(knobs ?? {})) put(`${at}knob.${knob}`, value)
   for (const [key, value] of Object.values(config).flatMap(Object.entries<Value>)) put(`${at}${key}`, value)

@@ -98,10 +98,12 @@ function variantIn(left: Map<string, string>, at: string, component: Component):
   const parked = settings(under('parked.'))
   const config = settings(own.filter(([key]) => looksLikeSetting(key) && !notSettings.test(key)))
   const world = takeFields(overrideFields, '', (key) => flat.get(key))
+  const proposal = flat.get('proposal')
   const words = own.filter(([key]) => !looksLikeSetting(key) && !['kafka', 'name', ...Object.keys(world)].includes(key))
   return definedFields({
     ...Object.fromEntries(words),
     name: flat.get('name'),
+    proposal: proposal === undefined ? undefined : booleanOrText(proposal),
     kafka: flat.get('kafka'),
     clients: under('clients.').length > 0 ? Object.fromEntries(under('clients.')) : undefined,
     knobs: knobs.length > 0 ? Object.fromEntries(knobs) : undefined,

@@ -38,6 +38,10 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
   const overrides = overridableFieldsOf(lab).map((name) => [name, schemaOf(overrideFields[name])])
   const fields: { readonly [field in keyof Variant]-?: Schema } = {
     name: schemaOf(text(limits.nameLength, { help: 'The name under which results show this variant.' })),
+    proposal: described(
+      'Whether this variant is a proposed change, whose results are marked as better or worse. A variant with the name "Proposal" always is.',
+      { type: 'boolean' },
+    ),
     kafka: described(
       'The Kafka release, or the draft of a KIP. A patch version or a later release that the simulator does not know is simulated as a release that it knows.',
       {
