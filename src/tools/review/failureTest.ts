@@ -209,7 +209,8 @@ export class FailureTest extends CaseCheck {
 
   /**
    * Each target has had only a share of the timings, which can miss a rare one in which a wait occurs twice. So a target
-   * gets all timings if twice its longest wait would be too long.
+   * gets all timings if twice its longest wait would be too long. The worst target always does, because the row names it,
+   * and `verify` tests that target with all of them.
    */
   private *testCloseTargets(): Experiment<void> {
     if (!this.failure.targets) return
@@ -217,6 +218,7 @@ export class FailureTest extends CaseCheck {
     const closeTargets = new Set(
       runs.filter(({ readings }) => this.isCloseCall(readings)).map(({ where }) => where.arrangement),
     )
+    closeTargets.add(this.worstOfMain?.where.arrangement ?? 0)
     for (const arrangement of closeTargets)
       yield* runJobs(this.repeat(runs.map(({ where }) => ({ ...where, arrangement }))))
   }
