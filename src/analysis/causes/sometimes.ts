@@ -11,7 +11,7 @@ import type { Sometimes } from '../results/analysis.ts'
 import { compareReadings, isFailure, thresholds } from '../results/compare.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isBad, isProblem } from '../results/measures.ts'
-import { describeShare, hasOdds } from '../results/outcomes/tableRuns.ts'
+import { describeShare } from '../results/outcomes/tableRuns.ts'
 import type { Run } from '../results/run.ts'
 import type { Sample } from './samples.ts'
 
@@ -59,8 +59,6 @@ export function findOccasionalProblem(run: Run, samples: readonly Sample[]): Som
     runs: samples.length,
     share: describeShare(countedRuns, samples),
     isShown: !hiddenProblem,
-    // `hasOdds` is false if the share depends on which timings happened to be sampled, and so is no probability.
-    isRare: hasOdds(countedRuns, samples) && isRare(countedRuns, samples),
     usual: findMiddle(sortByValue(runsWithout, id)),
   }
 }

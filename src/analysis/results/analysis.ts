@@ -115,7 +115,6 @@ export type Sometimes = {
   /** The same in words. They have no figures if the odds are not known. */
   readonly share: string
   readonly isShown: boolean
-  readonly isRare: boolean
   /** If the shown run has the problem: a typical run without it. */
   readonly usual?: ShownCase | undefined
 }

@@ -7,7 +7,7 @@ import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.t
 import { readSweepQuestion } from '../../../src/analysis/sweep/question.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
-import { startingKeyOf, variantChoicesOf, withShownVariant } from '../../../src/app/sweep/sides/shownKey.ts'
+import { variantChoicesOf, withShownVariant } from '../../../src/app/sweep/sides/shownKey.ts'
 import { readableDuration } from '../../../src/base/scenario/inputs/readableValue.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
@@ -164,10 +164,10 @@ test('the columns of the values fill the plot, so a click anywhere finds one', (
 const example = (link) => decode(`c1.${link}`).scenario
 const swept = (scenario) => perform(sweepOf(readSweepQuestion(partOf(scenario.lab, 'model'), scenario)))
 
-test('the page starts with a limit and the last variant that has the timeout, and never offers one that lacks it', () => {
+test('the page starts with the last variant that has the timeout, and never offers one that lacks it', () => {
   const offline = example('offline.1')
   const current = offline.variants.findIndex(({ kafka }) => kafka === '4.4')
-  const key = startingKeyOf(offline, SETUP)
+  const key = { timeout: SETUP, limit: 30_000 }
   expect(withShownVariant(offline, key)).toEqual({ timeout: SETUP, limit: 30_000, variant: current })
   expect(withShownVariant(offline, { ...key, variant: 1 - current }).variant).toBe(current)
   expect(variantChoicesOf(offline, SETUP).map(({ index }) => index)).toEqual([current])
@@ -182,7 +182,7 @@ test('a chosen variant keeps the range of values and the further requirements', 
 
 test('a real answer: a click opens the deciding run, a huge wait flattens nothing, and the image has the whole answer', () => {
   const offline = example('offline.1')
-  const sweep = swept({ ...offline, bothSides: withShownVariant(offline, startingKeyOf(offline, SETUP)) })
+  const sweep = swept({ ...offline, bothSides: withShownVariant(offline, { timeout: SETUP, limit: 30_000 }) })
   const [answer] = sidesAnswersOf(sweep)
   const content = sidesChartContentOf(sweep, answer)
   const draw = (drawn) => drawSidesChart(drawn, { width: 1000, palette }, 500)

@@ -8,7 +8,7 @@ import { totalLengthOf } from '../../../src/base/core/range.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { fieldOf, kindOf, subjectOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/quorum/engine.ts'
-import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/results/elections.ts'
+import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import { leaderlessTime, listLeaderlessGaps } from '../../../src/labs/quorum/results/workingLeader.ts'
@@ -164,7 +164,7 @@ test('results, elections and conditions are complete, and no timer expires early
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
     expect(event).toBeLessThan(trace.eventCount)
-    for (const each of electionsOf(trace, world)) expect(describeElectionReason(trace, each)).toSatisfy(isWhole)
+    for (const { trigger, at } of electionsOf(trace, world)) expect(trigger.at).toBeLessThanOrEqual(at)
     for (const voter of world.voters)
       for (const { spare } of conditionsOf(world, 1, voter)) expect(Number.isFinite(spare)).toBe(true)
     const { periods } = buildLanes(engine.lanes(trace, { quorum: world }).builder)

@@ -1,4 +1,4 @@
-// Completes the key `bothSides` for the page, which draws one variant and starts with a limit.
+// Completes the key `bothSides` for the page, which draws one variant.
 
 import { usualAxisOf } from '../../../analysis/sweep/axis.ts'
 import { type SweptVariant, sweptVariantsOf } from '../../../analysis/sweep/question.ts'
@@ -7,12 +7,6 @@ import type { SidesKey } from '../../../analysis/sweep/sides/tradeOff.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-
-/** Returns the key for a timeout that the scenario has no key for. Its example limit makes the first headline a range. */
-export function startingKeyOf(scenario: Scenario, timeout: string): SidesKey {
-  const limit = readSides(scenario, { timeout })?.tradeOff.exampleLimit
-  return limit === undefined ? { timeout } : { timeout, limit }
-}
 
 /** Names the variant to draw: the key's own if that has the timeout, or else the last one that has it. Undefined if none has. */
 export function withShownVariant(scenario: Scenario, { variant: chosen, ...key }: SidesKey): SidesKey | undefined {

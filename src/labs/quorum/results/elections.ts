@@ -3,7 +3,6 @@
 import { lowerBound } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatMillis } from '../../../base/core/text/duration.ts'
 import {
   armedByOf,
   type EventIndex,
@@ -15,14 +14,8 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { BACKOFF_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
-import {
-  findExpiredStateTimer,
-  findShorteningEndEpoch,
-  isFetchTimeout,
-  raftNodeName,
-  type StateTimer,
-} from '../trace/queries.ts'
+import { BACKOFF_TIMED_OUT } from '../../../simulation/quorum/trace/rules.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, isFetchTimeout, type StateTimer } from '../trace/queries.ts'
 import {
   leadershipsOf,
   outageAt,
@@ -137,10 +130,6 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
   return { by: isCheck ? 'check-quorum' : 'resignation', node, event: endEvent, at: to }
 }
 
-/** What makes a leader resign at this event, unless it is check-quorum. A leader that restarts always resigns. */
-const describeResignation = (trace: Trace, event: EventIndex): string =>
-  hasRule(trace, event, ROLE_AT_START) ? 'after its restart' : 'on request'
-
 const isResignation = (trace: Trace, event: EventIndex): boolean =>
   kindOf(trace, event) === kind.ROLE && wordAt(trace, event, 'to') === 'Resigned'
 
@@ -209,25 +198,3 @@ export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateIn
   electionsOf(trace, world).some(({ won }) => won)
     ? undefined
     : quorumHistory(trace).states.find(({ event }) => findExpiredStateTimer(trace, event) === 'check-quorum')
-
-/** Says whether an election was necessary, and why. */
-export function describeElectionReason(trace: Trace, { need, old, isHeard, trigger }: Election): string {
-  if (!old || need === 'no leader') return 'The election is necessary because there was no leader.'
-  const leader = raftNodeName(trace, old.node)
-  const [expired, ended] = [formatMillis(trigger.at), formatMillis(old.to)]
-  if (need === 'unnecessary') {
-    const isBack = quorumHistory(trace)
-      .of(old.node)
-      .outages.some(({ to }) => to <= trigger.at)
-    return `The election is unnecessary. At ${expired}, the leader ${leader} was running${isBack ? ' again' : ''} and connected to a majority.${isHeard ? '' : ' No other node learns of the election.'}`
-  }
-  const reasons = {
-    resigned: `resigned ${describeResignation(trace, trigger.event)} at ${ended}`,
-    'check-quorum': `resigned at ${ended} (check-quorum)`,
-    'stepped down': `stepped down at ${ended}`,
-    paused: 'was frozen when the timer expired',
-    stopped: 'was not running when the timer expired',
-    'cut off': 'was cut off from the majority when the timer expired',
-  }
-  return `The election is necessary because ${leader} ${reasons[need]}.`
-}

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 import type { World } from '../../../../src/base/scenario/scenario.ts'
-import { describeElectionReason, electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
+import { electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
 import { endsWithoutLeader, unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import { raftNodeName } from '../../../../src/labs/quorum/trace/queries.ts'
 import { runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
@@ -57,12 +57,11 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   expect(lastWinner(ran)).toBe(winner)
 })
 
-it('says what each election was, with the instant at which the leader had left', () => {
+it('only the first of several elections in a row is unnecessary, because the leader has stepped down since', () => {
   const { trace, world } = variantRun(runPreset('first'), 'A')
-  expect(electionsOf(trace, world).map((election) => describeElectionReason(trace, election))).toEqual([
-    'The election is unnecessary. At 1519 ms, the leader n1 was running and connected to a majority.',
-    ...Array(4).fill('The election is necessary because n1 stepped down at 1529 ms.'),
-  ])
+  const [first, ...later] = electionsOf(trace, world)
+  expect([first.need, first.trigger.at]).toEqual(['unnecessary', 1519])
+  expect(later.map(({ need, old }) => [need, old.to])).toEqual(Array(4).fill(['stepped down', 1529]))
 })
 
 /** The preset `enough` with one variant and a custom release, fetch timeout, links and faults. */

@@ -41,7 +41,6 @@ export function clientMilestoneOf(trace: Trace, event: EventIndex): LabMilestone
       const earlier = others.length > 0 ? `its ${others.length + 1} earlier attempts` : first
       return {
         role: 'change',
-        avoidsWait: true,
         text: `The client connects to ${name} without waiting for ${earlier}.`,
       }
     }
