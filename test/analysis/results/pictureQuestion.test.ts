@@ -126,6 +126,10 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
 )
 
 describe('the question', () => {
+  test('comes back with its measure', () => {
+    expect(example('broker-dies', set('consumers', 0), set('consumers', 2)).question.measure).toBe('readGap')
+  })
+
   test('stays where a command chooses the most serious measure', () => {
     const run = example('killed-or-frozen', set('request.timeout.ms', 2000), set('delivery.timeout.ms', 3000))
     expect([chooseMainMeasure(run), chooseMainMeasure({ ...run, question: undefined })]).toEqual(['outage', 'failed'])

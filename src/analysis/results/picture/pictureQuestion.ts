@@ -32,11 +32,7 @@ export function questionOf(run: Run, groups: readonly LaneGroup[]): PictureQuest
 }
 
 /** Returns the question of the run that follows an edit. */
-export function questionAfterEdit(
-  runBeforeEdit: Pick<Run, 'scenario' | 'question'>,
-  run: Run,
-  groups: readonly LaneGroup[],
-): PictureQuestion {
+export function questionAfterEdit(runBeforeEdit: Run, run: Run, groups: readonly LaneGroup[]): PictureQuestion {
   const { scenario: lastScenario, question: lastQuestion } = runBeforeEdit
   const isSameKind = hasSameLabAndWorkload(lastScenario, run.scenario)
   const hasUserChosenMeasure = lastScenario.measure !== run.scenario.measure
@@ -48,7 +44,9 @@ export function questionAfterEdit(
   // measure back, unless the user's own comparison has chosen another.
   const presetQuestion = findPresetQuestion(run)
   const returnsToHealthy = presetQuestion?.isProvisional && !findOwnComparison(run.scenario, comparedOf(run))
-  const fitsPreset = returnsToHealthy || presetQuestion?.measure === lastQuestion?.measure
+  // A slider can pass a value without that measure, such as no consumers.
+  const regainsMeasure = presetQuestion !== undefined && isSameKind && !canAsk(runBeforeEdit, presetQuestion)
+  const fitsPreset = returnsToHealthy || regainsMeasure || presetQuestion?.measure === lastQuestion?.measure
   // A link in a document can show a claim, whose question marks events (`moments`). The preset's question does not
   // replace that.
   if (presetQuestion && fitsPreset && !lastQuestion?.moments) return presetQuestion
