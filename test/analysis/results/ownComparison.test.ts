@@ -52,6 +52,16 @@ test('a renamed proposal stays a proposal, also in its link', () => {
   expect(setVariantName(proposal, 0, 'Plan A').variants[0]).not.toHaveProperty('proposal')
 })
 
+test('a proposal that only lets fewer partitions wait has an effect', () => {
+  const link =
+    'c1.e.two-of-two.1&title=My+cluster&until=auto&partitions=12&replicas=3&rate=5&firstBroker=1&f1=pause,2,10000&v1.name=Today&v2.name=Proposal&v2.acks=1&v2.replica.lag.time.max.ms=10000&preset=new&playhead=15182&selected=1,1655&tab=cluster&range=7742,43237&question=outage,broker-session,request,,replica-lag&v1.min.insync.replicas=.46126685'
+  const run = drawn(decode(link).scenario)
+  expect(headline(run)).toMatch(/in 8 more\) today and in 4 of 12 with the proposal$/)
+  expect(verdict(run)).toBe(
+    'The longest wait is about the same, but a smaller share of the partitions waits with the proposal.',
+  )
+})
+
 describe('laws', () => {
   /** Each timer of the scenario is proposed a little shorter, and much shorter. */
   function* proposalsFor(scenario, number: number) {

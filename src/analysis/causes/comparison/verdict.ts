@@ -16,12 +16,19 @@ import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { switchNamed } from '../../../base/scenario/switches.ts'
 import { canTestChanges, changesBetween, type VariantChange } from '../../results/comparison/changes.ts'
-import { nameKey } from '../../results/comparison/proposal.ts'
+import { findProposalPhrase, nameKey } from '../../results/comparison/proposal.ts'
+import { variantName } from '../../results/headline/variantNames.ts'
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
 import { findUnequalFault } from '../../results/notes/unequalFault.ts'
 import { isTested, isUnchallenged, untestedIn } from '../../results/notes/untested.ts'
 import type { CasePair } from '../../results/outcomes/effects.ts'
-import { areResultsEqual, findRealEffects, listOpenCounts, withOpenCountsTied } from '../../results/outcomes/effects.ts'
+import {
+  areResultsEqual,
+  compareWaitingPartitions,
+  findRealEffects,
+  listOpenCounts,
+  withOpenCountsTied,
+} from '../../results/outcomes/effects.ts'
 import type { Run } from '../../results/run.ts'
 import { pairsOf } from '../samples.ts'
 import type { VariantTest } from '../variantTest.ts'
@@ -93,6 +100,13 @@ function* describeNoEffect(comparison: Comparison): Experiment<string[]> {
   const { run, changes, cases, openCount } = comparison
   // A note of its own says that a fault is missing.
   if (!canShowIdleChanges(comparison)) return isUnchallenged(run) ? [] : [NOT_TESTED]
+
+  const waitingPartitions = compareWaitingPartitions(cases)
+  if (waitingPartitions) {
+    const [, proposal] = comparison.pair
+    const phrase = findProposalPhrase(run.scenario, proposal) ?? `in “${variantName(run.scenario, proposal)}”`
+    return [`The longest wait is about the same, but a ${waitingPartitions} share of the partitions waits ${phrase}.`]
+  }
 
   const idle = { changes, areExactlyIdle: areResultsEqual(run.scenario, cases) }
   const statement = stateIdle(comparison, idle)

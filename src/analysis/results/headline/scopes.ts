@@ -41,11 +41,24 @@ export function withScopes(
   }
   if (isPair || !first || !second) return insertScopes(sentence, scopeOf)
 
-  // One amount stands for both variants. If as many partitions have it in each, their shorter waits are only a detail.
-  const isLongestShared = isEqual(withoutShorter(first), withoutShorter(second))
-  if (isLongestShared) return [...sentence, ` in ${describeScope(withoutShorter(first))}`]
+  // One amount stands for both variants.
+  if (areScopesAlike(first, second)) return [...sentence, ` in ${describeScope(withoutShorter(first))}`]
   const [a, b] = variants
   return [...sentence, `, in ${describeScope(first)} ${a.phrase} and in ${describeScope(second, '')} ${b.phrase}`]
+}
+
+/** Returns whether `withScopes` names both variants after a clause that has one amount for both. */
+export function namesEachScope({ readings }: Results, id: string, variants: readonly NamedVariant[]): boolean {
+  const ownReadings = variants.map(({ index }) => readings[index][id])
+  const [first, second] = ownReadings.map((reading) => reading?.scope)
+  if (!first || !second) return false
+  return ownReadings.some(sparesPartitions) && !areScopesAlike(first, second)
+}
+
+/** If as many partitions have the longest wait in each, their shorter waits are only a detail, unless one has none. */
+function areScopesAlike(first: Scope, second: Scope): boolean {
+  const hasShorterInOne = (first.shorter === 0) !== (second.shorter === 0)
+  return !hasShorterInOne && isEqual(withoutShorter(first), withoutShorter(second))
 }
 
 /** Returns whether some partitions do not wait, or have recovered from a wait that goes on in the others. */

@@ -20,7 +20,7 @@ import type { Compared } from '../result.ts'
 import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
 import { formatVariantPrefix, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { wordingIdOf } from './readingWords.ts'
-import { withScopes } from './scopes.ts'
+import { namesEachScope, withScopes } from './scopes.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
 /** A sentence, and the id of the measure that it is about. */
@@ -112,7 +112,7 @@ function stateMain(results: Results, topics: Topics, variants: readonly NamedVar
     return scoped([periodBefore, ...pairOf(results, main, a, b)].filter(Boolean))
 
   const clause = scoped([...sharedClauseOf(results, topics, variants), period ? ` within ${period}` : ''])
-  if (!b) return clause
+  if (!b || namesEachScope(results, main, variants)) return clause
   if (hasProposal(results, variants)) return [...clause, `, both ${a.phrase} and ${b.phrase}`]
   const where = describeAllVariants(results, topics, a.index) ?? `${a.phrase} and ${b.phrase}`
   return [`${where}, `, ...clause]

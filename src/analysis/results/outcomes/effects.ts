@@ -90,13 +90,32 @@ function findRealEffect(
   const leader = better.count > worse.count ? better : worse
   if (leader.count === 0) return undefined
 
-  const lead = Math.abs(better.count - worse.count)
-  if (lead === caseCount || lead >= CLEAR_LEAD * Math.sqrt(better.count + worse.count)) return leader
+  if (isClearLead(better.count, worse.count, caseCount)) return leader
 
   const allBefore = pairs.map(([before]) => before)
   const allAfter = pairs.map(([, after]) => after)
   if (hasOutlier(measure, allAfter, allBefore)) return worse
   return hasOutlier(measure, allBefore, allAfter) ? better : undefined
+}
+
+function isClearLead(wins: number, losses: number, caseCount: number): boolean {
+  const lead = Math.abs(wins - losses)
+  return lead > 0 && (lead === caseCount || lead >= CLEAR_LEAD * Math.sqrt(wins + losses))
+}
+
+/** Returns whether the changes make a smaller or a larger share of the partitions wait. A wait is that of the slowest partition, and hides that. */
+export function compareWaitingPartitions(cases: readonly CasePair[]): 'smaller' | 'larger' | undefined {
+  const changesInShare = cases.map(([before, after]) => getWaitingShare(after) - getWaitingShare(before))
+  const fewerCount = changesInShare.filter((change) => change < 0).length
+  const moreCount = changesInShare.filter((change) => change > 0).length
+  if (!isClearLead(fewerCount, moreCount, cases.length)) return undefined
+  return fewerCount > moreCount ? 'smaller' : 'larger'
+}
+
+/** Returns the largest share of the partitions that one of the waits affects, from 0 to 1. */
+function getWaitingShare(readings: Readings): number {
+  const scopes = Object.values(readings).map((reading) => reading?.scope)
+  return Math.max(0, ...scopes.map((scope) => (scope ? (scope.longest + scope.shorter) / scope.total : 0)))
 }
 
 /** Returns whether one of the readings is a problem, and far worse than each of the others. */
