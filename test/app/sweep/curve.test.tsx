@@ -159,7 +159,9 @@ describe('a proposal of a shorter request timeout', () => {
     const waitAt = (at: number): number => curve.points.find((point) => point.at === at).results[0].value
     expect([curve.question.axis.input.id, curve.question.variants.length]).toEqual(['request.timeout.ms', 1])
     expect(Math.max(waitAt(9000), waitAt(10_000))).toBeLessThan(0.8 * waitAt(5000))
-    expect(summarizeCurve(curve)).toMatch(/^The best typical result is about [\d.]+ s, if “Request timeout” is [89] s/)
+    expect(summarizeCurve(curve)).toMatch(
+      /^The best typical result is between [\d.]+ s and [\d.]+ s, if “Request timeout” is [89] s/,
+    )
   })
 
   test('has no line while points are missing', async () => {

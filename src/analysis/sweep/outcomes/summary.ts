@@ -35,9 +35,10 @@ function describeBest(curve: Curve, line: number): string {
 
   const direction = measure.better === 'more' ? -1 : 1
   const rankEnding = ({ row }: CurveResult): number => ENDINGS.indexOf(amountOf(measure, row?.reading).ending)
-  const [best] = results.toSorted(
+  const ranked = results.toSorted(
     (a, b) => rankEnding(a) - rankEnding(b) || direction * (Number(a.value) - Number(b.value)),
   )
+  const [best] = ranked
   if (results.every(({ figure }) => figure === best.figure)) {
     return `The ${subject} is the same at each value that has one: ${best.figure}.`
   }
@@ -46,10 +47,11 @@ function describeBest(curve: Curve, line: number): string {
   if (!results.some(isClearlyWorse))
     return `The ${subject} changes little across these values. At best, it is ${best.figure}.`
 
-  const ties = results.filter((result) => !isClearlyWorse(result))
+  const ties = ranked.filter((result) => !isClearlyWorse(result))
   const ranges = listRanges(curve, (point) => ties.includes(point.results[line]))
   const place = ranges.length > MAX_RANGES ? `${ranges[0]} or one of several other values` : formatList(ranges, 'or')
-  const figure = ties.every((tie) => tie.figure === best.figure) ? best.figure : `about ${best.figure}`
+  const worstTie = ties[ties.length - 1]
+  const figure = worstTie.figure === best.figure ? best.figure : `between ${best.figure} and ${worstTie.figure}`
   // A spare consumer makes the typical run harmless, for example, but not the one in which a busy consumer crashes.
   const worstOfOthers = Math.max(
     ...results.filter((result) => isClearlyWorse(result) && !result.isOpen).map(({ value = 0 }) => value),
