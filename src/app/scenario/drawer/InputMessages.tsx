@@ -49,8 +49,13 @@ function Rejection({ input, variants, scenario }: Props) {
 /** The lab's notes on a setting in these variants, each once. */
 export function marksOf(input: Input, variants: readonly number[], scenario: Scenario): SettingMark[] {
   const { settingMarks } = appState().draft.page.model
-  const marks = variants.flatMap((variant) => settingMarks?.(scenario, variant) ?? [])
-  return [...new Map(marks.filter(({ key }) => key === input.id).map((mark) => [mark.text, mark])).values()]
+  const marks = variants.flatMap((variant) => {
+    const ownMarks = settingMarks?.(scenario, variant).filter(({ key }) => key === input.id) ?? []
+    // With group.protocol=consumer, the field of the session timeout has the brokers' setting, and that is used.
+    const isReplaced = (input.keyIn?.(scenario, variant) ?? input.id) !== input.id
+    return isReplaced ? ownMarks.filter(({ isUnused }) => !isUnused) : ownMarks
+  })
+  return [...new Map(marks.map((mark) => [mark.text, mark])).values()]
 }
 
 /** A mark of an overruled value is among the notes of the field. */
