@@ -271,7 +271,8 @@ function describeRecheck(reportAfter: Report, separateFixes: number): string {
       `A review is a separate test that simulates more failures. With the changed file, at least ${failingCount} of those failures can still cause problems.`,
     )
   }
-  if (separateFixes > 0) {
+  // Another change of the same setting can make a fix needless.
+  if (separateFixes > 0 && remainingFindings) {
     sentences.push(`The diff leaves out ${formatCount(separateFixes, 'fix', 'fixes')} that must be made separately.`)
   }
   return sentences.join(' ')
