@@ -27,7 +27,9 @@ export function OwnSettings({ system, described }: Props) {
   const count = new Set(settings.map(({ key }) => key)).size
   // Next to a proposal with settings of its own, "No setting is configured" would seem to be wrong.
   if (count === 0 && settingsOf(system, [...system.variants.keys()]).length > 0) return null
-  const text = summarize(settings, count)
+  // A setting of one variant among several must not read as one of the whole system.
+  const canName = described.length === 1
+  const text = summarize(settings, count, canName)
   return (
     <>
       <Menu label={text} button={text} className="system-value" align="start">
@@ -38,9 +40,9 @@ export function OwnSettings({ system, described }: Props) {
   )
 }
 
-function summarize(settings: readonly OwnSetting[], keyCount: number): string {
+function summarize(settings: readonly OwnSetting[], keyCount: number, canName: boolean): string {
   if (keyCount === 0) return 'No setting'
-  return settings.length <= MAX_NAMED && settings.length === keyCount
+  return canName && settings.length <= MAX_NAMED
     ? formatList(settings.map(formatSetting))
     : formatCount(keyCount, 'setting')
 }

@@ -45,6 +45,8 @@ export type DrawnCase = {
   readonly where: Case
   /** The band whose worst case it is. It is absent while the failure is being tested. */
   readonly worstOf?: DrawnFailure
+  /** The name of the measure by which it is the worst. Other measures can be worse in other cases. */
+  readonly rankedBy?: string
 }
 
 /** What the simulation of a band returns. */
@@ -86,15 +88,21 @@ export function drawnCaseOf(
   const problems = findMissedRequirements(review, proposed.failure, proposalsWorst)
   const visibleProblems = findMissedRequirements(review, proposed.failure, todaysWorst)
   const hidesProblem = problems.some((requirement) => !visibleProblems.includes(requirement))
-  return hidesProblem ? { worstOf: proposed, where: proposalsWorst } : { worstOf: today, where: todaysWorst }
+  const worstOf = hidesProblem ? proposed : today
+  const rankedBy = labOf(review.system).measures[chooseRankedMeasure(worstOf.failure, measureId)].column
+  return { worstOf, rankedBy, where: hidesProblem ? proposalsWorst : todaysWorst }
 }
 
 /** Returns the case with the worst value of a measure. Before any run, that is the failure as it is declared. */
-function findWorstCase({ outcomes, declared }: FailureResult, measureId: string): Case {
+function findWorstCase(failure: FailureResult, measureId: string): Case {
+  return failure.outcomes[chooseRankedMeasure(failure, measureId)]?.where ?? caseAsDeclared(failure.declared)
+}
+
+/** If a count is 0 in all runs, the worst run is the one with the longest wait. */
+function chooseRankedMeasure({ outcomes, declared }: FailureResult, measureId: string): string {
   const worstValueOf = (id: string): number => outcomes[id]?.reading.value ?? 0
-  // If a count is 0 in all runs, the worst run is the one with the longest wait.
-  const waitId = worstValueOf(measureId) === 0 ? findWaitBesideCount(declared, measureId, worstValueOf) : undefined
-  return outcomes[waitId ?? measureId]?.where ?? caseAsDeclared(declared)
+  if (worstValueOf(measureId) > 0) return measureId
+  return findWaitBesideCount(declared, measureId, worstValueOf) ?? measureId
 }
 
 /** Returns the case that changes nothing: the scenario's own cluster, fault times and seed. */

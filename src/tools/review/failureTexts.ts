@@ -101,15 +101,15 @@ function describeAbsentHarms({ system, columns }: Review, failure: FailureResult
 }
 
 /** Returns a sentence that says which of the failure's runs the bands show. */
-export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): string {
+export function describeDrawnCase({ worstOf, rankedBy }: DrawnCase, bandCount: number): string {
   if (bandCount === 1) {
     const runs = worstOf?.failure.runs ?? 1
-    return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')}.` : 'This is one run.'
+    return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')} for “${rankedBy}”.` : 'This is one run.'
   }
   if (!worstOf) return 'Both runs start the failure at the same moment.'
   return worstOf.name === 'Today'
-    ? 'The failure starts at the moment that is worst for today’s settings.'
-    : 'The failure starts at the moment that is worst for the proposed settings.'
+    ? `Both runs start the failure when “${rankedBy}” is worst today.`
+    : `Both runs start the failure when “${rankedBy}” is worst with the proposal.`
 }
 
 /** Returns the notes about what the bands do not show, problems first. */

@@ -173,13 +173,13 @@ test('a band of a quick review says so, and gives no all-clear', () => {
 })
 
 test.each([
-  [{ name: 'Today', failure: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
+  [{ name: 'Today', failure: { runs: 62 } }, 1, 'This is the worst of 62 runs for “Failed”.'],
   [
     { name: 'Proposed', failure: { runs: 41 } },
     2,
-    'The failure starts at the moment that is worst for the proposed settings.',
+    'Both runs start the failure when “Failed” is worst with the proposal.',
   ],
   [undefined, 2, 'Both runs start the failure at the same moment.'],
 ])('the title of %j says which case is drawn', (worstOf, bands, text) => {
-  expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
+  expect(describeDrawnCase({ worstOf, rankedBy: 'Failed' }, bands)).toBe(text)
 })

@@ -174,9 +174,9 @@ test('the head marks a figure that does not count', () => {
 
 test.each([
   [undefined, 1, 'This is one run.'],
-  [{ name: 'Today' }, 2, 'The failure starts at the moment that is worst for today’s settings.'],
+  [{ name: 'Today' }, 2, 'Both runs start the failure when “Failed” is worst today.'],
 ])('the worst case of %o in %i bands is described as: %s', (worstOf, bands, text) => {
-  expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
+  expect(describeDrawnCase({ worstOf, rankedBy: 'Failed' }, bands)).toBe(text)
 })
 
 test('a caveat is common if each failure with known caveats has it', () => {

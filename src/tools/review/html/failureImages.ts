@@ -29,7 +29,7 @@ export type FailureImage = {
   /** The index of the variant. */
   readonly variant: number
   readonly failure: Failure
-  /** Which case is drawn: `This is the worst of 62 runs.` */
+  /** Which case is drawn: `This is the worst of 62 runs for “Failed”.` */
   readonly runs: string
   /** An `<svg>` element for an HTML document. */
   readonly svg: string

@@ -176,7 +176,7 @@ function writePictures({ variant, said }: Pictures, review: Review, images: read
   })
 }
 
-/** `runs` is a sentence about which run is drawn, such as `This is the worst of 62 runs.` */
+/** `runs` is a sentence about which run is drawn, such as `This is the worst of 62 runs for “Failed”.` */
 function writeFigure({ failure, runs, svg }: FailureImage, problems: readonly FailureNote[]): string {
   const caption = tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`)
   const picture = tag('div', svg, { tabindex: 0 })

@@ -67,10 +67,10 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
             </th>
           ))}
           <th scope="col" className="review-today">
-            Today
+            {isCompared ? 'As it is' : 'Today'}
           </th>
           <th scope="col" className="review-proposed">
-            Proposed
+            {isCompared ? 'Changed' : 'Proposed'}
           </th>
         </tr>
       </thead>

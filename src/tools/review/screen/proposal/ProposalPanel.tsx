@@ -5,6 +5,7 @@
 
 import { type ReactNode, useId, useMemo, useRef, useState } from 'react'
 import { ownerOf } from '../../../../analysis/results/applied.ts'
+import { variantName } from '../../../../analysis/results/headline/variantNames.ts'
 import { CopyButton } from '../../../../app/controls/CopyButton.tsx'
 import { useAppState } from '../../../../app/state/state.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -87,7 +88,9 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
       }
     >
       <div className="proposal-head">
-        <h2 id={heading}>Proposed changes</h2>
+        <h2 id={heading}>
+          {system.variants.length > 1 ? `Changes for “${variantName(system, index)}”` : 'Proposed changes'}
+        </h2>
         <p className="proposal-status">
           {changes?.isDraft && <span className="proposal-draft">Draft</span>}
           <span role="status">{(isOwn || steps.length > 0) && describeTest(variant)}</span>{' '}

@@ -8,7 +8,7 @@ import { readWithLab } from '../../../../app/state/loadPage.ts'
 import { type AppState, appState, isReview } from '../../../../app/state/state.ts'
 import { settingKeys } from '../../../../base/kafka/settings/form.ts'
 import { setTitle, setView } from '../../../../base/scenario/edit/edit.ts'
-import { removeProposal } from '../../../../base/scenario/edit/proposal.ts'
+import { isProposal, removeProposal } from '../../../../base/scenario/edit/proposal.ts'
 import { differsFromPreset, relatedPresets, sourcePresetOf } from '../../../../base/scenario/findPreset.ts'
 import { listVariantDifferences, type VariantPair } from '../../../../base/scenario/inputs/variantDifferences.ts'
 import { allOf, labOf, loadAll, partOf } from '../../../../base/scenario/labs.ts'
@@ -61,7 +61,8 @@ function takeNewSystem(): Scenario | undefined {
   const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
   if (isUneditedPreset) return undefined
 
-  const system = toSystem(scenario)
+  const isOwnComparison = scenario.variants.length === 2 && isProposal(scenario.variants[1])
+  const system = isOwnComparison ? systemOfComparison(scenario, [0, 1]) : toSystem(scenario)
   takenLink = linkWithoutView(system)
   return system
 }
