@@ -40,6 +40,15 @@ test('an example opens on Why, and says that its order is forced', async ({ page
   await expect(page.getByRole('table', { name: 'Outcomes' })).toContainText('100 runs with Kafka’s random order')
 })
 
+test('Compare reads a setting that is typed with full-width signs and digits', async ({ page }) => {
+  await holdTrials({ page })
+  await openLab(page, 'c1.frozen.1')
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await page.getByRole('textbox', { name: /^What is different/ }).fill('request.timeout.ms＝１００００')
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/request\.timeout\.ms=10000/)
+})
+
 test('the drawn run fills the cells at once, and nothing moves when the other runs arrive', async ({ page }) => {
   await holdTrials({ page })
   await openLab(page, 'c1.frozen.1')

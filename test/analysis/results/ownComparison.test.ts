@@ -127,6 +127,14 @@ describe('the headline', () => {
     )
   })
 
+  test('names both variants at its end if the second proposal changes nothing', () => {
+    const { scenario } = presetOf('my-crash')
+    const [today, first] = withProposal(scenario, { 'session.timeout.ms': 10_000 }).variants
+    const [, second] = withProposal(scenario, { 'max.poll.interval.ms': 600_000 }).variants
+    const run = drawn({ ...scenario, variants: [today, first, { ...second, name: 'Proposal 2' }] })
+    expect(headline(run, [0, 2])).toMatch(/^Reading stops .*, both today and with max.poll.interval.ms=600000$/)
+  })
+
   test('has both values of a small difference', () => {
     expect(headline(proposed('my-crash', { 'session.timeout.ms': 44_000 }))).toMatch(/47 s today, and for 45 s with/)
   })

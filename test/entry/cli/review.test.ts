@@ -106,6 +106,15 @@ test.each([
   expect(await command(line)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
 
+test('a properties file without Kafka settings is not mistaken for a scenario', async () => {
+  const other = join(folder, 'other.properties')
+  writeFileSync(other, 'db.password=x')
+  const { code, stderr } = await command(['review', other])
+  expect(code).toBe(2)
+  expect(stderr).toContain('No Kafka settings could be read from this file.')
+  expect(stderr).not.toContain('not valid JSON')
+})
+
 test('the library refuses a scenario that it cannot convert', () => {
   expect(() => review(fromLink('#c1.five.1'))).toThrow(ScenarioError)
 })
