@@ -53,7 +53,7 @@ test('an upgrade lists the default that decides an outcome', async () =>
     ),
   ).toMatchInlineSnapshot(`
     "Usually, the group has 2 rebalances today, but no rebalances with the proposal
-    Writes stop for 30 s in 1 of 3 partitions, both today and with the proposal.
+    Writes stop for 30 s, in 1 of 3 partitions today and in 1 of 3 (up to 8.9 s in 2 more) with the proposal.
     Typical result and range in 23 runs:
     Outcome | Today | Proposal
     Writes stop | 30 s (22 to 30 s) | 30 s
