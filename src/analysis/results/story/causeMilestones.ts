@@ -164,7 +164,8 @@ export function findRelevantFaults(
   const starts = startsAndRepairs.filter(({ role }) => role === 'fault')
   const repairs = startsAndRepairs.filter(({ role }) => role === 'repair')
   const isAnyFaultACause = starts.some((start) => causes.includes(start))
-  const waitStartAt = parts.at(0)?.from ?? Infinity
+  // A count has no wait, so its first cause takes that place.
+  const waitStartAt = parts.at(0)?.from ?? Math.min(...causes.map(({ at }) => at))
 
   const relevant: Milestone[] = []
   for (const start of starts) {

@@ -57,6 +57,8 @@ const RANK_BY_ROLE: { readonly [role in Milestone['role']]?: number } = {
 }
 /** A step that ends the whole wait gains this much rank. */
 const RANK_OF_WHOLE_WAIT = 10
+/** These are above all other ranks. If the needed steps alone fill a story, it still has its outcome and its last fault. */
+const TOP_RANKS = { outcome: 400, needed: 300, lastFault: 200, neededChange: 100 }
 
 /** Returns the story of the headline's result in a variant. */
 export function storyIn(run: ShownRun, compared: Compared, variant: number): Story {
@@ -135,9 +137,16 @@ function withoutSmallChanges(steps: readonly FoldedStep[], { needed }: ResultMil
 /** Returns the steps with the highest ranks, in order of time. The first fault and the needed milestones rank highest. */
 function keepMostTelling(steps: readonly FoldedStep[], selected: ResultMilestones, maxSteps: number): FoldedStep[] {
   const origin = selected.all.find(({ role }) => role === 'fault') ?? selected.all[0]
+  const isNeeded = (milestone: Milestone): boolean => milestone === origin || selected.needed.has(milestone)
+  const milestones = steps.map(getToldMilestone)
+  const isCrowded = milestones.filter(isNeeded).length >= maxSteps
+  const lastFault = milestones.findLast(({ role }) => role === 'fault')
   function rank(step: FoldedStep): number {
     const milestone = getToldMilestone(step)
-    if (milestone === origin || selected.needed.has(milestone)) return Number.MAX_VALUE
+    if (milestone === selected.outcome) return TOP_RANKS.outcome
+    if (milestone === origin) return TOP_RANKS.needed
+    if (isNeeded(milestone)) return milestone.role === 'change' ? TOP_RANKS.neededChange : TOP_RANKS.needed
+    if (isCrowded && milestone === lastFault) return TOP_RANKS.lastFault
     return (RANK_BY_ROLE[milestone.role] ?? 0) + RANK_OF_WHOLE_WAIT * step.share
   }
   const bestSteps = steps.toSorted((a, b) => rank(b) - rank(a)).slice(0, maxSteps)
