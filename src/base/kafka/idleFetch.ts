@@ -6,13 +6,9 @@
 // out. The request timeout can have the same bound.
 
 import { FETCH_WAIT_MAX } from './settings/settings.ts'
-import { compareVersions } from './versions.ts'
 
 /** How long a Fetch takes when there are no new records. `latency` is one-way. */
 export const idleFetchTimeAt = (latency: number): number => FETCH_WAIT_MAX + 2 * latency
-
-/** Whether a release ignores a response that arrives after the request timeout of the quorum. */
-export const dropsLateFetch = (kafka: string): boolean => compareVersions(kafka, '3.8') >= 0
 
 /** Whether a fetch timeout or a request timeout of the quorum is above the bound. */
 export const outlastsIdleFetch = (timeout: number, latency: number): boolean => timeout > idleFetchTimeAt(latency)

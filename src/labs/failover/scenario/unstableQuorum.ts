@@ -3,7 +3,7 @@
 
 import type { UnmetPremise } from '../../../analysis/results/labModel.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { dropsLateFetch, idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
+import { idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -22,12 +22,7 @@ export function tooShortQuorumTimeoutOf(scenario: Scenario, index: number): read
   if (modeOf(variant) !== 'KRaft') return undefined
   const timeouts = [
     [keys.quorumFetch, Number(effectiveSettings(variant, 'cluster')(keys.quorumFetch) ?? Infinity)],
-    [
-      QUORUM_REQUEST,
-      dropsLateFetch(variant.kafka)
-        ? Number(settingOf(variant.kafka, QUORUM_REQUEST, 'controller')?.default)
-        : Infinity,
-    ],
+    [QUORUM_REQUEST, Number(settingOf(variant.kafka, QUORUM_REQUEST, 'controller')?.default)],
   ] as const
   const latency = findVoterLatency(scenario, index)
   return timeouts.find(([, timeout]) => !outlastsIdleFetch(timeout, latency))
