@@ -30,6 +30,12 @@ export const FAILURES_AT_ONCE = 3
 /** The search around the worst run can take more runs than expected. */
 const MAX_OPEN_SHARE = 0.95
 
+/**
+ * The budget of a large system can allow only 3 seeds. That is too few for a failure that depends on a random choice, such as
+ * the broker that a client asks for metadata.
+ */
+const MIN_SEEDS = 8
+
 export const ONLY_QUICK =
   'A quick review makes only a few runs. Run a full review to confirm that the requirements hold.'
 export const NO_REQUIREMENT =
@@ -201,6 +207,7 @@ export class FailureTest extends CaseCheck {
     const isOpen = this.required.some((_, n) => this.isUndecided(n))
     if (this.obstacle === undefined && isOpen) {
       yield* unless(fails, this.testFully([]))
+      yield* unless(fails, runJobs(this.sample(MIN_SEEDS, Infinity)))
       yield* unless(fails, this.testCloseTargets())
     } else if (this.obstacle && !fails()) yield* runJobs(this.sample(WHOLE_RUNS, Infinity))
     this.isFinal = true
