@@ -119,7 +119,7 @@ export class ReviewSearch extends ValueSearch {
     const { probes } = this
     const probed = yield* probes.probe(this.changed, probes.needs)
     const targets = probes.needs.flatMap((need, n) => (probed[n].isMet ? targetOfNeed(need, probed[n]) : []))
-    const kept = this.chosen.filter((chosen) => isFix(chosen) || this.fixed.includes(chosen))
+    const kept = this.chosen.filter((chosen) => isFix(chosen) || this.fixed.includes(chosen) || this.addsToFix(chosen))
     const needed = yield* this.needed(
       this.chosen.filter((chosen) => !kept.includes(chosen)),
       targets,
@@ -127,6 +127,14 @@ export class ReviewSearch extends ValueSearch {
     )
     const remaining = [...needed, ...kept]
     this.chosen = this.chosen.flatMap(({ candidate }) => remaining.find((each) => each.candidate === candidate) ?? [])
+  }
+
+  /** Returns whether a change sets more than a fix of the same setting does, such as the minimum of the offsets topic. */
+  private addsToFix({ change }: Chosen): boolean {
+    const [main, ...companions] = change.settings
+    const isSameSetting = (fix: CheckFix): boolean =>
+      fix.change.settings.some(({ input }) => input.id === main.input.id)
+    return companions.length > 0 && this.fixes.some(isSameSetting)
   }
 
   /** Returns each step of `added` with the step of the chosen changes that sets the same input, if there is one. */
