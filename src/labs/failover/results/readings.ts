@@ -22,7 +22,7 @@ import {
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { type FailoverInput, requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
-import { longestTimerOf } from '../../shared/client/results/longestTimer.ts'
+import { finiteTimeout, longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { isSessionExpiry } from '../trace/queries.ts'
 import type { FailoverWordingId } from '../wordings.ts'
@@ -182,10 +182,17 @@ export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
 
   return {
     ongoing: describeOngoing(run, lastChangeAt),
-    tryUntil: estimateLatestRecoveryAt(run, faultsEndAt),
+    tryUntil: Math.max(estimateLatestRecoveryAt(run, faultsEndAt), findEndOfFirstBlock(run)),
     // No run longer than `tryUntil` is tried, and a wait is only called endless if the run outlasts `longestTimer`.
     longestTimer: Math.max(longestTimerOf(input.world), SHUTDOWN_TIMEOUT_MS),
   }
+}
+
+/** If no record has failed, but a send() is still blocked, returns an instant after max.block.ms. Otherwise it returns 0. */
+function findEndOfFirstBlock({ blocked, counts, input }: FailoverRun): number {
+  const isStillBlocked = blocked?.record.returned === NO_EVENT
+  if (!isStillBlocked || counts.failed > 0) return 0
+  return blocked.from + finiteTimeout(input.world.caller.maxBlock) + TAIL_MS
 }
 
 /** Returns whether the simulation has reported at its end that the cluster is still changing. */
