@@ -24,7 +24,7 @@ test('each timer says how it ends, or that the release lacks it', () =>
   expect(captionsOf(example('offline-servers'))).toEqual([
     [
       '254 s, spent on 2 kernel timeouts',
-      'Times out after 60 s: the record fails, but the client keeps trying',
+      'Times out after 60 s: the client keeps trying, but the record fails with TimeoutException',
       'Kafka 2.6 does not have this timeout',
       'Times out after 127 s for broker 1, and again for broker 2',
     ],

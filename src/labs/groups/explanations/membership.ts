@@ -101,7 +101,7 @@ export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
     return undefined
   if (restartsAsNewMember(world))
     return {
-      text: `Without ${keys.instanceId}, a consumer that starts again joins as a new member, so the group rebalances.`,
+      text: 'A consumer that starts again joins as a new member, so the group rebalances.',
       suspects: suspectsOf('restart', world),
       about: ['faults'],
     }

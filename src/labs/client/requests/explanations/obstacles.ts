@@ -190,7 +190,10 @@ function explainEnding(facts: RecordFacts): WrittenExplanation {
   const { text, suspects: namedSettings } = describeRecordEnd(scenario, trace, ONLY_VARIANT, record)
   // The `input` of a timer is the id of the setting that gives its length.
   const allTimers = clientTimers(scenario, ONLY_VARIANT)
-  const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
+  // In old releases, request.timeout.ms also limits a record that is in no request.
+  const isNeverSent = facts.intervals.every(({ what }) => what !== 'in flight')
+  const runningTimers = allTimers.filter(({ id }) => id !== 'request' || !isNeverSent)
+  const namedTimers = runningTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
   const endEvent = recordIndexOf(trace).ended[record]
   const expiredLimit = endEvent === NO_EVENT ? undefined : failingLimitOf(trace, allTimers, endEvent)
   const suspects = [...namedSettings]

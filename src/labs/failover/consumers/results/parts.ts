@@ -12,7 +12,8 @@ import { lengthOf } from '../../../../base/core/range.ts'
 import type { Rule } from '../../../../base/core/trace/rules.ts'
 import { hasKind, hasRule, NO_EVENT, ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
-import { OLD_MEMBER } from '../../../../simulation/cluster/trace/consumerRules.ts'
+import { WAIT_EXPIRED } from '../../../../simulation/cluster/trace/consumerEvents.ts'
+import { NO_RESPONSE, OLD_MEMBER } from '../../../../simulation/cluster/trace/consumerRules.ts'
 import { settingKeys } from '../../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../../simulation/group/trace/events.ts'
 import type { OutagePart } from '../../results/outages.ts'
@@ -99,7 +100,8 @@ function toWait(run: ReadRun, measure: string, gap: ReadGap): Wait {
 }
 
 function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): WaitPart {
-  const { kind, from, to, timer, startEvent, endEvent } = part
+  const { kind, from, to, startEvent, endEvent } = part
+  const timer = endsBeforeTimeoutCheck(trace, part) ? undefined : part.timer
   // The timer has expired (`timer.to` is when it stops running), or it would end a part that lasts to the end of the
   // run.
   const endsByTimer = timer !== undefined && (timer.to >= timer.deadline || endEvent === NO_EVENT)
@@ -117,6 +119,12 @@ function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): Wait
     timer: leavesGroup ? undefined : timer,
     tone: kind === 'rebalance' ? 'changing' : undefined,
   }
+}
+
+/** A client checks its requests only now and then. So a wait can pass its deadline, and still end without a timeout. */
+function endsBeforeTimeoutCheck(trace: Trace, { timer, startEvent, endEvent }: ConsumerPart): boolean {
+  if (!timer || endEvent === NO_EVENT || !hasRule(trace, startEvent, NO_RESPONSE)) return false
+  return timer.to >= timer.deadline && !hasKind(trace, endEvent, WAIT_EXPIRED)
 }
 
 /** Returns what ends a part: a setting, or else something in the simulated world, such as the end of a fault. */

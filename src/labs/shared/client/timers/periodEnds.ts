@@ -81,7 +81,7 @@ function findResponse(trace: Trace, event: EventIndex): number | undefined {
 function describeFailure(trace: Trace, event: EventIndex, records: number, error: string): string {
   const isSendForMetadata = hasKind(trace, event, UNBLOCKED) && wordAt(trace, event, 'what') === 'send()'
   const goesOn = timeOf(trace, trace.eventCount - 1) > timeOf(trace, event)
-  if (isSendForMetadata && goesOn) return 'the record fails, but the client keeps trying'
+  if (isSendForMetadata && goesOn) return `the client keeps trying, but the record fails with ${error}`
   return `${failureOf(trace, event, records)} ${error}`
 }
 
