@@ -7,6 +7,7 @@
 //   librdkafka                 a client
 //   5 controllers              everyday words, which words/terms.ts lists
 
+import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import { setClient } from '../../../base/scenario/edit/clients.ts'
 import { setKafkaRelease } from '../../../base/scenario/edit/edit.ts'
 import { withoutReplacedSettings } from '../../../base/scenario/edit/replacedSettings.ts'
@@ -129,6 +130,9 @@ function applyClient(term: ClientTerm, prepared: Prepared): EntryOutcome {
   const remarks = isClientItself ? [] : [`${name} uses ${CLIENT_NAMES[client]}.`]
   const changed = clientRolesOf(scenario).reduce((edited, role) => setClient(edited, variant, role, client), scenario)
   if (changed === scenario) return { isTaken: false, remarks: [...remarks, 'The variant has that client already.'] }
+  const wasAccepted = configRejectionsOf(scenario).length === 0
+  const [rejection] = configRejectionsOf(changed)
+  if (wasAccepted && rejection) return { isTaken: false, remarks: [...remarks, `${rejection.what} ${rejection.hint}`] }
   commit(prepared, changed)
   return { isTaken: true, remarks }
 }
