@@ -64,6 +64,8 @@ function repairsOf(text: string): ReadonlySet<string> {
     for (const each of [
       joined.replace(ESCAPED_GAP, ''),
       joined.replace(ESCAPED_QUOTE, ''),
+      // A title can have a > of its own right before the quote mark.
+      joined.replace(/%3E%20/gi, ''),
       layer.replace(/ |%20/g, '+'),
     ])
       repairs.add(each.replace(AMPERSAND, '&'))
