@@ -61,7 +61,9 @@ export function histogramOf(run: Run, { id, cells }: OutcomeRow): Histogram | un
       caseIndex: findMiddle(runs).run.index,
       label: `${write(runs)} in ${formatShare(runs, distribution)}`,
     }))
-    const drawnPosition = findPosition(amountOf(measure, run.readings[variant][id]))
+    // The picture can be an exact run of a case whose run in the table is reduced. It still belongs to that run's bar.
+    const chosenRun = distribution.runs.find((each) => each.run.index === run.chosenCase?.index)
+    const drawnPosition = findPosition(chosenRun ?? amountOf(measure, run.readings[variant][id]))
     lines.push({ variant, drawnPosition, bars: bars.sort((a, b) => a.position - b.position) })
   }
   const format = (value: number): string =>

@@ -157,7 +157,7 @@ export class Brokers {
     let remark: string | undefined
     if (duplicates > 0) remark = formatCount(duplicates, 'duplicate')
     else if (ignoredRetries > 0) remark = `${formatCount(ignoredRetries, 'retry', 'retries')} ignored`
-    const label = remark ? [`written, ${remark}`, `(${remark})`] : 'written'
+    const label = remark ? [`written, ${remark}`, `(${remark})`, 'written'] : 'written'
     return { kind: 'records', count: records, tone: duplicates > 0 ? 'failed' : 'healthy', label }
   }
 

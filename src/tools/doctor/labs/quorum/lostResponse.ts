@@ -63,7 +63,8 @@ export const lostResponseCheck: Check = {
           : '',
       ],
       ...evidenceOf(
-        result,
+        // The picture counts what the sentence counts, even if the time without a leader is more serious.
+        before.elections.value > 0 ? { ...result, scenario: { ...result.scenario, measure: 'elections' } } : result,
         NOT_SIMULATED,
         (after) =>
           `${after.timeouts.value > 0 ? 'The leader stays, because the other controllers refuse to start an election (pre-vote)' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
