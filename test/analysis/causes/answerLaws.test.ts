@@ -4,15 +4,17 @@ import { expect } from 'vitest'
 import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
 import { inputOf, releaseInput } from '../../../src/base/scenario/inputs/inputs.ts'
 import { analyze, run } from '../../../src/entry/library/index.ts'
+import { inputIdOf } from '../../../src/tools/doctor/librdkafka/inputIds.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
 
 const isWait = ({ unit, value, atLeast }) => unit === 'ms' && value >= 1000 && !atLeast
 
+/** A change names a setting of librdkafka by its own key, which is not always the id of its input. */
+const findInput = (scenario, id) =>
+  id === releaseInput.id ? releaseInput : (inputOf(scenario, id) ?? inputOf(scenario, inputIdOf(id)))
+
 const withChange = (scenario, variant, { set }) =>
-  Object.entries(set).reduce(
-    (after, [id, value]) => (id === releaseInput.id ? releaseInput : inputOf(after, id)).set(after, [variant], value),
-    scenario,
-  )
+  Object.entries(set).reduce((after, [id, value]) => findInput(after, id).set(after, [variant], value), scenario)
 
 const includes = (large, small) => Object.entries(small.set).every(([id, value]) => large.set[id] === value)
 

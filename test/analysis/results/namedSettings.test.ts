@@ -17,7 +17,8 @@ import { isSampled, sampledRuns, sampledSlowInputs } from '../../support/sample.
 const TESTED_SHARE = 0.1
 
 /** These tell nobody to change a setting. They say that it is absent or what an upgrade brings, or they name a fault. */
-const EXEMPT = /does not have|^From Kafka|^The upgrade also changes|does not match the security\.protocol/
+const EXEMPT =
+  /does not have|^From Kafka|^The upgrade also changes|^The new release ignores|does not match the security\.protocol/
 
 function chooseVariants(name: string, scenario: Scenario): Scenario[] {
   return withEachReleaseAndClient(scenario).filter(

@@ -46,10 +46,13 @@ const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 test.each(sampledInputs(allPresets()))('$id: the first view has the faults and all that is counted', ({ scenario }) => {
   const { run, open, shown, range } = firstView(scenario)
   const faults = faultLaneOf(run, shown)
+  const readableUntil = Math.min(...run.variants.map(({ opens }) => opens?.readableUntil ?? Infinity))
   const counted = shown.flatMap((group, variant) => {
     const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, 'result')
     if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
-    return lane ? marksOf(lane, 'dot') : []
+    const dots = lane ? marksOf(lane, 'dot') : []
+    // A quorum shows only its first elections if a Fetch would be too short to see. Its lane then says so.
+    return dots.filter(({ from }, n) => n === 0 || from <= readableUntil)
   })
   for (const { from, label } of [
     ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>

@@ -54,8 +54,8 @@ export function cellsUnlikeTheirCases(run, compared): string[] {
     const readings = cases.map((each, position) => {
       const { end } = tableRuns[position]
       const alone = { ...variantAlone(each, variant), until: end?.until ?? run.until }
-      // The table's runs of a large system are reduced ones.
-      const options = { extend: false, triesExact: end === undefined }
+      // The table's runs of a large system are reduced ones, and the drawn run can be too.
+      const options = { extend: false, triesExact: end === undefined && !run.traces[variant].reduction }
       return runScenario(alone, options).readings[0]
     })
     for (const { id, cells } of rows) {

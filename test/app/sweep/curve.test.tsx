@@ -13,6 +13,7 @@ import { curveToCsv, curveToMarkdown, scenarioOfCurve } from '../../../src/analy
 import { withWorseOutcomes } from '../../../src/analysis/sweep/outcomes/pointResults.ts'
 import { summarizeCurve } from '../../../src/analysis/sweep/outcomes/summary.ts'
 import { likelyInputsOf } from '../../../src/analysis/sweep/suggest.ts'
+import { acceptedValue } from '../../../src/app/controls/acceptedValue.ts'
 import { chooseRow } from '../../../src/app/state/chooseRow.ts'
 import { edit, endGesture } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
@@ -87,12 +88,13 @@ const cellText = ({ figure, detail }): string => (detail ? `${figure} (${detail}
 const cellsOfTable = (run, measure: string): string[] =>
   outcomeRowOf(withTableRuns(run), measure, [...run.traces.keys()]).cells.map(cellText)
 
-/** Gives a scenario a proposal with half the value of one of its timeouts. */
+/** Gives a scenario a proposal with half the value of one of its timeouts, or the nearest value that Kafka accepts. */
 function withShorterProposal(scenario: Scenario): Scenario {
   const [variant] = scenario.variants
   const both = { ...scenario, variants: [variant, { ...variant, name: 'Proposal' }] }
   const input = likelyInputsOf(both).find((each) => each.keyIn && each.bounds?.unit === 'ms' && each.get(both, 1))
-  return input.set(both, [1], Math.round(Number(input.get(both, 1)) / 2))
+  const half = Math.round(Number(input.get(both, 1)) / 2)
+  return input.set(both, [1], acceptedValue(both, [1], input, half).value)
 }
 
 describe('opening Sweep changes neither the scenario nor the headline, and its chart agrees with the table', () => {

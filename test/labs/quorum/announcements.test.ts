@@ -57,18 +57,20 @@ const anyScenario = fc
 /** Returns each expiry at the node that was elected last, with the verdict that its requests call for. */
 function expiriesOf(trace: Trace, start: string) {
   const expiries = []
-  let [leader, isNew, requests] = ['', false, []]
+  let [leader, isNew, sendTimes] = ['', false, []]
   for (const event of eventsOfKind(trace, ROLE, SENT, TICK)) {
     const [{ name }, at] = [subjectAt(trace, event), timeOf(trace, event)]
     if (hasKind(trace, event, ROLE) && wordAt(trace, event, 'to') === 'Leader')
       [leader, isNew] = [name, at > 0 || start === 'elected']
     if (name !== leader) continue
-    if (isSent(trace, event, 'BeginQuorumEpoch')) requests.push(fieldOf(trace, event, 'to'))
+    if (isSent(trace, event, 'BeginQuorumEpoch')) sendTimes.push(at)
     if (!hasKind(trace, event, TICK)) continue
     const idle = restFieldsOf(trace, event).length > 0 ? 'Skipped' : 'Not needed'
+    // A request that has waited for a connection leaves between two expiries, and does not belong to the later one.
+    const verdict = sendTimes.includes(at) ? 'Sent again' : idle
     // A new leader announces itself at once, and only then starts the timer.
-    if (!isNew) expiries.push({ event, at, verdict: requests.length > 0 ? 'Sent again' : idle })
-    ;[isNew, requests] = [false, []]
+    if (!isNew) expiries.push({ event, at, verdict })
+    ;[isNew, sendTimes] = [false, []]
   }
   return expiries
 }

@@ -7,6 +7,7 @@ import { navigateToScenario } from '../../../../src/app/state/addressBar.ts'
 import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import { parseTypedNumber } from '../../../../src/base/core/text/typedNumber.ts'
+import { settingOf } from '../../../../src/base/kafka/settings/settings.ts'
 import { fromFile } from '../../../../src/base/scenario/file.ts'
 import { inputsOf } from '../../../../src/base/scenario/inputs/inputs.ts'
 import { asReview, reviewedVariantOf } from '../../../../src/tools/review/failures.ts'
@@ -81,6 +82,15 @@ function drag(change, positions) {
   fireEvent.pointerUp(slider)
 }
 
+/** A change to Kafka's default is written as the deletion of the setting. */
+const DELETION = /^# Delete the setting (\S+), so that Kafka's default applies\.$/
+
+/** Returns a line as `key=value`, with the value that applies after it. */
+function toAssignment(line, kafka) {
+  const key = line.match(DELETION)?.[1]
+  return key ? `${key}=${settingOf(kafka, key, 'producer').default}` : line
+}
+
 async function copied() {
   let text = ''
   const writeText = async (written) => {
@@ -88,7 +98,7 @@ async function copied() {
   }
   Object.defineProperty(navigator, 'clipboard', { configurable: true, value: { writeText } })
   await act(async () => click(/^(Copy the changes|Copied)$/))
-  return text.split('\n').filter((line) => line !== '' && !line.startsWith('#'))
+  return text.split('\n').filter((line) => DELETION.test(line) || (line !== '' && !line.startsWith('#')))
 }
 
 const KEYS = ['delivery.timeout.ms', 'request.timeout.ms', 'linger.ms', 'acks', 'broker.session.timeout.ms', 'retries']
@@ -150,7 +160,8 @@ test('no sequence of actions changes today’s system, and the copied lines have
     while (button(/^Restore/)) click(/^Restore/)
     const proposed = changes().filter((change) => within(change).queryByText(/^Keep/))
     const lines = await copied()
-    expect(lines.toSorted()).toEqual(proposed.map(lineOnScreen).sort())
+    const assignments = lines.map((line) => toAssignment(line, before.variants[variant].kafka))
+    expect(assignments.sort()).toEqual(proposed.map(lineOnScreen).sort())
     expect(lines.toSorted()).toEqual(proposed.map((change) => change.querySelector('code').textContent).sort())
   })
   await fc.assert(law.afterEach(close), { numRuns: sampledRuns(20) })
