@@ -192,7 +192,7 @@ export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
 function findEndOfFirstBlock({ blocked, counts, input }: FailoverRun): number {
   const isStillBlocked = blocked?.record.returned === NO_EVENT
   if (!isStillBlocked || counts.failed > 0) return 0
-  return blocked.from + finiteTimeout(input.world.caller.maxBlock) + TAIL_MS
+  return blocked.from + finiteTimeout(input.producer.config.maxBlock) + TAIL_MS
 }
 
 /** Returns whether the simulation has reported at its end that the cluster is still changing. */
