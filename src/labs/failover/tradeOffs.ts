@@ -51,9 +51,10 @@ export function tradeOffs(system: Scenario): TradeOff[] {
     words: brokerSessionWords,
   }
   const pause = brokerPause(at, withBusyProducer(system))
+  const frozenLeader = usualFailure(freeze, [...SILENT_FAULTS, 'cut zone'])
   const request: TradeOff = {
     timer: 'request',
-    failure: { ...usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), hasRareRace: true },
+    failure: { ...frozenLeader, world: { ...frozenLeader.world, ...withBusyProducer(system) }, hasRareRace: true },
     // With acks=all, a response also waits for a stalled follower (ProducerConfig.REQUEST_TIMEOUT_MS_DOC).
     delay: { ...pause, kinds: [...pause.kinds, stall.kind] },
     hasChanceAtEnds: true,
@@ -96,7 +97,8 @@ function withCachedRecords(tradeOff: TradeOff): TradeOff {
 
 /**
  * The requests that queue up during a pause are answered one by one after it, and a busy producer notices an expired
- * request sooner. So the pause is tested with at least `BUSY_RATE`, and the range also holds in a burst of records.
+ * request sooner. It also waits a little longer for a frozen leader. So both are tested with at least `BUSY_RATE`, and
+ * the range also holds in a burst of records.
  */
 function withBusyProducer(system: Scenario): Partial<World> {
   const workload = failoverOf(system)
