@@ -40,6 +40,11 @@ test('a failover is untested exactly if its quorum holds elections in the quorum
   )
 })
 
+test('a release that the quorum lab lacks has the same bound', () => {
+  const isUntested = (latency) => model.unmetPremise(failover(5000, { kafka: '3.3', latency }), 0) !== undefined
+  expect([1, 700, 800].map(isUntested)).toEqual([false, false, true])
+})
+
 test('no result holds or fails', () => {
   expect(run(failover(400)).headline).toBe('Not tested: the KRaft quorum cannot keep a leader')
   for (const requirement of ['outage <= 60 s', 'outage <= 1 s'])

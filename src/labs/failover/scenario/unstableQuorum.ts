@@ -4,6 +4,7 @@
 import type { UnmetPremise } from '../../../analysis/results/labModel.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
+import { controllerReleases } from '../../../base/kafka/releases.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -22,7 +23,8 @@ export function tooShortQuorumTimeoutOf(scenario: Scenario, index: number): read
   if (modeOf(variant) !== 'KRaft') return undefined
   const timeouts = [
     [keys.quorumFetch, Number(effectiveSettings(variant, 'cluster')(keys.quorumFetch) ?? Infinity)],
-    [QUORUM_REQUEST, Number(settingOf(variant.kafka, QUORUM_REQUEST, 'controller')?.default)],
+    // All releases have the same default, but the quorum lab does not know the oldest ones.
+    [QUORUM_REQUEST, Number(settingOf(controllerReleases[0].id, QUORUM_REQUEST, 'controller')?.default)],
   ] as const
   const latency = findVoterLatency(scenario, index)
   return timeouts.find(([, timeout]) => !outlastsIdleFetch(timeout, latency))
