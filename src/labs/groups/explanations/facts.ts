@@ -21,6 +21,9 @@ import type { GroupRun } from '../results/groupRun.ts'
 
 export type GroupEntry = ExplanationEntry<GroupRun>
 
+/** A run, and whether its release has group.instance.id. */
+export type ReleaseFacts = GroupRun & { readonly hasInstanceIds: boolean }
+
 /** A run, and the event to explain: a timeout, or what ends the largest part of a wait. */
 export type EventFacts = GroupRun &
   ComparedKeys & {

@@ -1,5 +1,6 @@
 // Explains the rebalances that consumers cause when they start and close, and why a fault causes none.
 
+import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { eventsOfKind, fieldOf, hasRule, timeOf } from '../../../base/core/trace/trace.ts'
@@ -11,7 +12,7 @@ import { nameAt } from '../../shared/group/events/queries.ts'
 import { restartsAsNewMember, suspectsOf } from '../../shared/group/events/suspects.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { findEndOfInitialDelay, type GroupEntry, hasStaticMembers } from './facts.ts'
+import { findEndOfInitialDelay, type GroupEntry, hasStaticMembers, type ReleaseFacts } from './facts.ts'
 
 /** A full batch that takes less than this share of the max poll interval is not worth a sentence. */
 const NOTABLE_BATCH_SHARE = 0.02
@@ -96,12 +97,14 @@ export const groupOnlyForms: GroupEntry = (run) => {
   }
 }
 
-export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
+export const newMemberJoins: ExplanationEntry<ReleaseFacts> = ({ trace, world, rebalances, hasInstanceIds }) => {
   if (rebalances.length === 0 || !eventsOfKind(trace, ADDED).some((event) => hasRule(trace, event, NEW_MEMBER)))
     return undefined
   if (restartsAsNewMember(world))
     return {
-      text: 'A consumer that starts again joins as a new member, so the group rebalances.',
+      text: hasInstanceIds
+        ? `Without ${keys.instanceId}, a consumer that starts again joins as a new member, so the group rebalances.`
+        : 'A consumer that starts again joins as a new member, so the group rebalances.',
       suspects: suspectsOf('restart', world),
       about: ['faults'],
     }

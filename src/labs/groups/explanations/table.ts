@@ -5,6 +5,7 @@ import type { Portion } from '../../../analysis/results/explanations/makeup.ts'
 import type { MeasureExplanations, PortionExplanations } from '../../../analysis/results/explanations/table.ts'
 import {
   type ComparedKeys,
+  type ExplanationEntry,
   type ExplanationTable,
   findExplanation,
   firstOf,
@@ -15,7 +16,8 @@ import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { type EventIndex, hasKind, hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
-import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
+import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import { keyInForce, settingKeys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { NO_COORDINATOR, PREFETCHED } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
@@ -26,7 +28,7 @@ import type { Gap } from '../results/metrics.ts'
 import { variantRun } from '../results/variantRun.ts'
 import { findEventDecidingGap } from '../results/waits.ts'
 import { type GroupEpisode, LEAVE, listEpisodes, START } from './episodes.ts'
-import { type EventFacts, eventFactsOf, type GroupEntry, waitFactsOf } from './facts.ts'
+import { type EventFacts, eventFactsOf, type GroupEntry, type ReleaseFacts, waitFactsOf } from './facts.ts'
 import * as members from './membership.ts'
 import * as open from './openGaps.ts'
 import * as records from './records.ts'
@@ -34,7 +36,7 @@ import { consumerNeverJoins, consumersKeepReading, consumersWaitForEachOther } f
 import { timeoutEndsMembership } from './timeouts.ts'
 import { explainWaitEnd, heartbeatIntervalActs, rebalanceWaitsForBatches } from './waits.ts'
 
-type MeasuredRun = GroupRun & ComparedKeys & { readonly measure: GroupMeasure }
+type MeasuredRun = ReleaseFacts & ComparedKeys & { readonly measure: GroupMeasure }
 
 function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): WrittenExplanation | undefined {
   const { measure, longestGap, longestStop } = run
@@ -100,7 +102,7 @@ function explainRepeats(run: GroupRun, event: EventIndex): WrittenExplanation {
   return ofRemoval ? { ...explanation, suspects: [...ofRemoval, ...(explanation.suspects ?? [])] } : explanation
 }
 
-const startingConsumers: readonly GroupEntry[] = [
+const startingConsumers: readonly ExplanationEntry<ReleaseFacts>[] = [
   members.lateConsumersRebalanceAgain,
   members.initialDelayCollectsConsumers,
   members.groupOnlyForms,
@@ -223,6 +225,7 @@ export const explanations: ExplanationTable<MeasuredRun, GroupEpisode> = {
   factsOf: ({ trace, scenario, measure, comparedKeys }) => ({
     ...variantRun(trace, scenario, 0),
     comparedKeys,
+    hasInstanceIds: settingOf(scenario.variants[0], settingKeys.instanceId, 'group') !== undefined,
     measure: measure as GroupMeasure,
   }),
   byMeasure,
