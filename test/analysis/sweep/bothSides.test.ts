@@ -152,7 +152,7 @@ test('the start times of a consumer’s crash cover its heartbeat interval', () 
 })
 
 describe('the race in which the producer keeps reconnecting to a frozen leader', () => {
-  const system = { ...withOnlyVariant(edited('frozen.1', 'latency=3'), 1), seed: 6 }
+  const system = { ...withOnlyVariant(edited('frozen.1', 'latency=3'), 1), seed: 106 }
   const sides = { timeout: REQUEST, limit: 25_000, delay: 6000, faultsAre: 'unused' }
 
   test('does not decide the range, but fails a plain requirement', () => {
