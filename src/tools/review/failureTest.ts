@@ -35,6 +35,8 @@ const MAX_OPEN_SHARE = 0.95
  * the broker that a client asks for metadata.
  */
 const MIN_SEEDS = 8
+/** So many seeds find a failure of 15% of the runs in 99 of 100 tests. */
+const CLOSE_CALL_SEEDS = 30
 
 export const ONLY_QUICK =
   'A quick review makes only a few runs. Run a full review to confirm that the requirements hold.'
@@ -208,10 +210,22 @@ export class FailureTest extends CaseCheck {
     if (this.obstacle === undefined && isOpen) {
       yield* unless(fails, this.testFully([]))
       yield* unless(fails, runJobs(this.sample(MIN_SEEDS, Infinity)))
+      yield* unless(fails, this.testRareCloseCalls())
       yield* unless(fails, this.testCloseTargets())
     } else if (this.obstacle && !fails()) yield* runJobs(this.sample(WHOLE_RUNS, Infinity))
     this.isFinal = true
     return this
+  }
+
+  /**
+   * If only a few runs come close to a limit, chance decides the wait, and a worse run is likely to exist. For example, writes
+   * usually stop for 2 s, but for 9 to 13 s if the producer asks the dead broker for metadata. Only some of those runs exceed
+   * a delivery timeout of 10 s.
+   */
+  private *testRareCloseCalls(): Experiment<void> {
+    const closeCalls = [...this.readingsByCase.values()].filter((readings) => this.isCloseCall(readings))
+    const areRare = closeCalls.length > 0 && closeCalls.length < this.readingsByCase.size / 2
+    if (areRare) yield* runJobs(this.sample(CLOSE_CALL_SEEDS, Infinity))
   }
 
   /**
