@@ -13,7 +13,7 @@ export default function ResultCheck({ received, run }: { readonly received: Rece
   }, [received, run])
   if (kind !== 'different')
     return (
-      <div className="result-check">
+      <div className="result-check" data-kind={kind}>
         <p role="status">{text}</p>
       </div>
     )
