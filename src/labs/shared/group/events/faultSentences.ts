@@ -2,7 +2,15 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, timeOf, wordAt } from '../../../../base/core/trace/trace.ts'
+import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
+import {
+  type EventIndex,
+  eventsOfKind,
+  fieldOf,
+  type Trace,
+  timeOf,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { endsProcess, type GroupFaultKind } from '../../../../simulation/group/input/world.ts'
 import { groupFaults } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './queries.ts'
@@ -35,8 +43,17 @@ export const describeFaultEnd: EventDescriber = (trace, event) => {
   const what = wordAt(trace, event, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
   if (what === 'pause') return [`${capitalize(name)} resumes.`]
+  if (endsProcess(what) && staysDown(trace, event)) return [`Another fault keeps ${name} from starting again.`]
   if (endsProcess(what)) return [`${capitalize(name)} starts again.`]
   if (what === 'cut link') return [`${capitalize(name)} can reach the brokers again.`]
   if (what === 'slow link') return [`The link of ${name} is fast again.`]
   return [`The ${what} of ${name} ends.`]
+}
+
+/** Returns whether a consumer is still down at the end of a fault, as when it was killed during a rolling restart. */
+function staysDown(trace: Trace, end: EventIndex): boolean {
+  return eventsOfKind(trace, FAULT).some((start) => {
+    const lasts = start < end && fieldOf(trace, start, 'until') > timeOf(trace, end)
+    return lasts && endsProcess(wordAt(trace, start, 'what')) && nameAt(trace, start) === nameAt(trace, end)
+  })
 }
