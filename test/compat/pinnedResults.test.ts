@@ -10,7 +10,11 @@ const withRareInputs = (scenario, kinds) => ({
   variants: scenario.variants.map((variant) => ({
     ...variant,
     clients: { producer: 'librdkafka', consumers: 'librdkafka' },
-    config: { ...variant.config, cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 } },
+    config: {
+      ...variant.config,
+      producer: { ...variant.config.producer, 'max.block.ms': 600_000 },
+      cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 },
+    },
   })),
   until: 'auto',
   world: {

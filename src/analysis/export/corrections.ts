@@ -65,6 +65,11 @@ const hasRareRecords: Condition = (_, { workload }) => 'startupTime' in workload
 const hasAcksZero: Condition = ({ config }) => Object.values(config).some((settings) => String(settings?.acks) === '0')
 const hasExactTimers: Condition = (_, { kernel }) => !('wheel' in kernel && kernel.wheel)
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
+/** With the defaults, the delivery timeout is twice as long as max.block.ms. */
+const mayBlockPastDelivery: Condition = ({ config }) =>
+  Object.values(config).some(
+    (settings = {}) => Number(settings['delivery.timeout.ms']) < 60_000 || Number(settings['max.block.ms']) > 60_000,
+  )
 /** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
 const mayPollLate = anyOf(
   hasFault('slow batch', 'pause', 'cut link', 'slow link', 'move coordinator'),
@@ -470,6 +475,12 @@ export const corrections: readonly Correction[] = [
     text: 'If a partition gets a record less often than every 2 s, the time in which reads stop counts only the last 2 s before that record is sent.',
     labs: ['failover'],
     needs: [hasConsumers, hasRareRecords],
+  },
+  {
+    id: 'run-until-blocked-send-fails',
+    text: 'If no record has failed, but a send() is still blocked, the simulation continues until max.block.ms has passed.',
+    labs: ['failover'],
+    needs: [(_, __, until) => until === 'auto', mayBlockPastDelivery],
   },
 ]
 
