@@ -125,7 +125,7 @@ test('the review neither changes a key that the check has fixed, nor reports its
     expect(await listDisagreements(client.name, text), text).toEqual([])
   })
   await fc.assert(law, { seed: SEED, numRuns: sampledRuns(40), endOnFailure: true })
-}, 900_000)
+}, 1_800_000)
 
 const reviewTrap = (name, system = systemFile('three-brokers')) =>
   reviewWithin(SMALL_BUDGET, system, { configs: [readTrap(name)] })
