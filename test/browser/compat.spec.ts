@@ -75,6 +75,20 @@ test('1.8.0: each address opens its picture, with its sentence and its pinned qu
   }
 })
 
+test('1.9.0: each address opens its comparison, run, slide, claims or lesson', async ({ page }) => {
+  const { surface } = packagedReleases.find(({ name }) => name.startsWith('1.9.0'))
+  await holdTrials({ page })
+  for (const address of surface.page.addresses) {
+    await openLab(page, address.slice(1))
+    const [, slide] = /\/slide\/(\d+)$/.exec(address) ?? []
+    if (slide) await expect(page.locator('.step-buttons')).toContainText(`${slide} of `)
+    else if (address.startsWith('#learn/')) await expect(page.getByRole('progressbar')).toBeVisible()
+    else await expect(page.locator('.timeline').first()).toBeVisible()
+    if (address.includes('preset=new')) await expect(page.getByRole('region', { name: 'System' })).toBeVisible()
+    if (address.endsWith('/claims')) await expect(page.getByRole('heading', { name: 'KIP-601' }).first()).toBeVisible()
+  }
+})
+
 for (const { name, folder, surface } of packagedReleases) {
   for (const call of surface.calls.filter(needsBuiltPage))
     test(`${name}: ${call.args.join(' ')}`, async () => {

@@ -1,4 +1,4 @@
-// A strict program that reads a value at its type of 1.8.0 must still compile. So no exported type may get wider.
+// A strict program that reads a value at its type of an earlier release must still compile. So no exported type may get wider.
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -7,14 +7,14 @@ import { dirname, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-const released = JSON.parse(String(gunzipSync(readFileSync('test/compat/1.8.0-7ac30e29/types.json.gz'))))
+const RELEASES = ['1.8.0-7ac30e29', '1.9.0-adbedea1']
 const TYPES =
   'DiagnosisReport DoctorReport Preset Problem Result ReviewReport Scenario ScenarioFile SweepReport VerifyReport'
 
 // An assignment alone would miss an optional field that is gone, so `Complete` makes each field required.
 const PROGRAM = `
-import type * as Now from './now/entry/library/index.ts'
-import type * as Released from './released/entry/library/index.ts'
+import type * as Now from '../now/entry/library/index.ts'
+import type * as Released from './entry/library/index.ts'
 type Complete<T> = T extends object ? { [Key in keyof T]-?: Complete<T[Key]> } : T
 ${TYPES.split(' ')
   .map((name) => `export const read${name} = (value: Complete<Now.${name}>): Complete<Released.${name}> => value`)
@@ -37,16 +37,19 @@ function write(path, text) {
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'types-'))
-  for (const [path, text] of Object.entries(released)) write(join('released', path), text)
+  for (const release of RELEASES) {
+    const types = JSON.parse(String(gunzipSync(readFileSync(`test/compat/${release}/types.json.gz`))))
+    for (const [path, text] of Object.entries(types)) write(join(release, path), text)
+    write(join(release, 'program.ts'), PROGRAM)
+  }
   const compilerOptions = { strict: true, noEmit: true, types: [], module: 'preserve', target: 'es2022' }
-  write('tsconfig.json', JSON.stringify({ compilerOptions, files: ['program.ts'] }))
-  write('program.ts', PROGRAM)
+  write('tsconfig.json', JSON.stringify({ compilerOptions, files: RELEASES.map((release) => `${release}/program.ts`) }))
   expect(tsc('-p', 'tsconfig.library.json', '--outDir', join(folder, 'now')).status).toBe(0)
 }, 60_000)
 
 afterAll(() => rmSync(folder, { recursive: true }))
 
-test('each field of 1.8.0 can be read at its type', () => {
+test('each released field can be read at its type', () => {
   expect(tsc('-p', folder)).toEqual({ status: 0, stdout: '' })
 })
 

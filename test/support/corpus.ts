@@ -38,6 +38,7 @@ export const packagedReleases = [
   '1.6.0-18011d79',
   '1.7.0-f280ff20',
   '1.8.0-7ac30e29',
+  '1.9.0-adbedea1',
 ]
   .map(releaseOf)
   .map((release) => ({
