@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { draftProblemsOf } from '../../src/base/scenario/draftProblems.ts'
 import { checkIn, parseCheck, shortHash } from '../../src/base/scenario/link/check.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { parse as migrate } from '../../src/base/scenario/parse/parse.ts'
 import { fromLink, parse, toLink } from '../../src/entry/library/index.ts'
 import { firstRelease, packagedReleases, readStored } from '../support/corpus.ts'
 import { expectPinnedResults } from './pinnedResults.ts'
@@ -11,6 +12,10 @@ import { reportsOf } from './reports.ts'
 import { withoutNewKeys } from './surface.ts'
 
 const onWarning = ({ path, what }) => expect.fail(`warning at ${path}: ${what}`)
+
+/** A scenario that names librdkafka in `targets` opens in its migrated form. Its digests are pinned all the same. */
+const expectedFormOf = (scenario) =>
+  scenario.targets?.producer || scenario.targets?.consumers ? migrate(scenario).scenario : scenario
 
 test('the corpora are complete', () =>
   expect([firstRelease, ...packagedReleases].map(({ entries }) => entries.length)).toEqual([
@@ -42,7 +47,8 @@ describe.each(packagedReleases)('$name', (release) => {
   )
 
   /** Only a preset's own title and variant names may be reworded. */
-  function expectSameScenario(opened, { kind, scenario, link }) {
+  function expectSameScenario(opened, { kind, scenario: stored, link }) {
+    const scenario = expectedFormOf(stored)
     const kept = (text) => (kind !== 'own' && presetWording.has(text) ? expect.any(String) : text)
     const variants = scenario.variants.map((variant) => ({ ...variant, name: kept(variant.name) }))
     expect(opened, link).toEqual({ ...scenario, title: kept(scenario.title), variants })
@@ -83,7 +89,7 @@ describe.each(packagedReleases)('$name', (release) => {
   })
 
   test.each(Object.entries(surface.exportedFiles))('the export %s opens to its scenario', (file, scenario) => {
-    expect(parse(readStored(folder + file))).toEqual(scenario)
-    expect(fromLink(toLink(scenario))).toEqual(scenario)
+    expect(parse(readStored(folder + file))).toEqual(expectedFormOf(scenario))
+    expect(fromLink(toLink(scenario))).toEqual(expectedFormOf(scenario))
   })
 })

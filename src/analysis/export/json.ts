@@ -1,7 +1,6 @@
 // A run as JSON: its report, indented, with each event on one line.
 
 import { toStored } from '../../base/scenario/currentWording.ts'
-import { withMovedTargets } from '../../base/scenario/parse/clients.ts'
 import type { Run } from '../results/run.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import type { ReportOptions } from './types.ts'
@@ -13,7 +12,7 @@ const INSIDE_EVENT_LIST = /(?<=\n {6}"events": \[)(?=\]\n {4}\})/
 export function* toJson(run: Run, { events }: ReportOptions): Iterable<string> {
   const report = reportOf(run)
   const variants = report.variants.map((variant) => ({ ...variant, ...(events && { events: [] }) }))
-  const stored = { ...report, scenario: toStored(withMovedTargets(run.scenario)), variants }
+  const stored = { ...report, scenario: toStored(run.scenario), variants }
   const [head, ...tails] = `${JSON.stringify(stored, null, 2)}\n`.split(INSIDE_EVENT_LIST)
   yield head
   for (const [variant, tail] of tails.entries()) {

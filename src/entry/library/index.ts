@@ -13,7 +13,6 @@ import { textOfFile } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DEFAULT_ADDRESS } from '../../base/scenario/link/address.ts'
 import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
-import { withMovedTargets, withoutMigration } from '../../base/scenario/parse/clients.ts'
 import { formatChoices } from '../../base/scenario/parse/reader.ts'
 import { provideAllLabs } from '../../labs/headless.ts'
 import { listedPresets } from '../../labs/presetOrder.ts'
@@ -27,9 +26,8 @@ import { rewrite } from '../../tools/doctor/rewrite/rewrite.ts'
 import { provideAllTools } from '../../tools/headless.ts'
 import type { ReviewReport } from '../../tools/review/formats/reportTypes.ts'
 import { checkRunner } from '../checkRunner.ts'
-import { copyOf, inputError, readData, readScenarioData, scenarioOfInput, withOwnWording } from './input.ts'
+import { copyOf, inputError, readScenarioData, scenarioOfInput } from './input.ts'
 import { ScenarioError } from './scenarioError.ts'
-import { hasClients, storedFormOf } from './storedForm.ts'
 import type {
   DiagnosisReport,
   DoctorOptions,
@@ -71,7 +69,7 @@ export const presets: readonly Preset[] = listedPresets().map(({ id, title, ques
 /** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
 export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
   const data = input instanceof Uint8Array ? textOfFile(input) : input
-  return copyOf(storedFormOf(readScenarioData(data, options), () => readData(data)))
+  return copyOf(readScenarioData(data, options))
 }
 
 /** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
@@ -79,7 +77,7 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOfInput(input)
   return {
     ...reportOf(runScenario(scenario, { eventLimit: limits.eventsHeadless }), options),
-    scenario: copyOf(withMovedTargets(scenario)),
+    scenario: copyOf(scenario),
   }
 }
 
@@ -91,7 +89,7 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOfInput(input)
   const result = runScenario(scenario, { eventLimit: limits.eventsHeadless })
   const analysis = perform(analysisOf(result, comparedOf(result)))
-  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(withMovedTargets(scenario)) }
+  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(scenario) }
 }
 
 /**
@@ -140,14 +138,12 @@ export async function diagnose(text: string, { client }: { readonly client?: str
 export function fromLink(link: string): Scenario {
   const decoded = decode(link)
   if ('problem' in decoded) throw inputError(asRefusal(decoded.problem))
-  return copyOf(storedFormOf(decoded.scenario, () => decode(link)))
+  return copyOf(decoded.scenario)
 }
 
 /** The fragment to append to the page's address, with its `#`. Throws a `ScenarioError`, also if it is too long. */
 export function toLink(input: ScenarioInput): string {
-  const scenario = scenarioOfInput(input)
-  const stored = typeof input === 'string' ? scenario : storedFormOf(scenario, () => readData(withOwnWording(input)))
-  const link = hasClients(stored) ? encode(scenario) : withoutMigration(() => encode(stored))
+  const link = encode(scenarioOfInput(input))
   if (link.length <= limits.linkLength) return `#${link}`
   throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
 }

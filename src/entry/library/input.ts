@@ -2,7 +2,7 @@
 
 import { readFileText } from '../../analysis/export/reopen.ts'
 import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
-import { type FileRead, fromValue } from '../../base/scenario/file.ts'
+import { fromValue } from '../../base/scenario/file.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
@@ -10,7 +10,7 @@ import { ScenarioError } from './scenarioError.ts'
 import type { ParseOptions, Problem, ScenarioInput } from './types.ts'
 
 /** The title and the names are the caller's own, even if a preset once had them. */
-export const withOwnWording = (input: object): object => ({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
+const withOwnWording = (input: object): object => ({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
 
 export function scenarioOfInput(input: ScenarioInput): ParsedScenario {
   if (typeof input !== 'string') return readScenarioData(withOwnWording(input))
@@ -22,14 +22,11 @@ export function scenarioOfInput(input: ScenarioInput): ParsedScenario {
   )
 }
 
-export const readData = (input: string | object): FileRead =>
-  typeof input === 'string' ? readFileText(input) : fromValue(input)
-
 export function readScenarioData(
   input: string | object,
   { onWarning = printWarning }: ParseOptions = {},
 ): ParsedScenario {
-  const parsed = readData(input)
+  const parsed = typeof input === 'string' ? readFileText(input) : fromValue(input)
   for (const warning of parsed.warnings ?? []) onWarning(warning)
   if ('problems' in parsed) throw new ScenarioError(parsed.problems)
   return parsed.scenario

@@ -25,8 +25,8 @@ export type Scenario = {
   readonly proposals?: readonly { readonly variant?: number; readonly set?: readonly string[] }[]
   /**
    * The default clients of the variants, and the platform that changes are written for. `ackTimeout` (librdkafka's
-   * request.timeout.ms), `socketTimeout` and `queueRecords` apply to each variant without a value of its own. The
-   * scenario of a result has them in the variants' settings, and also here if the variants agree.
+   * request.timeout.ms), `socketTimeout` and `queueRecords` apply to each variant without a value of its own. A
+   * scenario that the library returns has them in the variants' settings instead.
    */
   readonly targets?: {
     readonly producer?: 'librdkafka'

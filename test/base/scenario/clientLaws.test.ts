@@ -21,11 +21,11 @@ import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { linkParamsOf } from '../../../src/base/scenario/link/params.ts'
 import { inputFromParams } from '../../../src/base/scenario/link/readParams.ts'
 import { readLinkedBaseline, writeBaselineText } from '../../../src/base/scenario/link/was.ts'
-import { withoutMigration } from '../../../src/base/scenario/parse/clients.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed } from '../../../src/base/scenario/switches.ts'
 import { clientRolesOf } from '../../../src/base/scenario/variantClients.ts'
+import { packed } from '../../support/compressedLink.ts'
 import { SEED } from '../../support/propertySeed.ts'
 
 type Choose = <T>(options: readonly T[]) => T
@@ -142,7 +142,7 @@ describe.each(numbers)('generated scenario %i', (n) => {
     const java = javaScenario(n, [0, 1, 4, 500, 10_000, 400_000, 5_000_000])
     const component = componentOf(java.world.workload)
     const stored = { ...java, targets: { producer: 'librdkafka', consumers: 'librdkafka' } }
-    const { scenario, warnings = [] } = decode(withoutMigration(() => encode(stored)))
+    const { scenario, warnings = [] } = decode(packed(JSON.stringify(stored)))
     const text = warnings.map(({ what }) => what).join(' ')
     for (const [index, variant] of scenario.variants.entries()) {
       const old = java.variants[index]

@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
-import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { FNV_START, fnvText, hex32 } from '../../../src/base/core/fnv.ts'
 import type { Kernel } from '../../../src/base/kafka/kernel/types.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { removeVariant } from '../../../src/base/scenario/edit/removeVariant.ts'
@@ -10,13 +8,13 @@ import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { limits } from '../../../src/base/scenario/limits.ts'
 import { fromBase64url, toBase64url } from '../../../src/base/scenario/link/base64url.ts'
-import { dictionaryText } from '../../../src/base/scenario/link/dictionary.ts'
 import { decode, encode, MAX_DECODE_LENGTH } from '../../../src/base/scenario/link/link.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { addNode, removeQuorumNode, setLinkLatency, setObserver } from '../../../src/labs/quorum/scenario/edit.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { packed, sealed } from '../../support/compressedLink.ts'
 import { firstRevision } from '../../support/firstPreset.ts'
 import { expectSameScenario } from '../../support/oldScenario.ts'
 import { presetScenario } from '../../support/run.ts'
@@ -26,9 +24,6 @@ const presets = allPresets()
 
 const start = firstRevision.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'
-const sealed = (text: string): string => `${text}.${hex32(fnvText(FNV_START, text))}`
-const packed = (json: string): string =>
-  sealed(`c1.z.${toBase64url(deflateSync(strToU8(json), { level: 9, dictionary: strToU8(dictionaryText) }))}`)
 
 /** A scenario so large that its link must be compressed. */
 const large = edit.setWorld(edit.setNodeCount(start, 20), {

@@ -29,14 +29,18 @@ test('the nodes of a ScenarioFile can be read as those of a Scenario', () => {
   expect([namesOf({ world: { nodes } }), nodesOf({ world: { nodes } })]).toEqual([['a'], nodes])
 })
 
-test('a result has the values of targets in both places, and its scenario gives the same result', async () => {
+test('a result has the values of targets in its variant, and its scenario gives the same result', async () => {
   const targets = { producer: 'librdkafka', ackTimeout: 4000, socketTimeout: 9000, queueRecords: 50 }
   const result = run({ lab: 'failover', until: 2000, targets })
-  expect(result.scenario.targets).toEqual(targets)
-  expect(result.scenario.variants[0].config.cluster).toMatchObject({ 'topic.request.timeout.ms': 4000 })
+  expect(result.scenario.targets).toEqual({ producer: 'librdkafka' })
+  expect(result.scenario.variants[0].config.cluster).toMatchObject({
+    'topic.request.timeout.ms': 4000,
+    'socket.timeout.ms': 9000,
+    'queue.buffering.max.messages': 50,
+  })
   expect(run(result.scenario)).toEqual(result)
   const { stdout } = await command('run - --quick --format json', JSON.stringify(result.scenario))
-  expect(JSON.parse(stdout).scenario.targets).toEqual(targets)
+  expect(JSON.parse(stdout).scenario).toEqual(result.scenario)
 })
 
 test('a quick review is that of the command', async () => {

@@ -58,7 +58,8 @@ test('the ranges of librdkafka apply to its files, and a link keeps the client',
   const settings = { 'topic.metadata.refresh.interval.ms': -1, 'linger.ms': 0.5, 'request.timeout.ms': 5000 }
   const { system, problems, notes } = read(python('Producer', settings))
   const { targets, variants } = fromLink(toLink(system))
-  expect([problems, targets]).toMatchObject([[], { producer: 'librdkafka', ackTimeout: 5000 }])
+  expect([problems, targets]).toMatchObject([[], { producer: 'librdkafka' }])
+  expect(variants[0].config.cluster['topic.request.timeout.ms']).toBe(5000)
   expect(variants[0]).toMatchObject({
     clients: { producer: 'librdkafka' },
     config: { cluster: { 'topic.metadata.refresh.interval.ms': -1, 'linger.ms': 0.5 } },

@@ -16,9 +16,7 @@ import {
   usesLibrdkafka,
 } from '../../kafka/clients.ts'
 import { ACK_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../../kafka/settings/librdkafkaKeys.ts'
-import type { Value } from '../../kafka/settings/types.ts'
 import type { Values } from '../edit/clientSettings.ts'
-import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
 import { childPath, describeUnknown, type Reader } from './reader.ts'
 
@@ -91,34 +89,6 @@ function isBindingName(input: unknown): boolean {
 
 type Targets = NonNullable<Scenario['targets']>
 
-/** This is false only during a call of `withoutMigration`. */
-let isMigrationOn = true
-
-/** Returns the `targets` that choose the clients of the variants which are being read. */
-export function targetsToMigrate(targets: Targets | undefined): Targets | undefined {
-  return isMigrationOn ? targets : undefined
-}
-
-/**
- * Calls `read`, which parses a link or a file synchronously, with the migration turned off. `targets` then does not make any
- * client librdkafka, and the settings keep their Java keys. The result would run the wrong client, so never run it.
- */
-export function withoutMigration<Read>(read: () => Read): Read {
-  isMigrationOn = false
-  try {
-    return read()
-  } finally {
-    isMigrationOn = true
-  }
-}
-
-/** Each value of `targets` that the migration moves, with the setting that it becomes. */
-const settingKeysByTarget = {
-  ackTimeout: ACK_TIMEOUT_KEY,
-  socketTimeout: 'socket.timeout.ms',
-  queueRecords: QUEUE_RECORDS_KEY,
-}
-
 /**
  * Adds the values of `targets` to the settings of a librdkafka producer. The variant's own values take precedence, with
  * one exception.
@@ -148,23 +118,4 @@ export function withoutMovedTargets(scenario: Scenario): Scenario {
   if (!hasLibrdkafkaProducer) return scenario
   const { ackTimeout: _, socketTimeout: __, queueRecords: ___, ...remainingTargets } = scenario.targets
   return { ...scenario, targets: remainingTargets }
-}
-
-/**
- * Returns the scenario in the form that is printed with a result. Users' scripts still read the 3 moved values from
- * `targets`, so this copies back each one on which all librdkafka producers agree. Parsing it gives the same scenario again.
- */
-export function withMovedTargets(scenario: Scenario): Scenario {
-  const { targets, variants, world } = scenario
-  if (!targets?.producer) return scenario
-  const component = componentOf(world.workload)
-  const librdkafkaVariants = variants.filter((variant) => usesLibrdkafka(variant, 'producer'))
-
-  const agreedValues: { [target: string]: Value } = {}
-  for (const [target, key] of Object.entries(settingKeysByTarget)) {
-    const distinctValues = new Set(librdkafkaVariants.map(({ config }) => config[component]?.[key]))
-    const [value] = distinctValues
-    if (distinctValues.size === 1 && value !== undefined) agreedValues[target] = value
-  }
-  return { ...scenario, targets: { ...targets, ...agreedValues } }
 }
