@@ -1,6 +1,3 @@
-/** Compares plain data. The order of keys does not matter. */
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return a === b
-  const keys = Object.keys(b)
-  return keys.length === Object.keys(a).length && keys.every((key) => isEqual(Reflect.get(a, key), Reflect.get(b, key)))
-}
+// Compares data by its content, and ignores the order of keys. Most layers may import no package, so they get it here.
+
+export { dequal as isEqual } from 'dequal'
