@@ -1,9 +1,10 @@
 // Opens an exported CSV, JSON or HTML file again. Only the scenario and the result check are read, because a run reproduces
 // the events. Both are at the start, so the file can have any size.
 
+import { textOfFile } from '../../base/core/text/decode.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
-import { type FileRead, fromFile, fromValue, omitsRunLength, textOfFile } from '../../base/scenario/file.ts'
+import { type FileRead, fromFile, fromValue, omitsRunLength } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { checkIn } from '../../base/scenario/link/check.ts'
 import { decode } from '../../base/scenario/link/link.ts'
@@ -32,7 +33,7 @@ export function readExport(text: string): ExportRead | undefined {
 export function readFileStart(start: Uint8Array, size: number): ExportRead {
   if (size <= limits.fileBytes) return readForPage(textOfFile(start))
   const what = `This file has ${formatNumber(size)} bytes.`
-  return readExport(textOfStart(start)) ?? refuse(what, `The limit is ${formatNumber(limits.fileBytes)} bytes.`)
+  return readExport(textOfFile(start)) ?? refuse(what, `The limit is ${formatNumber(limits.fileBytes)} bytes.`)
 }
 
 /** Reads a whole file. Without a run length of its own, its scenario runs until the outcome is known. */
@@ -48,10 +49,6 @@ export const leavesLengthOpen = (text: string, scenario: Scenario): boolean =>
 
 /** Reads an export or a scenario file. */
 export const readFileText = (text: string): ExportRead => readExport(text) ?? fromFile(text)
-
-/** Decodes the start of a file. It ends at an ASCII character, because half a character is not valid UTF-8. */
-export const textOfStart = (bytes: Uint8Array): string =>
-  textOfFile(bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x80) + 1))
 
 function readCsv(text: string, separator: string): ExportRead {
   const [header, ...rows] = csvRows(text, separator)

@@ -30,29 +30,6 @@ export const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
 
 const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
 
-/** Browsers and Node both have it, but this folder is compiled without their types. */
-declare const TextDecoder: new (
-  label: string,
-  options?: { fatal: boolean; ignoreBOM: boolean },
-) => { decode(bytes: Uint8Array): string }
-
-/** The name of the encoding, if a file starts as UTF-16 does. */
-export function utf16Of([first, second]: Uint8Array): string | undefined {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : undefined
-}
-
-/** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. `keepBom` applies to UTF-8. */
-export function textOfFile(bytes: Uint8Array, { keepBom = false } = {}): string {
-  const utf16 = utf16Of(bytes)
-  if (utf16) return new TextDecoder(utf16).decode(bytes)
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: keepBom }).decode(bytes)
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes)
-  }
-}
-
 /** Parses the text of a file.  */
 export function fromFile(text: string): FileRead {
   if (text.length > limits.fileBytes) {

@@ -3,8 +3,7 @@
 import { createReadStream } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { textOfStart } from '../../analysis/export/reopen.ts'
-import { textOfFile, utf16Of } from '../../base/scenario/file.ts'
+import { decoderFor, textOfFile } from '../../base/core/text/decode.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { isGzip, whyNotText } from '../../tools/diagnose/log/fileType.ts'
 import { InputError, systemCodeOf, type Terminal } from './command.ts'
@@ -41,7 +40,7 @@ export async function readText(
       chunks.push(chunk)
       size += chunk.length
       if (size <= MAX_INPUT_MB * 1_000_000) continue
-      const start = textOfStart(Buffer.concat(chunks, limits.fileBytes))
+      const start = textOfFile(Buffer.concat(chunks, limits.fileBytes))
       if (options.isEnough?.(start)) return start
       throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
     }
@@ -70,15 +69,15 @@ async function* unpacked(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8
   yield* isGzip(first.value) ? pipeline(all(), createGunzip(), () => undefined) : all()
 }
 
-/** The text of a log in parts, from UTF-8 or UTF-16. Throws an InputError if it is empty, binary or unreadable. */
+/** The text of a log in parts. Throws an InputError if it is empty, binary or unreadable. */
 export async function* streamText(stream: AsyncIterable<Uint8Array>, source: string): AsyncIterable<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined
+  let decoder: ReturnType<typeof decoderFor> | undefined
   let isEmpty = true
   try {
     for await (const chunk of unpacked(stream)) {
       const problem = decoder ? undefined : whyNotText(chunk)
       if (problem) throw new InputError(`${source} ${problem}`)
-      decoder ??= new TextDecoder(utf16Of(chunk) ?? 'utf-8')
+      decoder ??= decoderFor(chunk)
       const text = decoder.decode(chunk, { stream: true })
       isEmpty &&= text.trim() === ''
       yield text

@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have such placeholders
 import { describe, expect, test } from 'vitest'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
+import { textOfFile } from '../../../src/base/core/text/decode.ts'
 import type { ConfigComponent } from '../../../src/base/kafka/verdicts/types.ts'
-import { textOfFile } from '../../../src/base/scenario/file.ts'
 
 const read = (text: string, component?: ConfigComponent): string =>
   readInput(text, { component })

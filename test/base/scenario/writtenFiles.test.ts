@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { fromFile, fromValue, textOfFile, toFile } from '../../../src/base/scenario/file.ts'
+import { textOfFile } from '../../../src/base/core/text/decode.ts'
+import { fromFile, fromValue, toFile } from '../../../src/base/scenario/file.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { describeProblem, isObject } from '../../../src/base/scenario/parse/reader.ts'
@@ -196,9 +197,8 @@ test.each([
 test.each([
   ['UTF-8', Buffer.from('\ufeff{é}')],
   ['UTF-16LE', Buffer.from('\ufeff{é}', 'utf16le')],
-  ['UTF-16LE without a byte order mark', Buffer.from('{é}', 'utf16le')],
+  ['UTF-8 without a byte order mark', Buffer.from('{é}')],
   ['UTF-16BE', Buffer.from('\ufeff{é}', 'utf16le').swap16()],
-  ['Windows-1252', Buffer.from('{é}', 'latin1')],
 ])('%s is decoded', (_, bytes) => {
   expect(textOfFile(bytes)).toBe('{é}')
 })

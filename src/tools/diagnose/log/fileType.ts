@@ -1,6 +1,6 @@
 // Tells text from other files by their first bytes.
 
-import { textOfFile, utf16Of } from '../../../base/scenario/file.ts'
+import { textOfFile } from '../../../base/core/text/decode.ts'
 
 const archives = Object.entries({
   'a zip': 'PK\x03\x04',
@@ -17,7 +17,9 @@ export function whyNotText(bytes: Uint8Array): string | undefined {
   const start = String.fromCharCode(...bytes.subarray(0, 1024))
   const [archive] = archives.find(([, magic]) => start.startsWith(magic)) ?? []
   if (archive) return `is ${archive} file. Unpack it first. Only gzip files can be read without unpacking.`
-  const text = utf16Of(bytes) ? textOfFile(bytes.subarray(0, 1024)) : start
+  const text = textOfFile(bytes.subarray(0, 1024))
   const controls = [...text].filter((each) => each < ' ' && !'\t\n\r\f\x1b'.includes(each))
-  return controls.length > text.length / 20 ? 'has binary data. It must contain text.' : undefined
+  return controls.length > text.length / 20
+    ? 'has binary data. It must contain text. If it is text, save it as UTF-8.'
+    : undefined
 }

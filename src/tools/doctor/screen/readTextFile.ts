@@ -1,6 +1,6 @@
 // Reads a configuration or a log that the user has chosen or dropped.
 
-import { textOfFile } from '../../../base/scenario/file.ts'
+import { textOfFile } from '../../../base/core/text/decode.ts'
 import { isGzip, whyNotText } from '../../diagnose/log/fileType.ts'
 
 const MAX_FILE_MB = 20
