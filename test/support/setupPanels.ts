@@ -29,6 +29,11 @@ HTMLDialogElement.prototype.close = function () {
   this.open = false
 }
 
+// jsdom hides a popover, and has no method that shows it.
+HTMLElement.prototype.showPopover = function () {
+  this.removeAttribute('popover')
+}
+
 // Nothing is ever resized in jsdom.
 globalThis.ResizeObserver = class {
   observe() {}

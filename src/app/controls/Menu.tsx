@@ -39,7 +39,7 @@ export function Menu({ label, button, className, current, align = 'end', isLazy,
     opener.current?.focus({ preventScroll: true })
   }
   useLayoutEffect(() => {
-    if (open) panel.current?.showPopover?.()
+    if (open) panel.current?.showPopover()
     place(panel.current, opener.current, align)
   }, [open, align])
   useEffect(() => {
@@ -82,7 +82,7 @@ export function Menu({ label, button, className, current, align = 'end', isLazy,
       {open && (
         <fieldset
           className="dropdown-panel"
-          popover={'showPopover' in document.body ? 'manual' : undefined}
+          popover="manual"
           aria-label={label}
           ref={panel}
           // A click on a label focuses the nearest focusable ancestor first. That must be inside the menu.

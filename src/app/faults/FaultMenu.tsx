@@ -52,7 +52,7 @@ function Panel({ request }: { readonly request: FaultMenuRequest }) {
       className="dropdown-panel fault-menu"
       role="dialog"
       aria-label={faults || site ? 'Fault' : 'Details'}
-      popover={'showPopover' in document.body ? 'manual' : undefined}
+      popover="manual"
       tabIndex={-1}
       ref={panel}
       onKeyDown={onKeyDown}
@@ -77,7 +77,7 @@ function showAt(panel: HTMLElement, { left, top, bottom }: MenuAnchor): () => vo
     panel.style.left = `${Math.max(Math.min(left, innerWidth - width - MARGIN), MARGIN)}px`
     panel.style.top = `${bottom > lowest && top - height >= MARGIN ? top - height : Math.max(Math.min(bottom, lowest), MARGIN)}px`
   }
-  panel.showPopover?.()
+  panel.showPopover()
   place()
   panel.focus({ preventScroll: true })
   const resized = new ResizeObserver(place)
