@@ -1,4 +1,5 @@
-// Makes every first edit of the gallery's examples. The files in texts/ have what the page then says.
+// Makes every first edit of the gallery's examples. The files in texts/ have what the page then says about the
+// examples of the four documents.
 // After a change of any wording, write them again with `npx vitest run test/app/edits -u`, and read what differs.
 
 import { describe, expect, test } from 'vitest'
@@ -59,7 +60,7 @@ describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => 
   })
 })
 
-test.each(cardIds)('the texts after each first edit of %s', async (id) => {
+test.each(documents.map(({ example }) => example))('the texts after each first edit of %s', async (id) => {
   const summaries = await firstEditsOf(id)
   await expect(summaries.map(({ text }) => text).join('\n')).toMatchFileSnapshot(`texts/${id}.txt`)
 })
