@@ -482,6 +482,13 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [(_, __, until) => until === 'auto', mayBlockPastDelivery],
   },
+  {
+    id: 'run-until-leader-connects',
+    text: 'If the first attempt to connect to a leader fails, the simulation continues until a retry succeeds.',
+    labs: ['client'],
+    workloads: ['leader'],
+    needs: [(_, __, until) => until === 'auto'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -79,13 +79,10 @@ function showLongerRun(run: StoredRun): void {
 
 /**
  * Returns the length with which the scenario shows its outcome. `longer` is the run that has found that outcome. `auto`
- * is usually enough. But if that run went beyond the end of an automatic one, or if the lab ends automatic runs early
- * (`autoEndsAt`), its length in ms is returned.
+ * is usually enough. But if that run went beyond the end of an automatic one, its length in ms is returned.
  */
 function chooseLongerLength({ longer }: StoredRun): number | 'auto' {
-  if (!longer) return 'auto'
-  const autoEndsEarlier = longer.outlastsAuto || longer.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)
-  return autoEndsEarlier ? longer.until : 'auto'
+  return longer?.outlastsAuto ? longer.until : 'auto'
 }
 
 /** Leads to the table of results, unless that is in view. */

@@ -153,13 +153,7 @@ export type Readings<Declared = Measures, WordingId extends string = string> = {
 }
 
 /** Whether the outcome of a run is known when it ends. Times are in ms. */
-export type Progress = {
-  /**
-   * An automatic run ends as if it had settled at this time, and a longer run shows the rest. The length of a run is part
-   * of its digest, so a measure that was added after a release must not change it.
-   */
-  readonly autoEndsAt?: number
-} & (
+export type Progress =
   | {
       /** A run of this length is enough. */
       readonly settledAt: number
@@ -176,7 +170,6 @@ export type Progress = {
       /** The longest timer that could still end a wait after that. "Never" needs a run that outlasts it. */
       readonly longestTimer?: number
     }
-)
 
 /** The reading of events that should not occur. */
 export const countReading = <const WordingId extends string>(

@@ -17,8 +17,7 @@ test.each(cases)(
   (_, { scenarioUntil }) => {
     const scenario = scenarioUntil('auto')
     expectTimerLaws(scenario)
-    const { measures } = run(scenario).variants[0]
-    for (const [id, { value, parts, atLeast }] of Object.entries(measures)) {
+    for (const [id, { value, parts, atLeast }] of Object.entries(run(scenario).variants[0].measures)) {
       if (parts)
         expect
           .soft(
@@ -26,10 +25,7 @@ test.each(cases)(
             id,
           )
           .toBe(value)
-      // An automatic run ends after the first failed attempt to the leader. Only a longer one has to show the connection.
-      const needsLongerRun = id === 'connected' && atLeast && measures.attempts.value > 0
-      const isOpen = needsLongerRun ? run(scenarioUntil(400_000)).variants[0].measures[id].atLeast : atLeast
-      expect.soft(isOpen, id).toBeFalsy()
+      expect.soft(atLeast, id).toBeFalsy()
     }
     expect(runScenario(scenario).traces[0].until).toBeLessThan(400_000)
   },

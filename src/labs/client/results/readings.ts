@@ -267,10 +267,9 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
   const waitsMs = [metadata, leader, blocked, queued, producerId].map((reading) => reading?.value ?? 0)
   const settledAt = Math.max(...waitsMs)
   if (!connected || !leader?.isPartial) return { settledAt }
-  // The first attempt to the leader has failed. With `autoEndsAt`, a run of automatic length ends after that, as if it
-  // had settled. Only a longer run shows the retries.
-  if (connected.atLeast) return { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }
-  return { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
+  // The first attempt to the leader has failed, so the run goes on until a retry succeeds.
+  if (connected.atLeast) return { ongoing: NOT_CONNECTED, tryUntil, longestTimer }
+  return { settledAt: Math.max(settledAt, connected.value) }
 }
 
 function describeOngoingWait({ metadata, leader, blocked, producerId }: Readings): string | undefined {
