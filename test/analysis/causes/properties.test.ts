@@ -15,6 +15,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { analyzed } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -111,7 +112,7 @@ const scenarios = {
   ),
 }
 
-const NUM_RUNS = Number(process.env.ANALYSIS_RUNS ?? sampledRuns(8))
+const RUNS = 8
 
 function analysisIn(scenario: Scenario) {
   const run = analyzed(runScenario(scenario))
@@ -137,12 +138,12 @@ function variationsOf(scenario: Scenario, id: string): Scenario[] {
 
 describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
   const check = (property: (scenario: Scenario) => void) =>
-    fc.assert(fc.property(anyScenario, property), { numRuns: NUM_RUNS, endOnFailure: true })
+    fc.assert(fc.property(anyScenario, property), { numRuns: sampledRuns(RUNS), endOnFailure: true })
 
   test('changing the named cause changes the result', () =>
-    check((given) => {
+    expectLawWhereItApplies(anyScenario, { runs: RUNS, minimum: 1 }, (given) => {
       const { run: shown, cause } = analysisIn(given)
-      if (cause.kind === 'none') return
+      if (cause.kind === 'none') return false
       // If only other runs have the problem, the cause is about those.
       const { sometimes, explanations } = shown.analysis.answers[0]
       const isOfOther = sometimes && !sometimes.isShown && sometimes.id === Object.keys(explanations)[0]
@@ -156,6 +157,7 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
         ids.reduce((before, id) => variationsOf(before, id)[0] ?? before, scenario),
       ]
       expect(changed.some((each) => valuesOf(runScenario(each)) !== valuesOf(run))).toBe(true)
+      return true
     }))
 
   test('an edit that changes no measure does not change the cause', () =>

@@ -22,6 +22,7 @@ import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { withPageQuestion } from '../../../src/entry/cli/snapshot.ts'
+import { conditionalLaws } from '../../support/conditionalLaws.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { CUT_OFF_CONTROLLERS, FETCH_TIMEOUT, withProposal, withValues } from '../../support/proposals.ts'
 import { withTable } from '../../support/results.ts'
@@ -94,13 +95,15 @@ describe('laws', () => {
     },
   )
 
-  test.each(ordinaryCases(sampledRuns(40), 'quorum'))(
-    '%s: "changes nothing" is true of the drawn run',
-    (_, scenario) => {
+  conditionalLaws(
+    '"changes nothing" is true of the drawn run',
+    { cases: 40, lab: 'quorum', minimums: { 'changes nothing': 2 } },
+    (scenario, applies) => {
       const [proposal] = proposalsFor(scenario, 0)
       if (!proposal) return
       const run = drawn(proposal)
       if (!verdict(run).includes('changes nothing')) return
+      applies('changes nothing')
       for (const id of measuresBySeverity(run)) {
         const [today, ofProposal] = run.readings.map((readings) => readings[id].value)
         expect(Math.abs(today - ofProposal), id).toBeLessThanOrEqual(0.01 * Math.abs(today))

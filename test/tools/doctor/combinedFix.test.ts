@@ -9,8 +9,8 @@ import { quickReport } from '../../../src/tools/doctor/buildReport.ts'
 import { withCombinedFix } from '../../../src/tools/doctor/combinedFix.ts'
 import { editsOf } from '../../../src/tools/doctor/rewrite/diff.ts'
 import { applyEdits, rewrite } from '../../../src/tools/doctor/rewrite/rewrite.ts'
+import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
-import { sampledRuns } from '../../support/sample.ts'
 
 /** As `patch` does. The removed lines must be those of the text. */
 function patched(text: string, diff: string): string {
@@ -109,25 +109,20 @@ const forms = [
   ...Object.entries(brokerForms).map(([name, write]) => [name, brokers.map(write)]),
 ]
 
-test.each(forms)('%s is no worse with the diff', async (name, texts) => {
-  let diffs = 0
-  const property = fc.asyncProperty(texts, async (text) => {
+test.each(forms)('%s is no worse with the diff', (name, texts) =>
+  expectLawWhereItApplies(texts, { runs: 4, minimum: 1 }, async (text) => {
     const before = await reportOf(name, text)
     expect(before.findings.filter(({ diff = '' }) => /^# (Set|Remove) /.test(diff))).toEqual([])
-    if (!before.fix) return
-    diffs++
+    if (!before.fix) return false
     const changed = patched(text, before.fix.diff)
     if (/json|yml/.test(name)) (name.endsWith('json') ? JSON.parse : parseYaml)(changed)
     const after = await reportOf(name, changed)
     expect(after.failures).toEqual([])
     expect(after.broken).toBe(0)
     expect(after.serious).toBeLessThanOrEqual(before.serious)
-  })
-  await fc.assert(property, { numRuns: sampledRuns(4), endOnFailure: true })
-  // The sample can have no file that needs a fix.
-  if (diffs === 0) await fc.assert(property, { numRuns: 4, endOnFailure: true })
-  expect(diffs).toBeGreaterThan(0)
-})
+    return true
+  }),
+)
 
 const changes = [{ key: 'acks', value: 'all' }, { key: 'retries' }, { key: 'linger.ms', value: '7' }]
 

@@ -69,7 +69,7 @@ const librdkafkaValues = {
   },
 }
 
-const anyLibrdkafkaCase = fc.constantFrom('producer', 'producer', 'consumer').chain((component) => {
+export const anyLibrdkafkaCase = fc.constantFrom('producer', 'producer', 'consumer').chain((component) => {
   const lines = Object.entries(librdkafkaValues[component]).map(([key, values]) =>
     fc.constantFrom(...values.map((value) => `${key}=${value}`)),
   )

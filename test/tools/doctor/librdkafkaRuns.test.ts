@@ -5,9 +5,9 @@ import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fullReport } from '../../../src/tools/doctor/buildReport.ts'
 import { splitMergedFinding } from '../../../src/tools/doctor/findingPicture.ts'
+import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { formatChanges, runDirectly } from '../../support/doctor.ts'
-import { sampledRuns } from '../../support/sample.ts'
-import { generatedLibrdkafkaCases } from './findingCases.ts'
+import { anyLibrdkafkaCase } from './findingCases.ts'
 
 async function checked(given: string, options: object = {}) {
   const input = readInput(`bootstrap.servers=k:9092 ${given}`.replaceAll(' ', '\n'), {
@@ -19,15 +19,16 @@ async function checked(given: string, options: object = {}) {
   return report.sections[0].findings.flatMap(splitMergedFinding)
 }
 
-test.for(generatedLibrdkafkaCases(sampledRuns(6)))(
-  'each run for a %s with %s has this client, and its fix resolves its finding',
-  async ([component, given]) => {
+test('each run has this client, and its fix resolves its finding', () =>
+  expectLawWhereItApplies(anyLibrdkafkaCase, { runs: 6, minimum: 3 }, async ([component, given]) => {
+    let hasFix = false
     const role = component === 'producer' ? 'producer' : 'consumers'
     for (const { id, keys, scenario, fix } of await checked(given, { component })) {
       // The replication lab has no client.
       for (const { clients } of scenario && scenario.lab !== 'replication' ? scenario.variants : [])
         expect(clients?.[role], id).toBe('librdkafka')
       if (fix?.verifiedBy !== 'run') continue
+      hasFix = true
       const values = new Map(given.split(' ').map((pair) => pair.split('=') as [string, string]))
       for (const { key, value } of fix.changes) value === undefined ? values.delete(key) : values.set(key, value)
       const after = await checked(['client.id=a', ...[...values].map((pair) => pair.join('='))].join(' '), {
@@ -36,8 +37,8 @@ test.for(generatedLibrdkafkaCases(sampledRuns(6)))(
       const again = after.filter((each) => each.id === id && each.keys[0] === keys[0] && each.severity !== 'fine')
       expect(again.map(({ scenario }) => scenario?.title)).not.toContain(scenario.title)
     }
-  },
-)
+    return hasFix
+  }))
 
 test.for([
   ['message.timeout.ms=5000', 'failover', /^-message.timeout.ms$/, /goes offline.*records? fails?/],

@@ -9,8 +9,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { Today } from '../../../src/tools/review/today.ts'
-import { SEED } from '../../support/propertySeed.ts'
-import { sampledRuns } from '../../support/sample.ts'
+import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
 
@@ -73,12 +72,14 @@ function moveEverywhere(scenario) {
   return places.map((place) => [JSON.stringify(place), withWorld(scenario, { faults: [{ ...fault, ...place }] })])
 }
 
-/** Returns each failure that holds, with a place at which it misses a requirement. */
-function listFalseVerdicts(file) {
+/** Expects that each failure which holds also holds at each other place. Returns whether any failure holds. */
+function expectNoFalseVerdict(file) {
   const question = readSmallReview(fromValue(JSON.parse(JSON.stringify(file))).scenario)
   const found = []
+  let holdsAny = false
   for (const failureTest of new Today(question, 0).tests.filter(({ failure }) => FAILURES.includes(failure.id))) {
     if (perform(failureTest.finish()).statusFor() !== 'holds') continue
+    holdsAny = true
     for (const [place, scenario] of moveEverywhere(failureTest.scenario)) {
       const cases = new Cases(question.model, scenario)
       const results = runTrialsHere(
@@ -90,16 +91,16 @@ function listFalseVerdicts(file) {
       if (misses.length > MAX_MISSES) found.push(`${failureTest.failure.id} at ${place}: ${misses.length} misses`)
     }
   }
-  return found
+  expect(found).toEqual([])
+  return holdsAny
 }
 
 test('no failure of combined nodes with short timeouts holds falsely', () => {
-  expect(listFalseVerdicts(systemFile('combined-nodes'))).toEqual([])
-}, 120_000)
+  expect(expectNoFalseVerdict(systemFile('combined-nodes'))).toBe(true)
+})
 
-test('a failure that holds also holds on each other broker and in each other zone', () => {
-  const law = fc.property(systems, (file) => {
-    expect(listFalseVerdicts(file)).toEqual([])
-  })
-  fc.assert(law, { seed: SEED, numRuns: sampledRuns(200), endOnFailure: true })
-}, 900_000)
+test(
+  'a failure that holds also holds on each other broker and in each other zone',
+  () => expectLawWhereItApplies(systems, { runs: 200, minimum: 40 }, expectNoFalseVerdict),
+  900_000,
+)

@@ -14,9 +14,8 @@ import { splitMergedFinding } from '../../../src/tools/doctor/findingPicture.ts'
 import { rewrite } from '../../../src/tools/doctor/rewrite/rewrite.ts'
 import { exampleOf, withFiles } from '../../../src/tools/review/example.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
+import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { runDirectly } from '../../support/doctor.ts'
-import { SEED } from '../../support/propertySeed.ts'
-import { sampledRuns } from '../../support/sample.ts'
 import { readSmallReview, SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
 
@@ -94,15 +93,17 @@ const listProblems = (report) =>
     .flatMap(({ findings }) => findings.flatMap(splitMergedFinding))
     .filter(({ severity }) => severity !== 'fine')
 
-/** Returns what the review of a fixed file has against the fixes of the check. */
+/** Returns what the review of a fixed file has against the fixes of the check, or undefined if nothing is fixed. */
 async function listDisagreements(name, text) {
   const { report, fixed } = await checkFile(name, text)
   const fixedReport = fixed && (await fullReport(fixed, {}, runDirectly))
-  if (!fixedReport?.review) return []
+  if (!fixedReport?.review) return undefined
 
   const remainingIds = listProblems(fixedReport).map(({ id }) => id)
   const solved = listProblems(report).filter(({ id, fix }) => fix && !remainingIds.includes(id))
   const fixedKeys = solved.flatMap(({ fix }) => fix.changes.map(({ key }) => key))
+
+  if (fixedKeys.length === 0) return undefined
 
   const [variant] = perform(reviewOf(readSmallReview(fixedReport.review.system))).variants
   const changedKeys = variant.changes.advice.flatMap(({ settings }) =>
@@ -117,15 +118,19 @@ const readTrap = (name) => ({ name, text: readFileSync(`test/tools/review/files/
 test('the review keeps the check’s values for a short delivery timeout', async () => {
   const { name, text } = readTrap('short-delivery.properties')
   expect(await listDisagreements(name, text)).toEqual([])
-}, 120_000)
+})
 
-test('the review neither changes a key that the check has fixed, nor reports its problem', async () => {
-  const law = fc.asyncProperty(files, async ({ client, settings }) => {
-    const text = client.write({ ...client.start, ...settings })
-    expect(await listDisagreements(client.name, text), text).toEqual([])
-  })
-  await fc.assert(law, { seed: SEED, numRuns: sampledRuns(40), endOnFailure: true })
-}, 1_800_000)
+test(
+  'the review neither changes a key that the check has fixed, nor reports its problem',
+  () =>
+    expectLawWhereItApplies(files, { runs: 40, minimum: 15 }, async ({ client, settings }) => {
+      const text = client.write({ ...client.start, ...settings })
+      const disagreements = await listDisagreements(client.name, text)
+      expect(disagreements ?? [], text).toEqual([])
+      return disagreements !== undefined
+    }),
+  1_800_000,
+)
 
 const reviewTrap = (name, system = systemFile('three-brokers')) =>
   reviewWithin(SMALL_BUDGET, system, { configs: [readTrap(name)] })
@@ -138,7 +143,7 @@ test('a long session is a warning with a tested fix, and the requirements still 
   )
   expect([report.status, report.holdsWithChanges]).toEqual(['holds', true])
   expect(report.findings).toMatchObject([{ id: 'crash', severity: 'notable', isFixedByChanges: true }])
-}, 120_000)
+})
 
 test('a topic that allows a loss gets the failure of two brokers as a warning', () => {
   const report = reviewTrap('one-copy.properties')
@@ -148,14 +153,14 @@ test('a topic that allows a loss gets the failure of two brokers as a warning', 
   expect(report.status).toBe('holds')
   expect(report.failures.map(({ id }) => id)).not.toContain('two-brokers-fail')
   expect(linesOf(report)).toContain('unclean.leader.election.enable')
-}, 120_000)
+})
 
 test('the failure of two brokers counts if the user has added it', () => {
   const system = { ...systemFile('three-brokers'), review: { with: ['two-brokers-fail'] } }
   const report = reviewTrap('one-copy.properties', system)
   expect(report.status).toBe('fails')
   expect(report.findings.map(({ id }) => id)).not.toContain('two-brokers-fail')
-}, 120_000)
+})
 
 test('short timeouts of the servers get the findings of the check', async () => {
   const { name, text } = readTrap('short-timeouts.properties')
@@ -167,7 +172,7 @@ test('short timeouts of the servers get the findings of the check', async () => 
       .map(({ id }) => id)
       .sort(),
   )
-}, 120_000)
+})
 
 test('a fix of the check is not proposed if it breaks a requirement', () => {
   const system = { ...systemFile('three-brokers'), requirements: ['outage <= 20 s'] }
@@ -179,7 +184,7 @@ test('a fix of the check is not proposed if it breaks a requirement', () => {
   const finding = report.findings.find(({ id }) => id === 'short-replica-lag')
   expect(finding.isFixedByChanges).toBe(false)
   expect(finding.fix).toContain('replica.lag.time.max.ms=20000')
-}, 120_000)
+})
 
 test('the check’s link has the system that the page assumes for the file', async () => {
   const file = readTrap('short-delivery.properties')
@@ -205,7 +210,7 @@ test('a change is dropped if the check’s larger value makes it unnecessary', (
   const system = smallSystem(['broker-drops-packets', 'follower-stalls'])
   const { changes, holdsWithChanges } = reviewWithin(SMALL_BUDGET, system, { configs: [{ name: 'producer.py', text }] })
   expect([changes.map(({ set }) => set), holdsWithChanges]).toEqual([[{ 'message.timeout.ms': 300_000 }], true])
-}, 120_000)
+})
 
 test('the headline names the design if a setting fixes only a part', () => {
   const world = { faults: [], workload: { controllers: 1 } }
@@ -215,4 +220,4 @@ test('the headline names the design if a setting fixes only a part', () => {
     smallSystem(['broker-crashes', 'controller-crashes'], { world, variants }),
   )
   expect(headline).toMatch(/To fix that in part, .*\. For the rest, change the design: controllers 1 → 3$/)
-}, 120_000)
+})
