@@ -99,7 +99,7 @@ function messageOf(trace: Trace, { latency, faults }: GroupWorld, message: Seque
   const active = faults.filter((fault) => fault.consumer === consumer && fault.at <= at && at < fault.until)
   const takes = Math.max(latency + Math.max(0, ...active.map(({ slower }) => slower)), 1)
   const isRequest = kindOf(trace, event) === kind.REQUEST
-  // On a cut link, a request is retransmitted until the fault ends.
+  // On a cut link, a request is lost, and is retransmitted after the fault.
   const isLost = isRequest && active.some((fault) => fault.kind === 'cut link')
   const sentAt = isRequest ? at : at - takes
   return {

@@ -70,8 +70,9 @@ export type GroupContext = {
 
 /** A network without brokers. Records arrive at a fixed rate, and each request gets its response in the end. */
 export type SimpleNetwork = {
-  /** Whether the consumer's requests are held, because its link is cut or the coordinator moves. */
+  /** Whether the consumer's requests are held, because of a cut link or because the coordinator moves. */
   isBlocked(consumer: number): boolean
+  isCoordinatorMoving(): boolean
   /** The time in ms from a request of the consumer to its response, if neither is held. */
   roundTrip(consumer: number): number
   /** When the consumer gets its next response, if the coordinator responds at once and no fault starts or ends. */

@@ -16,7 +16,9 @@ export type FaultTargets = GroupContext & {
   readonly consumers: readonly Consumer[]
   /** For a network that does not know the faults itself. */
   updateConnection?(consumer: number, effect: FaultEffect): void
-  dropHeldRequests?(consumer: number): void
+  /** Such a network tells the consumer itself when it can fetch again. */
+  setCutOff?(consumer: number, isCutOff: boolean, event: EventIndex): void
+  closeConnections?(consumer: number): void
 }
 
 /** The combined effect of the active faults on a consumer. */
@@ -75,11 +77,16 @@ export class GroupFaults {
     }
     if (after.slower !== before.slower) consumer.noteSlowLink(after.slower > 0 ? event : -1)
     if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, event)
-    if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, event)
+    if (after.isCutOff !== before.isCutOff) this.setCutOff(fault.consumer, after.isCutOff, event)
     if (before.isDown && !after.isDown) consumer.start(event)
     if ((after.isDown && !before.isDown) || (faultEvent === undefined && this.kills(fault)))
       this.stop(consumer, fault, event)
     if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, event)
+  }
+
+  private setCutOff(consumer: number, isCutOff: boolean, event: EventIndex): void {
+    if (this.group.setCutOff) this.group.setCutOff(consumer, isCutOff, event)
+    else this.group.consumers[consumer].setCutOff(isCutOff, event)
   }
 
   private begin(fault: GroupFault, { isDown }: FaultEffect): number {
@@ -104,8 +111,8 @@ export class GroupFaults {
   private stop(consumer: Consumer, fault: GroupFault, event: EventIndex): void {
     this.group.coordinator.disconnect?.(fault.consumer)
     if (fault.kind.startsWith('close')) return consumer.close(event, { remains: fault.kind !== 'close' })
-    this.group.dropHeldRequests?.(fault.consumer)
     consumer.crash(event)
+    this.group.closeConnections?.(fault.consumer)
   }
 
   private effectOn(consumer: number): FaultEffect {

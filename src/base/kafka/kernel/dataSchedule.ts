@@ -1,10 +1,10 @@
 // When Linux retransmits unacknowledged data, and when it times out the connection. Linux net/ipv4/tcp_timer.c:
 // tcp_write_timeout, retransmits_timed_out; tcp_output.c: tcp_send_loss_probe.
 
-import { type Ms, ms } from '../../core/time.ts'
+import { type Ms, ms, NEVER } from '../../core/time.ts'
 import { modelTimeout } from './synSchedule.ts'
 import { type TimerExpiry, timersOf, USUAL_JIFFY_MS, usualDelayOf, type Wheel } from './timerWheel.ts'
-import type { DataTimers } from './types.ts'
+import type { DataTimers, KernelTimers } from './types.ts'
 
 /** TCP_RTO_MIN: the minimum retransmission timeout for data, in ms. */
 const RTO_MIN = 200
@@ -105,4 +105,26 @@ export function dataSchedule(
   const sends: Ms[] = []
   for (; !timesOutNext(timer, kernel); fireDataTimer(timer, kernel, timers)) sends.push(ms(Math.round(timer.at)))
   return { sends, givesUpAfter: ms(Math.round(timer.at)) }
+}
+
+/** The part of a kernel that decides when it retransmits data. */
+export type DataKernel = Pick<KernelTimers, 'data' | 'wheel'>
+
+/**
+ * Returns the instant of the first retransmission that gets through, for data that was sent at `sentAt` and lost. Returns
+ * NEVER if the kernel gives up first. `roundTrip` is that of the connection. All times are in ms.
+ */
+export function findRetransmission(
+  { data, wheel }: DataKernel,
+  sentAt: number,
+  roundTrip: number,
+  getsThrough: (at: number) => boolean,
+): number {
+  const timers = timersOf(wheel)
+  const timer = dataTimer(sentAt, retransmissionTimeout(roundTrip, wheel), data, timers)
+  for (; !timesOutNext(timer, data); fireDataTimer(timer, data, timers)) {
+    const at = Math.round(timer.at)
+    if (getsThrough(at)) return at
+  }
+  return NEVER
 }

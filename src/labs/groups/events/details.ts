@@ -17,7 +17,7 @@ const kindsByTopic = {
     kind.REPEATED,
     kind.RECORD_SKIPPED,
   ],
-  messages: [kind.REQUEST, kind.RESPONSE],
+  messages: [kind.REQUEST, kind.RESPONSE, kind.FETCHES_AGAIN],
   heartbeats: [kind.SESSION, kind.SKIPPED],
 }
 

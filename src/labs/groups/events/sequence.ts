@@ -28,6 +28,7 @@ const NOTED_KINDS = new Set([
   kind.REPEATED,
   kind.RECORD_SKIPPED,
   kind.SESSION_LOST,
+  kind.FETCHES_AGAIN,
   kind.REMOVED,
   kind.TARGET,
 ])

@@ -89,7 +89,12 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
 }
 
 const linkHoldsHeartbeats: EventEntry = (facts) => {
-  if (!findOwnFault(facts, 'cut link', silentSinceMs(facts))) return undefined
+  const cut = findOwnFault(facts, 'cut link', silentSinceMs(facts))
+  if (!cut) return undefined
+  if (cut.until < facts.atMs)
+    return aboutSession(
+      `The link of ${facts.name} is back in time, but TCP has not yet sent its lost heartbeat again. So the coordinator removes the consumer after the ${nameSessionTimeout(facts)}.`,
+    )
   return aboutSession(
     `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the ${nameSessionTimeout(facts)}.`,
   )

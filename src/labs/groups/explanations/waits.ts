@@ -17,7 +17,7 @@ import {
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
-import { BATCH_DONE, CLOSED } from '../../../simulation/group/trace/events.ts'
+import { BATCH_DONE, CLOSED, FETCHES_AGAIN } from '../../../simulation/group/trace/events.ts'
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
@@ -110,11 +110,19 @@ function explainEndOfFault(facts: EventFacts): WrittenExplanation {
     }
   if (fault === 'cut link')
     return {
-      text: `${title} cannot fetch over the cut link, but it keeps its partitions. The link is back before the session timeout, so the consumer stays in the group.`,
+      text: `${title} cannot fetch over the cut link, nor afterward until TCP sends its lost Fetch again. Its heartbeats continue before the session timeout, so it keeps its partitions.`,
       timers: ['session'],
     }
   if (endsProcess(fault) && hasStaticMembers(facts)) return { text: describeStaticReturn(title), timers: ['session'] }
   return { text: `No other consumer takes over the partitions before ${name} is back.` }
+}
+
+const tcpBacksOff: EventEntry = ({ trace, event, name }) => {
+  if (!hasKind(trace, event, FETCHES_AGAIN)) return undefined
+  const text = hasRule(trace, event, rule.FETCH_RETRANSMITTED)
+    ? `TCP doubles its pause after each retransmission. So the lost Fetch of ${name} gets through only long after the link is back.`
+    : `TCP doubles its pause after each retransmission. So ${name} reads again only after it has given up on its lost Fetch.`
+  return { text, suspects: [], about: ['faults'] }
 }
 
 const commitBlocks: EventEntry = ({ trace, event, world, title }) => {
@@ -169,6 +177,7 @@ const waits: readonly EventEntry[] = [
   consumerIsBusyWithBatch,
   othersLearnWithHeartbeat,
   faultEnds,
+  tcpBacksOff,
   commitBlocks,
   ruleDecides,
   closingConsumerFinishesBatch,

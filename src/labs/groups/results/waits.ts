@@ -50,6 +50,8 @@ const LABEL_BY_RULE: { readonly [rule: string]: string | undefined } = {
   'slow-commit': 'a commit',
   'commit-timeout': 'a commit',
   'no-coordinator': 'the coordinator',
+  'fetch-retransmitted': 'a retransmission',
+  'consumer-fetch-timed-out': 'the request timeout',
   latency: 'the network',
   fault: 'the end of the fault',
 }

@@ -1,10 +1,13 @@
 // Compiles a variant into the input of a run: the settings in force, the consumers and the enabled faults.
 
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { compileKernel } from '../../../base/kafka/kernel/timers.ts'
+import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { faultPartsOf } from '../../../base/scenario/faultFields.ts'
 import { withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import { endOf, type Scenario, type World } from '../../../base/scenario/scenario.ts'
+import { endOf, type Scenario, type Variant, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { compileGroupFault, compileMembers, countJoinedPolls } from '../../shared/group/scenario/compile.ts'
@@ -25,6 +28,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, eventLimit: nu
     until: endOf(scenario),
     eventLimit,
     latency: world.latency,
+    tcp: { kernel: compileKernel(world.kernel), requestTimeout: findRequestTimeoutMs(spec) },
     hasListener: rebalanceListener,
     faults: faultsOf(scenario, world),
     ...members,
@@ -36,6 +40,14 @@ export function groupWorldOf(scenario: Scenario, variant: number, eventLimit: nu
     timePerRecord,
     backlog,
   }
+}
+
+/** Returns the default of the consumer's request.timeout.ms, or of socket.timeout.ms in librdkafka. */
+function findRequestTimeoutMs(variant: Variant): number {
+  const row = usesLibrdkafka(variant, 'consumers')
+    ? settingOf(variant, 'consumer.socket.timeout.ms', 'cluster')
+    : settingOf(variant.kafka, 'request.timeout.ms', 'consumer')
+  return Number(row?.default)
 }
 
 const faultsOf = (scenario: Scenario, { faults, nodes }: World): readonly GroupFault[] =>

@@ -102,7 +102,7 @@ const kinds = {
     plural: 'have a cut link',
     usual: menuCommands.offline,
     noun: 'link cut',
-    help: 'The consumer cannot reach any broker. Its requests and their responses arrive when the fault ends.',
+    help: 'The consumer cannot reach any broker. After the fault, its requests and their responses arrive when TCP next retransmits them.',
   },
   'slow link': {
     label: 'has a slow link',

@@ -19,6 +19,7 @@ import {
   type Process,
   roundTripOf,
   sendsOneAtATime,
+  waitsForMove,
 } from './process.ts'
 import { takeStoredOffsets } from './records.ts'
 
@@ -160,7 +161,7 @@ export function reportStall(self: Process): void {
     const rule = stalledBy.fault === 'slow link' ? SLOW_COMMIT : LATENCY
     reportActivity(self, rule, Math.max(stalledBy.event, host.moveEvent, host.healedEvent))
   } else if (!stalledBy && !host.cutOff) {
-    if (isBlocked(self)) stall(self, { fault: 'move coordinator', event: host.moveEvent }, INJECTED_FAULT)
+    if (waitsForMove(self)) stall(self, { fault: 'move coordinator', event: host.moveEvent }, INJECTED_FAULT)
     else if (host.slowLinkEvent >= 0 && roundTripOf(self) >= NOTABLE_MS)
       stall(self, { fault: 'slow link', event: host.slowLinkEvent }, SLOW_COMMIT)
   }

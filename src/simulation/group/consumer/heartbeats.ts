@@ -18,7 +18,16 @@ import { POLL_TIMEOUT } from '../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL, NO_COORDINATOR, SKIPPED_POLL_EVENT } from '../trace/rules.ts'
 import { dropMembership, endsMembership, leave } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse } from './output.ts'
-import { drawUpTo, isBlocked, isBusy, isClassic, type Process, roundTripOf, sendsOneAtATime } from './process.ts'
+import {
+  drawUpTo,
+  isBlocked,
+  isBusy,
+  isClassic,
+  type Process,
+  roundTripOf,
+  sendsOneAtATime,
+  waitsForMove,
+} from './process.ts'
 
 /** The longest sleep of the consumer protocol's network thread (ConsumerNetworkThread.MAX_POLL_TIMEOUT_MS). */
 export const MAX_NETWORK_WAIT_MS = 5000
@@ -234,9 +243,7 @@ export function coordinatorDeadline(self: Process): number {
   const { behavior, config } = self.context.world
   const pollNeedsCoordinator = !behavior.nonBlockingPoll && isClassic(self) && self.state === 'STABLE'
   if (!pollNeedsCoordinator) return Infinity
-  // Requests are held either because the consumer's link is cut, or because the coordinator moves.
-  const isCoordinatorMoving = isBlocked(self) && !self.host.cutOff
-  return isCoordinatorMoving ? self.confirmedAt + config.sessionTimeout : Infinity
+  return waitsForMove(self) ? self.confirmedAt + config.sessionTimeout : Infinity
 }
 
 /** Records that poll() starts to wait for a coordinator, or no longer does. */

@@ -260,6 +260,10 @@ export const isClassic = ({ context }: Process): boolean => context.world.config
 /** Returns whether its requests are held, because its link is cut or the coordinator moves. */
 export const isBlocked = ({ context, host }: Process): boolean => context.network?.isBlocked(host.index) === true
 
+/** Returns whether it could reach the coordinator, but that is moving. It is false in a cluster. */
+export const waitsForMove = ({ context, host }: Process): boolean =>
+  !host.cutOff && context.network?.isCoordinatorMoving() === true
+
 /** In ms. It is not known in a cluster, and counts as 0. */
 export const roundTripOf = ({ context, host }: Process): number => context.network?.roundTrip(host.index) ?? 0
 

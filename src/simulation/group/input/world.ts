@@ -1,5 +1,6 @@
 // The input of a consumer group run. Times are in ms, and consumers are identified by their index.
 
+import type { DataKernel } from '../../../base/kafka/kernel/dataSchedule.ts'
 import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from './behavior.ts'
 import type { MemberSwitches } from './librdkafka.ts'
@@ -45,6 +46,12 @@ export type ConsumerSetup = {
   readonly commitsSync: boolean
 }
 
+export type GroupTcp = {
+  readonly kernel: DataKernel
+  /** The consumer closes the connection of a request that has had no response for this many ms. */
+  readonly requestTimeout: number
+}
+
 export type GroupWorld = {
   readonly partitions: number
   /** These 2 are per partition. */
@@ -71,6 +78,8 @@ export type GroupWorld = {
   /** The offsets topic cannot be created, so no consumer finds a coordinator. */
   readonly lacksOffsetsTopic?: boolean
   readonly behavior: GroupBehavior & MemberSwitches
+  /** What delays a message after a cut link. A cluster simulates its connections itself, and a replay has no cuts. */
+  readonly tcp?: GroupTcp
   /** Only a reduced run of a cluster has it. */
   readonly reduction?: {
     /** A partition that stands for several of a consumer's partitions gets this many polls in a row. */

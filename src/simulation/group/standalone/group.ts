@@ -37,6 +37,7 @@ import {
   SKIPPED,
 } from '../trace/events.ts'
 import { GroupClock } from './clock.ts'
+import { FetchConnection } from './fetchConnection.ts'
 import { GroupChannel, type GroupConnection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
 import { endWhenSteady } from './steady.ts'
@@ -81,6 +82,8 @@ class Group implements GroupContext, SimpleNetwork {
   readonly connections: readonly GroupConnection[]
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
+  private readonly fetchConnections: readonly FetchConnection[]
+  private isLoading = false
   changedAt = 0
   private endTimer: GroupTimer | undefined
   private readonly writer: TraceWriter
@@ -116,11 +119,14 @@ class Group implements GroupContext, SimpleNetwork {
     this.troubleEvents = new Int32Array(world.consumers.length).fill(RUN_EVENT)
     this.draw = seededDraws(world)
     this.connections = world.consumers.map((_, index) => ({
-      requests: new GroupChannel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
-      responses: new GroupChannel(this.clock, world.latency, (response) => this.consumers[index]?.receive(response)),
+      requests: new GroupChannel(this.clock, world.tcp, world.latency, (request) => this.coordinator.receive(request)),
+      responses: new GroupChannel(this.clock, world.tcp, world.latency, (response) =>
+        this.consumers[index]?.receive(response),
+      ),
     }))
     this.coordinator = createCoordinator(this)
     this.consumers = world.consumers.map((_, index) => createConsumer(this, index))
+    this.fetchConnections = this.consumers.map((consumer, index) => new FetchConnection(this, index, consumer))
     this.begin()
   }
 
@@ -147,12 +153,20 @@ class Group implements GroupContext, SimpleNetwork {
 
   updateConnection(consumer: number, { slower, isCutOff, isLoading }: FaultEffect): void {
     const { requests, responses } = this.connections[consumer]
-    requests.setCondition(this.world.latency + slower, isCutOff || isLoading)
+    this.isLoading = isLoading
+    requests.setCondition(this.world.latency + slower, isCutOff, isLoading)
     responses.setCondition(this.world.latency + slower, isCutOff)
   }
 
-  dropHeldRequests(consumer: number): void {
-    this.connections[consumer].requests.dropHeld()
+  setCutOff(consumer: number, isCutOff: boolean, event: EventIndex): void {
+    this.fetchConnections[consumer].setCutOff(isCutOff, event)
+  }
+
+  closeConnections(consumer: number): void {
+    const { requests, responses } = this.connections[consumer]
+    requests.dropHeld()
+    responses.dropHeld()
+    this.fetchConnections[consumer].close()
   }
 
   write(
@@ -200,6 +214,10 @@ class Group implements GroupContext, SimpleNetwork {
 
   isBlocked(consumer: number): boolean {
     return this.connections[consumer].requests.isBlocked
+  }
+
+  isCoordinatorMoving(): boolean {
+    return this.isLoading
   }
 
   roundTrip(consumer: number): number {

@@ -1,23 +1,29 @@
 // Models      the connection between a consumer and its coordinator. Like TCP, it keeps the order of messages and
-//             delivers them after an outage.
-// Leaves out  FindCoordinator, request timeouts, and the backoff of retransmissions.
+//             delivers them with the first retransmission after a cut.
+// Leaves out  FindCoordinator. A request that outlasts its timeout is delivered, where Kafka would send a new one.
 
 import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
 import { NEVER } from '../../../base/core/time.ts'
+import type { GroupTcp } from '../input/world.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
 import { Queue } from '../queue.ts'
 import type { QueuedTimer } from '../timers.ts'
 import type { GroupClock } from './clock.ts'
+import { RetransmissionWait } from './retransmission.ts'
 
 /** One direction of a connection. */
 export class GroupChannel<Message> {
   isBlocked = false
+  private isCut = false
+  private isRefused = false
+  private readonly wait: RetransmissionWait
   private readonly inFlight = new Queue<{ readonly arrivesAt: number; readonly message: Message }>()
   private readonly arrival: QueuedTimer
 
   /** @param latency one way, in ms */
   constructor(
     private readonly clock: GroupClock,
+    tcp: GroupTcp | undefined,
     public latency: number,
     deliver: (message: Message) => void,
   ) {
@@ -26,6 +32,7 @@ export class GroupChannel<Message> {
       this.arrival.set(this.inFlight.first?.arrivesAt ?? NEVER)
       if (first) deliver(first.message)
     }, RANK_NETWORK)
+    this.wait = new RetransmissionWait(clock, tcp, () => this.updateBlock())
   }
 
   /** When the next message arrives, or Infinity. */
@@ -37,18 +44,35 @@ export class GroupChannel<Message> {
     const arrivesAt = this.clock.now + this.latency
     if (!this.inFlight.first && !this.isBlocked) this.arrival.set(arrivesAt)
     this.inFlight.push({ arrivesAt, message })
+    if (this.isCut) this.wait.lose()
   }
 
-  /** The latency in ms applies to new messages, and to the held ones if this call releases them. */
-  setCondition(latency: number, isBlocked: boolean): void {
+  /**
+   * The latency in ms applies to new messages, and to the held ones when they are released. With `isRefused`, the receiver
+   * is not ready, and gets the messages as soon as it is.
+   */
+  setCondition(latency: number, isCut: boolean, isRefused = false): void {
+    const { first } = this.inFlight
+    if (isCut && !this.isCut && first) this.wait.lose(Math.max(0, this.clock.now - (first.arrivesAt - this.latency)))
+    if (!isCut && this.isCut) this.wait.endCut(2 * latency)
     this.latency = latency
+    this.isCut = isCut
+    this.isRefused = isRefused
+    this.updateBlock()
+  }
+
+  private updateBlock(): void {
+    const isBlocked = this.isCut || this.isRefused || this.wait.isWaiting
     if (isBlocked === this.isBlocked) return
     this.isBlocked = isBlocked
-    this.arrival.set(isBlocked || !this.inFlight.first ? NEVER : this.clock.now + latency)
+    this.arrival.set(isBlocked || !this.inFlight.first ? NEVER : this.clock.now + this.latency)
   }
 
+  /** Drops the held messages, because the consumer's process has ended. Its next one has a new connection. */
   dropHeld(): void {
     if (this.isBlocked) this.inFlight.clear()
+    this.wait.cancel()
+    this.updateBlock()
   }
 }
 

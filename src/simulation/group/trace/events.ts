@@ -63,6 +63,8 @@ export const SKIPPED = kind('SKIPPED', { length: 'ms' })
 export const SESSION_LOST = kind('SESSION_LOST', { since: 'ms' })
 /** The group reads on after a record that this consumer had committed, but did not finish. */
 export const RECORD_SKIPPED = kind('RECORD_SKIPPED', { partition: 'count' })
+/** The consumer's connection to its leaders works again, some time after the end of a cut link, which is the cause. */
+export const FETCHES_AGAIN = kind('FETCHES_AGAIN', {})
 
 /** `Trace.totals`, in records. The lag has grown by `lagGained` in the `gainedIn` ms since the last fault or the start. */
 export type GroupTotals = {

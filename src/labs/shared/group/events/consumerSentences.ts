@@ -192,6 +192,12 @@ const recordSkipped: EventDescriber = (trace, event) => [
   `had committed a record of partition ${fieldOf(trace, event, 'partition')} before it finished processing it, so the group skips that record`,
 ]
 
+function fetchesAgain(trace: Trace, event: EventIndex): EventText {
+  return hasRule(trace, event, rule.FETCH_RETRANSMITTED)
+    ? ['can fetch again, because TCP has retransmitted its lost Fetch']
+    : ['gives up on its lost Fetch, and fetches on a new connection']
+}
+
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
   [
@@ -210,6 +216,7 @@ export const consumerDescribers: readonly (readonly [number, EventDescriber])[] 
   ],
   [kind.POLL_TIMEOUT, withName(pollTimeout)],
   [kind.SESSION_LOST, withName(sessionLost)],
+  [kind.FETCHES_AGAIN, withName(fetchesAgain)],
   [kind.COMMIT_FAILED, commitFailed],
   [kind.REPEATED, withName(repeated)],
   [kind.RECORD_SKIPPED, withName(recordSkipped)],

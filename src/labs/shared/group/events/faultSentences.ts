@@ -45,7 +45,7 @@ export const describeFaultEnd: EventDescriber = (trace, event) => {
   if (what === 'pause') return [`${capitalize(name)} resumes.`]
   if (endsProcess(what) && staysDown(trace, event)) return [`Another fault keeps ${name} from starting again.`]
   if (endsProcess(what)) return [`${capitalize(name)} starts again.`]
-  if (what === 'cut link') return [`${capitalize(name)} can reach the brokers again.`]
+  if (what === 'cut link') return [`The link between ${name} and the brokers works again.`]
   if (what === 'slow link') return [`The link of ${name} is fast again.`]
   return [`The ${what} of ${name} ends.`]
 }

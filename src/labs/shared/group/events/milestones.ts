@@ -32,6 +32,7 @@ export function groupMilestoneOf(trace: Trace, event: EventIndex): LabMilestone 
     case kind.LONG_BATCH:
     case kind.BATCH_DONE:
     case kind.ASSIGNED:
+    case kind.FETCHES_AGAIN:
       return { role: 'change' }
     case kind.COMMIT_FAILED:
     case kind.REPEATED:

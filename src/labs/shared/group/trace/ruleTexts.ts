@@ -119,6 +119,15 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
     description:
       'The new owner of a partition starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
   },
+  'fetch-retransmitted': {
+    source: 'Linux tcp_retransmit_timer; RFC 6298',
+    description:
+      'TCP sends a lost message again, and doubles its pause after each attempt. So the connection works again only at the first attempt after the cut.',
+  },
+  'consumer-fetch-timed-out': {
+    source: 'NetworkClient.handleTimedOutRequests',
+    description: 'The consumer closes the connection of a Fetch that has had no response for its request timeout.',
+  },
   'stored-at-poll': {
     source: 'rd_kafka_update_app_pos',
     description:
