@@ -489,6 +489,17 @@ export const corrections: readonly Correction[] = [
     workloads: ['leader'],
     needs: [(_, __, until) => until === 'auto'],
   },
+  {
+    id: 'periodic-metadata-record',
+    text: 'The active controller writes a record every 500 ms (metadata.max.idle.interval.ms), which ends the wait of a Fetch. So a short fetch timeout causes fewer elections.',
+    labs: ['quorum'],
+  },
+  {
+    id: 'retransmission-after-cut',
+    text: 'TCP sends a message again that a cut link has dropped. It arrives with the first retransmission after the cut, unless its connection has closed.',
+    labs: ['quorum', 'groups'],
+    needs: [hasFault('cut link', 'cut zone')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

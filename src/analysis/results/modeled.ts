@@ -18,6 +18,7 @@ export type EvidenceKind =
   | 'real groups'
   | 'real failovers'
   | 'real lost Fetches'
+  | 'real steady quorums'
   | 'schedules of two models'
   | 'schedules of real brokers'
   | 'searches of two models'

@@ -22,6 +22,7 @@ import {
   recordedCases,
   senderCases,
   settingsReleases,
+  steadyQuorums,
 } from './recordingCounts.ts'
 
 const cases = totalCases(recordedCases)
@@ -129,6 +130,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'real groups') return `${groups} runs of real consumer groups`
   if (held === 'real failovers') return `${failovers} runs of real clusters in which a broker fails`
   if (held === 'real lost Fetches') return `${lostFetches} lost Fetch responses between real controllers`
+  if (held === 'real steady quorums') return `${steadyQuorums} runs of real controllers without a fault`
   if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
   if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
   if (held === 'searches of two models')

@@ -97,6 +97,7 @@ export const librdkafkaRuns = 68
 
 /** Fetch responses that a proxy withheld from a real controller. */
 export const lostFetches = 162
+export const steadyQuorums = 24
 
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334

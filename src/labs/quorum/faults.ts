@@ -89,11 +89,11 @@ const kinds = {
     usual: menuCommands.offline,
     ofOneLink: menuCommands.cutLink,
     noun: 'link cut',
-    help: 'Messages on these links are lost in one or both directions. The sender gets no error. The node keeps running, but to the other nodes, a cut of all its links looks like a loss of power.',
+    help: 'Messages on these links do not arrive in one or both directions. The sender gets no error, and TCP keeps sending them again. The node keeps running, but to the other nodes, a cut of all its links looks like a loss of power.',
     fields: { peer, way },
     details: link,
     modeled:
-      'While the link is cut, each message that is sent in the cut direction is lost. Messages that are already on their way still arrive.',
+      'While the link is cut, each message that is sent in the cut direction is lost. It arrives with TCP’s first retransmission after the cut, unless its connection has closed by then. Messages that are already on their way still arrive.',
   },
   'slow link': {
     label: 'has a slow link',

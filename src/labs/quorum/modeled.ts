@@ -22,15 +22,21 @@ export const modeledQuorum: readonly ModeledFact[] = [
     title: 'Fetch and long polling',
     models:
       'If the leader has no new records, it waits 500 ms before it answers a Fetch (MAX_FETCH_WAIT_MS, not configurable). It answers earlier if new records arrive, and since Kafka 4.1 also if more records have been committed. If the leader loses its role, it can answer with an error. When the leader checks that it still has a majority, it counts only valid Fetch requests.',
-    leavesOut:
-      'FetchSnapshot, and the record that an idle controller writes every 500 ms (metadata.max.idle.interval.ms). That record shortens most waits in a real cluster.',
+    leavesOut: 'FetchSnapshot.',
     held: 'recordings of KafkaRaftClient',
+  },
+  {
+    title: 'The periodic record',
+    models:
+      'A leader becomes the active controller when a majority has its first record. It then writes an empty record every 500 ms (metadata.max.idle.interval.ms), which ends the wait of each Fetch.',
+    leavesOut: 'All other metadata records, which would end a wait even sooner.',
+    held: 'real steady quorums',
   },
   {
     title: 'Requests between nodes',
     models:
-      'A node sends one request at a time to each other node. Each request has a timeout, and a backoff follows if it fails. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset.',
-    leavesOut: 'TCP. A lost message is not sent again, and a stopped node is silent instead of refusing connections.',
+      'A node sends one request at a time to each other node. Each request has a timeout, and a backoff follows if it fails. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset. After a cut, TCP sends a lost message again on the kernel’s schedule.',
+    leavesOut: 'The order of messages on a connection. A stopped node is silent instead of refusing connections.',
     held: 'recordings of KafkaRaftClient',
   },
   {

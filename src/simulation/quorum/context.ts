@@ -22,6 +22,8 @@ export type QuorumContext = {
   /** The node ids by index, in ascending order. `voters` holds indexes. */
   readonly ids: readonly number[]
   readonly voters: readonly number[]
+  /** By index: how many ms later than the first follower a node fetches, at the start and after new records. */
+  readonly offsetsMs: readonly number[]
   /** checkQuorumTimeoutMs: 1.5 times the fetch timeout, truncated to an integer. */
   readonly checkQuorum: number
 }

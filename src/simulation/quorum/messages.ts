@@ -15,11 +15,15 @@ export class Message {
   error = 0
   /** Delivery failed, and the sender will be notified. */
   isReturned = false
+  /** By how many ms it arrives later than the latency says. */
+  delay = 0
   /** The sequence number among messages of this kind on this link. */
   nth = 0
   epoch = 0
   /** The correlation id. It is unique per request and shared with the response. */
   correlation = 0
+  /** The number of the connection that carries the request and its response. */
+  connection = 0
   /** The incarnation of the process that sent the request. */
   incarnation = 0
   /** The message's latest event: SENT, ARRIVED or PARKED. */
@@ -51,6 +55,7 @@ export class Message {
     this.to = from
     this.epoch = epoch
     this.error = error
+    this.delay = 0
   }
 }
 
@@ -66,6 +71,7 @@ export class MessagePool {
     message.epoch = epoch
     message.error = 0
     message.isReturned = false
+    message.delay = 0
     return message
   }
 

@@ -1,15 +1,17 @@
 // Models      links between nodes: latency per direction, cuts, single lost messages, connection resets.
+//             TCP delivers a message that a cut has dropped with its first retransmission after the cut.
 // Kafka       raft/KafkaNetworkChannel, as seen by the Raft thread.
-// Leaves out  connections. node/networkClient.ts has what a request timeout does to them.
+// Leaves out  the order of the messages on one connection. node/networkClient.ts says when a connection is closed.
 
 import { arrayOf } from '../../base/core/arrays.ts'
 import { type Instant, NEVER } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { TraceWriter } from '../../base/core/trace/writer.ts'
+import { type DataKernel, findRetransmission } from '../../base/kafka/kernel/dataSchedule.ts'
 import type { Clock } from './clock.ts'
 import { BEGIN_EPOCH, END_EPOCH, errorWords, FETCH, messageWords, RESPONSE, UNSET, UPDATE_VOTER } from './codes.ts'
-import { messageKinds, type QuorumWorld } from './input/world.ts'
+import { type LinkCut, messageKinds, type QuorumWorld } from './input/world.ts'
 import { Losses } from './lostMessages.ts'
 import type { Message, MessagePool } from './messages.ts'
 import { MISSED, SENT } from './trace/events.ts'
@@ -25,6 +27,9 @@ class DirectedLink {
   /** The number of active cuts, and the fault of the latest one. */
   cuts = 0
   cutBy = UNSET
+  readonly allCuts: LinkCut[] = []
+  /** Counts the closed connections for requests in this direction. */
+  connection = 0
   /** The number of messages sent, by kind. */
   readonly sent = messageWords.map(() => 0)
   losses: Losses | undefined
@@ -44,6 +49,10 @@ class DirectedLink {
 
 export class Network {
   private readonly links: readonly DirectedLink[]
+  private readonly kernel: DataKernel | undefined
+  /** The messages that wait for their retransmission, by their MISSED event. */
+  private readonly unacknowledged = new Map<EventIndex, Message>()
+  private readonly retransmitEntry: number
 
   /**
    * @param ids the node ids by index
@@ -58,6 +67,8 @@ export class Network {
     private readonly faultEvent: (fault: number) => number,
   ) {
     this.links = arrayOf(ids.length * ids.length, () => new DirectedLink(world.latency))
+    this.kernel = world.kernel
+    this.retransmitEntry = clock.registerEvent((lostEvent) => this.retransmit(lostEvent))
     this.scheduleLatencies(world)
     this.scheduleCuts(world)
     this.registerLosses(world)
@@ -70,6 +81,11 @@ export class Network {
 
   private linkAt(place: number): DirectedLink {
     return this.links[place]
+  }
+
+  /** `from` and `to` are node indexes. */
+  private linkBetween(from: number, to: number): DirectedLink {
+    return this.links[from * this.ids.length + to]
   }
 
   private scheduleLatencies({ latencies }: QuorumWorld): void {
@@ -95,6 +111,7 @@ export class Network {
     cuts.forEach(({ from, to, at, until }, n) => {
       if (until <= at) return
       const place = this.linkIndex(from, to)
+      this.linkAt(place).allCuts.push(cuts[n])
       this.clock.scheduleEvent(at, cut, place, n)
       this.clock.scheduleEvent(until, heal, place, n)
     })
@@ -116,35 +133,79 @@ export class Network {
   send(message: Message, cause: EventIndex, why: number): void {
     const { clock } = this
     const { kind, from, to } = message
-    const way = this.linkAt(from * this.ids.length + to)
+    const way = this.linkBetween(from, to)
     const nth = way.sent[kind] + 1
     way.sent[kind] = nth
     message.nth = nth
+    if (kind < RESPONSE) message.connection = way.connection
     const loss = way.losses?.take(kind, clock.now)
     if (loss !== undefined) {
       const why = loss.toldAfter === undefined ? rule.LOST_SINGLE_MESSAGE : rule.LOST_BY_RESET
       return this.lose(message, cause, why, loss.fault, loss.toldAfter)
     }
-    if (way.cuts > 0) return this.lose(message, cause, rule.LOST_BY_CUT, way.cutBy, undefined)
-    const arrivesAt = way.takeArrivalTime(clock.now) as Instant
+    if (way.cuts > 0) this.dropOnCut(message, cause, way)
+    else this.transmit(message, cause, why, way.takeArrivalTime(clock.now) + message.delay)
+  }
+
+  private transmit(message: Message, cause: EventIndex, why: number, arrivesAt: number): void {
     this.traceSent(message, cause, why, arrivesAt)
-    clock.scheduleArrival(arrivesAt, message)
+    this.clock.scheduleArrival(arrivesAt, message)
+  }
+
+  private dropOnCut(message: Message, cause: EventIndex, way: DirectedLink): void {
+    const { kernel, clock } = this
+    this.traceSent(message, cause, rule.LOST_BY_CUT, NEVER)
+    const lostEvent = this.traceLost(message, rule.LOST_BY_CUT, way.cutBy)
+    const isOpenAt = (at: number): boolean => way.allCuts.every((cut) => at < cut.at || at >= cut.until)
+    const roundTrip = this.roundTripOf(message.from, message.to)
+    const resentAt = kernel ? findRetransmission(kernel, clock.now, roundTrip, isOpenAt) : NEVER
+    if (resentAt === NEVER) return this.messages.release(message)
+    this.unacknowledged.set(lostEvent, message)
+    clock.scheduleEvent(resentAt as Instant, this.retransmitEntry, lostEvent, 0)
+  }
+
+  /** The kernel does this, so it also happens while the process is paused. */
+  private retransmit(lostEvent: EventIndex): void {
+    const message = this.unacknowledged.get(lostEvent) as Message
+    this.unacknowledged.delete(lostEvent)
+    const { kind, from, to } = message
+    const way = this.linkBetween(from, to)
+    const requestWay = kind < RESPONSE ? way : this.linkBetween(to, from)
+    if (message.connection !== requestWay.connection) return this.messages.release(message)
+    this.transmit(message, lostEvent, rule.RETRANSMITTED, way.takeArrivalTime(this.clock.now))
+  }
+
+  /** Closes the connection for the requests of one node to another, which ends its retransmissions. Both are indexes. */
+  closeConnection(from: number, to: number): void {
+    this.linkBetween(from, to).connection++
+  }
+
+  /** Closes all connections to and from a process that has ended. */
+  closeConnectionsOf(node: number): void {
+    for (const other of this.ids.keys()) {
+      this.closeConnection(node, other)
+      this.closeConnection(other, node)
+    }
   }
 
   /** Returns the sequence number of the next message of a kind on a link. Nodes are given by index. */
   nextNth(from: number, to: number, kind: number): number {
-    return this.linkAt(from * this.ids.length + to).sent[kind] + 1
+    return this.linkBetween(from, to).sent[kind] + 1
   }
 
   /** Returns the present round trip between two nodes, in ms. Nodes are given by index. */
   roundTripOf(a: number, b: number): number {
-    const { length } = this.ids
-    return this.linkAt(a * length + b).latency + this.linkAt(b * length + a).latency
+    return this.latencyOf(a, b) + this.latencyOf(b, a)
+  }
+
+  /** Returns the present latency of one direction, in ms. Nodes are given by index. */
+  latencyOf(from: number, to: number): number {
+    return this.linkBetween(from, to).latency
   }
 
   /** Counts messages that were sent before the run. */
   sentBefore(from: number, to: number, kind: number, nth: number): void {
-    const way = this.linkAt(from * this.ids.length + to)
+    const way = this.linkBetween(from, to)
     const sent = Math.max(way.sent[kind], nth)
     way.sent[kind] = sent
     way.losses?.sentBefore(kind, sent)
@@ -168,9 +229,9 @@ export class Network {
   }
 
   /** Writes a MISSED event. `fault` is the index of the fault that dropped the message, or UNSET. */
-  traceLost(message: Message, why: number, fault: number): void {
+  traceLost(message: Message, why: number, fault: number): EventIndex {
     const { writer } = this
-    writer.startEvent(
+    const event = writer.startEvent(
       this.clock.now,
       message.from + 1,
       MISSED,
@@ -181,6 +242,7 @@ export class Network {
     writer.field(messageWords[message.kind])
     writer.field(this.ids[message.to])
     writer.field(message.nth)
+    return event
   }
 
   private traceSent(message: Message, cause: EventIndex, why: number, arrivesAt: number): void {

@@ -5,7 +5,7 @@
 
 import type { RandomSource } from '../../base/core/engine/randomSource.ts'
 import type { Simulation } from '../../base/core/engine/simulation.ts'
-import { type Instant, START } from '../../base/core/time.ts'
+import { type Instant, type Ms, START } from '../../base/core/time.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../base/core/trace/eventKinds.ts'
 import * as rule from '../../base/core/trace/rules.ts'
 import { type EventIndex, RUN_SUBJECT, type RunEndReason, type Trace } from '../../base/core/trace/trace.ts'
@@ -23,6 +23,7 @@ import { RaftNetworkClient } from './node/networkClient.ts'
 import { RaftNode } from './node/raftNode.ts'
 import { drainInbox, failAwaitedRequest, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
+import { PeriodicRecords } from './periodicRecords.ts'
 import { HAPPENED } from './trace/events.ts'
 import { linkDirections } from './trace/faultTarget.ts'
 import { LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED, WAIT_MESSAGE } from './trace/rules.ts'
@@ -91,6 +92,7 @@ class Quorum {
       behavior: world.behavior,
       ids,
       voters: world.voters.map((voter) => ids.indexOf(voter)).sort((a, b) => a - b),
+      offsetsMs: ids.map((id) => findOffsetMs(world, id)),
       checkQuorum: Math.trunc(1.5 * world.config.fetchTimeout),
     }
     this.nodes = ids.map((_, index) => new RaftNode(this.context, index))
@@ -99,6 +101,10 @@ class Quorum {
       for (const node of this.nodes)
         node.networkClient = new RaftNetworkClient(node, (to, event) => failAwaitedRequest(node, to, event))
     }
+    if (world.config.idleInterval > 0) {
+      for (const node of this.nodes)
+        node.periodicRecords = new PeriodicRecords(node, (event) => this.append(node, event))
+    }
     this.scheduleEvents()
     this.begin()
   }
@@ -106,7 +112,7 @@ class Quorum {
   private begin(): void {
     const { world, nodes, ids } = this
     const first = ids.indexOf(world.voters[0] ?? UNSET)
-    if (world.start === 'steady') beginSteady(nodes, first, world.followerOffset ?? 0)
+    if (world.start === 'steady') beginSteady(nodes, first)
     else if (world.start === 'elected') beginElected(nodes, first)
     else beginRecorded(nodes, world.start, ids)
     for (const node of nodes) {
@@ -340,6 +346,13 @@ class Quorum {
     this.writer.field(word(what))
     this.writer.field(what === 'rows' ? this.world.eventLimit : MAX_EVENTS_PER_INSTANT)
   }
+}
+
+/** Spreads the followers of the first leader evenly over the world's `followerOffset`. */
+function findOffsetMs({ voters, start, followerOffset = 0 as Ms }: QuorumWorld, id: number): number {
+  const followers = voters.slice(1).sort((a, b) => a - b)
+  const place = followers.indexOf(id)
+  return start === 'steady' && place > 0 ? Math.round((followerOffset * place) / (followers.length - 1)) : 0
 }
 
 /** Creates a simulation that the caller advances in steps. */

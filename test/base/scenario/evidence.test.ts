@@ -164,6 +164,7 @@ export const librdkafkaRuns = ${linesOf('librdkafka.real.jsonl').length}
 
 /** Fetch responses that a proxy withheld from a real controller. */
 export const lostFetches = ${linesOf('lost-fetch.real.jsonl').length}
+export const steadyQuorums = ${linesOf('steady.real.jsonl').length}
 
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = ${schedules.length}

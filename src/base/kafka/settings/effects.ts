@@ -87,7 +87,7 @@ const rows: readonly (readonly [on: SettingEffect['on'], when: Occasion, keys: s
     'any',
     `log.* *.log.* *retention* *segment* *compaction* cleanup.policy min.cleanable.* flush.* index.* file.* preallocate
     message.timestamp.* message.format.* message.downconversion.* remote.* follower.fetch.* num.* *.threads *.buffer.bytes *purgatory* *quota.window.*
-    offset.* offsets.* metadata.max.idle.interval.ms controller.* producer.id.* replica.high.* socket.listen.*
+    offset.* offsets.* controller.* producer.id.* replica.high.* socket.listen.*
     max.incremental.* max.request.partition.* delete.* auto.create.* auto.leader.* leader.imbalance.*`,
   ],
   // No release with a failover has these.

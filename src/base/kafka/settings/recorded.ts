@@ -139,6 +139,7 @@ export const controllerSettings: { readonly [key: string]: readonly RecordedRang
     { from: '3.0.0', to: '4.0.2', type: 'int', default: 25 },
     { from: '4.1.0', to: '4.4.0', type: 'int', default: 25, min: 0 },
   ],
+  'metadata.max.idle.interval.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 500, min: 0 }],
 }
 
 /** The same for a replicated partition. */
@@ -212,6 +213,7 @@ export const brokerSettings: { readonly [key: string]: readonly RecordedRange[] 
     { from: '3.3.0', to: '4.0.2', type: 'int', default: 1000 },
     { from: '4.1.0', to: '4.4.0', type: 'int', default: 1000, min: 0 },
   ],
+  'metadata.max.idle.interval.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 500, min: 0 }],
   'broker.session.timeout.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 9000 }],
   'broker.heartbeat.interval.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 2000 }],
   'zookeeper.session.timeout.ms': [{ from: '2.5.0', to: '3.9.2', type: 'int', default: 18000 }],

@@ -208,6 +208,12 @@ export const settingTexts: { readonly [key: string]: Texts } = {
     modeled:
       'The leader collects records for this long, counted from the first record, and then writes them to its log.',
   },
+  'metadata.max.idle.interval.ms': {
+    help: 'How often the active controller writes an empty record to the metadata log. Each record ends the wait of the followers’ Fetch requests. With 0, it writes none, and the log can be idle.',
+    source: 'QuorumController.registerWriteNoOpRecord; KIP-835',
+    modeled:
+      'A leader becomes the active controller when a majority has its first record. From then on, it writes one record after each interval. In Broker failover, this setting only decides whether the fetch timeout is long enough for a stable quorum.',
+  },
   'request.required.acks': {
     help: 'How many in-sync replicas must have a record before it is acknowledged to a Kafka 0.8 producer. Use 0, 1, a higher number, or -1 for all.',
     source: 'SyncProducerConfig; KafkaApis.handleProduceRequest',

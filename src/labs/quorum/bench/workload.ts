@@ -45,6 +45,7 @@ export function worldOf(workload: BenchWorkload): QuorumWorld {
       requestTimeout: ms(Q),
       retryBackoff: ms(20),
       appendLinger: ms(25),
+      idleInterval: ms(0),
       maxFetchWait: ms(W),
     },
     hasNetworkClients: false,

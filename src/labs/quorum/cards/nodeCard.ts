@@ -13,10 +13,12 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, NO_EVENT, restFieldsOf, wordAt } from '../../../base/core/trace/trace.ts'
+import { fetchBoundOf } from '../../../base/kafka/fetchBound.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
+import { rhythmOf } from '../../../simulation/quorum/input/rhythm.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { roleTones } from '../lanes/state.ts'
 import { asksForVotes, type Belief, type PresentQuorum, ROLE_TIMERS } from './present.ts'
@@ -125,9 +127,9 @@ function describeNeedsOfLeader(quorum: PresentQuorum): Words {
   const neededFollowers = quorum.majority - 1
   if (neededFollowers === 0) return 'The only voter'
 
-  // If an idle Fetch takes more than half of the fetch timeout, the card says why.
+  // If a Fetch takes more than half of the fetch timeout, the card says why.
   const { config } = quorum.world
-  if (idleFetchMs(quorum) > config.fetchTimeout / 2) {
+  if (longestFetchMs(quorum) > config.fetchTimeout / 2) {
     const time = formatDuration(config.maxFetchWait)
     return [
       `Holds each Fetch for up to ${time}`,
@@ -140,10 +142,10 @@ function describeNeedsOfLeader(quorum: PresentQuorum): Words {
   return [`Needs Fetches from ${followers}`, `Needs ${followers}`]
 }
 
-/** Returns how long a Fetch usually takes on the longest link if there are no new records, so that the leader holds it. */
-function idleFetchMs({ world: { config, latency, latencies } }: PresentQuorum): number {
-  const initialLatencies = latencies.filter(({ at }) => at === 0).map((link) => link.latency)
-  return config.maxFetchWait + 2 * Math.max(latency, ...initialLatencies)
+/** Returns how long a Fetch can take on the longest link of a healthy quorum. */
+function longestFetchMs({ world }: PresentQuorum): number {
+  const initialLatencies = world.latencies.filter(({ at }) => at === 0).map((link) => link.latency)
+  return fetchBoundOf(rhythmOf(world), 2 * Math.max(world.latency, ...initialLatencies)).afterElectionMs
 }
 
 /** Returns the line that counts the votes or pre-votes that a node has collected, with a flag for each voter. */
@@ -196,7 +198,7 @@ function findLateRequest(
   if (!requestTimer) return undefined
   if (roleTimer && roleTimer.deadline <= requestTimer.deadline) return undefined
 
-  const usualMs = idleFetchMs(quorum)
+  const usualMs = longestFetchMs(quorum)
   const isLate = at - requestTimer.armedAt > usualMs
   const isTimeoutTooShort = quorum.world.config.requestTimeout <= usualMs
   return isLate || isTimeoutTooShort ? requestTimer : undefined

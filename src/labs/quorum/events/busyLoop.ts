@@ -17,7 +17,7 @@ import {
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { nodeOf, startsOutage } from '../trace/queries.ts'
+import { isFirstSend, nodeOf, startsOutage } from '../trace/queries.ts'
 
 export type BusyLoop = {
   /**
@@ -76,7 +76,7 @@ function findLastFetchTimer(trace: Trace, spinEvent: EventIndex, state: StateInt
 function findLastRequest(trace: Trace, spinEvent: EventIndex): EventIndex {
   const spinningNode = subjectOf(trace, spinEvent)
   for (let event = spinEvent - 1; event >= 0; event--) {
-    const isSentByNode = kindOf(trace, event) === kind.SENT && subjectOf(trace, event) === spinningNode
+    const isSentByNode = isFirstSend(trace, event) && subjectOf(trace, event) === spinningNode
     if (isSentByNode && !isResponse(wordAt(trace, event, 'message'))) return event
   }
   return NO_EVENT

@@ -25,23 +25,31 @@ import { isResponse, isVoteResponse } from '../../../simulation/quorum/input/wor
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import {
   CONNECTION_TIMED_OUT,
+  LOST_BY_CUT,
   LOST_BY_RESET,
   LOST_NOT_RUNNING,
   LOST_REQUESTER_RESTARTED,
   QUEUED_FOR_NEW_CONNECTION,
 } from '../../../simulation/quorum/trace/rules.ts'
 import { dueVotersOf, recipientsOf } from '../announcements/ticks.ts'
-import { nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/queries.ts'
+import {
+  firstSendOf,
+  isRetransmission,
+  nodeNames,
+  numberedMessage,
+  type QuorumEventText,
+  raftNodeName,
+} from '../trace/queries.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { isGranted, rejectionReason } from './votes.ts'
 
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
-/** The SENT event of the message that an event is about, or -1 if it was sent before the run. */
+/** The first SENT event of the message that an event is about, or -1 if it was sent before the run. */
 export function sentEventOf(trace: Trace, event: EventIndex): EventIndex {
   const cause = causeOf(trace, event)
   if (cause < 0) return -1
-  if (kindOf(trace, cause) === kind.SENT) return cause
+  if (kindOf(trace, cause) === kind.SENT) return firstSendOf(trace, cause)
   return kindOf(trace, cause) === kind.ARRIVED ? sentEventOf(trace, cause) : -1
 }
 
@@ -62,6 +70,8 @@ export function describeSent(trace: Trace, event: EventIndex): QuorumEventText {
   const arrives = fieldOf(trace, event, 'arrivesAt')
   const arrival =
     Number.isFinite(arrives) && arrives > timeOf(trace, event) ? ` (arrives at ${formatMillis(arrives)})` : ''
+  if (isRetransmission(trace, event))
+    return [`TCP sends ${from}’s ${numberedMessage(trace, event)} to ${to} again${arrival}.`]
   if (!isResponse(message))
     return [`${from} sends ${numberedMessage(trace, event)} to ${to}${arrival}.`, requestDetails(trace, event, message)]
   const request = `${to}’s ${requestOf(message)}`
@@ -154,6 +164,8 @@ export function describeLost(trace: Trace, event: EventIndex): QuorumEventText {
       return [lost, `${to} has restarted since it sent the request.`]
     case rules[LOST_BY_RESET]:
       return [lost, 'The connection is reset.']
+    case rules[LOST_BY_CUT]:
+      return [lost, 'TCP keeps sending it again, with longer and longer pauses.']
     default:
       return [lost, 'Neither node gets an error.']
   }

@@ -32,7 +32,7 @@ import {
 } from '../../../simulation/quorum/trace/rules.ts'
 import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { nodeOf, raftNodeName } from '../trace/queries.ts'
+import { isRetransmission, nodeOf, raftNodeName } from '../trace/queries.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { findResetBlocker } from './missingReset.ts'
 
@@ -40,6 +40,7 @@ import { findResetBlocker } from './missingReset.ts'
 export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
   const kind = kindOf(trace, event)
   if (kind === MISSED) return describeLostMessage(trace, event)
+  if (isRetransmission(trace, event)) return { role: 'change', isMinor: true }
   if (kind === PARKED) return describeWaitingFetch(trace, event)
   if (kind === REQUEST_TIMEOUT || hasRule(trace, event, CONNECTION_TIMED_OUT)) return { role: 'expiry', isMinor: true }
   // Under this rule, a candidate's election timer expires and its backoff starts.

@@ -20,6 +20,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { IDLE_INTERVAL_KEY } from '../../../base/kafka/fetchBound.ts'
 import { messageLabel } from '../../../base/scenario/faults.ts'
 import { ELECTION, FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
@@ -161,6 +162,12 @@ function epochBefore(trace: Trace, event: EventIndex): number | undefined {
 const log: EventDescriber = (trace, event) => [
   `${subjectName(trace, event)}’s log end offset is ${fieldOf(trace, event, 'end')}.`,
   `The last record has epoch ${fieldOf(trace, event, 'epoch')}.`,
+]
+
+const periodicRecord: EventDescriber = (trace, event) => [
+  `${subjectName(trace, event)} writes its periodic record, which is empty.`,
+  '',
+  `The interval is ${IDLE_INTERVAL_KEY}.`,
 ]
 
 function highWatermark(trace: Trace, event: EventIndex): QuorumEventText {
@@ -312,7 +319,7 @@ function describeLinkFault(
   if (isOver && which === 'both') return [`${name} can reach ${other ?? 'the other controllers'} again.`]
   if (isOver) return [`${links} ${several ? 'work' : 'works'} again.`]
   return isCut
-    ? [`${links} ${are} cut${ends}.`, 'Messages are lost without an error.']
+    ? [`${links} ${are} cut${ends}.`, 'Messages do not arrive, and the sender gets no error.']
     : [`${links} ${are} slow${ends}.`]
 }
 
@@ -330,6 +337,7 @@ const describers = new Map<number, EventDescriber>([
   [kind.QUEUED, message.describeQueued],
   [kind.DISCONNECTED, message.describeDisconnected],
   [kind.ROLE, describeTransition],
+  [kind.NO_OP, periodicRecord],
   [kind.LOG, log],
   [kind.HIGH_WATERMARK, highWatermark],
   [kind.VOTES, votes],

@@ -35,6 +35,7 @@ const byKind = new Map<number, Topic>([
   [kind.BACKOFF, 'timers'],
   [kind.QUORUM_TIMER, 'timers'],
   [kind.REQUEST_TIMEOUT, 'timers'],
+  [kind.NO_OP, 'logs'],
   [kind.LOG, 'logs'],
   [kind.HIGH_WATERMARK, 'logs'],
   [kind.WAIT, 'poll loop'],

@@ -9,7 +9,6 @@ import {
   causeOf,
   type EventIndex,
   fieldOf,
-  hasKind,
   kindOf,
   restFieldsOf,
   subjectAt,
@@ -20,7 +19,7 @@ import {
 import { isVoteResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
-import { isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
+import { isFirstSend, isSent, nodeOf, raftNodeName } from '../trace/queries.ts'
 
 const NEWER_LOG = 'has a more recent log'
 
@@ -104,7 +103,7 @@ function findChosenCandidate(trace: Trace, sentEvent: EventIndex): number | unde
 
 /** Returns whether an event sends a response that rejects a vote or a pre-vote. */
 const isRejection = (trace: Trace, event: EventIndex): boolean =>
-  hasKind(trace, event, kind.SENT) && isVoteResponse(wordAt(trace, event, 'message')) && !isGranted(trace, event)
+  isFirstSend(trace, event) && isVoteResponse(wordAt(trace, event, 'message')) && !isGranted(trace, event)
 
 const isAtSameNode = (trace: Trace, event: EventIndex, otherEvent: EventIndex): boolean =>
   subjectOf(trace, event) === subjectOf(trace, otherEvent)

@@ -24,6 +24,7 @@ import * as rule from '../../../simulation/quorum/trace/rules.ts'
 import {
   findExpiredStateTimer,
   findShorteningEndEpoch,
+  isRetransmission,
   nodeOf,
   raftNodeName,
   type StateTimer,
@@ -304,5 +305,6 @@ export class PeriodPass {
 
 /** Returns whether the Raft thread hands over a request at this SENT or QUEUED event. A queued one is sent later. */
 function startsRequest(trace: Trace, event: EventIndex): boolean {
+  if (isRetransmission(trace, event)) return false
   return !isResponse(wordAt(trace, event, 'message')) && !hasKind(trace, causeOf(trace, event), kind.QUEUED)
 }

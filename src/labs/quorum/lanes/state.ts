@@ -26,8 +26,8 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { FETCH_TIMER, MISSED } from '../../../simulation/quorum/trace/events.ts'
-import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
+import { FETCH_TIMER, LOG, MISSED } from '../../../simulation/quorum/trace/events.ts'
+import { FETCH_TIMER_RESET, RECORDS_APPENDED } from '../../../simulation/quorum/trace/rules.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeOf, raftNodeName } from '../trace/queries.ts'
@@ -57,7 +57,23 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const run = readRunFacts(trace, world)
   const labels = new Labels()
   const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
-  return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
+  return {
+    id: 'state',
+    name: 'Leader',
+    about: '',
+    labels: labels.all,
+    tracks: [track, buildRecordTrack(trace, labels)],
+  }
+}
+
+/** Returns a mark for each time that the leader appends records, because that ends the Fetches which it holds. */
+function buildRecordTrack(trace: Trace, labels: Labels): Track {
+  const marks = new TrackColumns('dot', labels)
+  for (const event of eventsOfKind(trace, LOG)) {
+    if (hasRule(trace, event, RECORDS_APPENDED))
+      marks.push(timeOf(trace, event), timeOf(trace, event), 'plain', 'new record', event)
+  }
+  return marks.finish(trace.until)
 }
 
 /** Returns the roles of each voter and observer. */

@@ -3,6 +3,8 @@
 
 import { assert } from '../../../base/core/assert.ts'
 import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../base/core/time.ts'
+import { IDLE_INTERVAL_KEY } from '../../../base/kafka/fetchBound.ts'
+import { compileKernel } from '../../../base/kafka/kernel/timers.ts'
 import { effectiveSettings, settingDuration } from '../../../base/kafka/settings/effective.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -62,6 +64,7 @@ function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, even
     behavior: quorumBehaviorOf(spec),
     config: quorumConfigOf(spec),
     hasNetworkClients: true,
+    kernel: compileKernel(world.kernel),
     voters: ids.filter((id) => !isObserver(id)),
     observers: ids.filter(isObserver),
     latency: ms(world.latency),
@@ -92,6 +95,7 @@ export function quorumConfigOf(variant: Variant): QuorumConfig {
     requestTimeout: of('request.timeout'),
     retryBackoff: of('retry.backoff'),
     appendLinger: of('append.linger'),
+    idleInterval: settingDuration(value(IDLE_INTERVAL_KEY)),
     maxFetchWait: MAX_FETCH_WAIT,
   }
 }

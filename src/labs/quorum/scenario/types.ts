@@ -139,7 +139,7 @@ const fields = {
   followerOffset: duration({
     name: 'The follower offset',
     label: 'Follower offset',
-    help: 'With a stable leader, the last follower fetches this much later than the first. At 0, they time out together and split the vote. Real followers fetch up to 12 ms apart.',
+    help: 'With a stable leader, the last follower fetches this much later than the first, at the start and after each new record. At 0, they time out together and split the vote. Real followers fetch up to 12 ms apart.',
     range: [0, 50],
     max: 500,
     omit: 0,

@@ -34,8 +34,19 @@ export const nodeOf = (trace: Trace, event: EventIndex): number => subjectAt(tra
 export const isReceivedMessage = (trace: Trace, event: EventIndex): boolean =>
   hasKind(trace, event, kind.ARRIVED) || hasKind(trace, event, kind.HANDLED)
 
+/** Returns whether the kernel sends a message again that a cut has dropped. */
+export const isRetransmission = (trace: Trace, event: EventIndex): boolean => hasRule(trace, event, rule.RETRANSMITTED)
+
+/** Returns whether a node sends a message for the first time. */
+export const isFirstSend = (trace: Trace, event: EventIndex): boolean =>
+  hasKind(trace, event, kind.SENT) && !isRetransmission(trace, event)
+
 export const isSent = (trace: Trace, event: EventIndex, message: Word): boolean =>
-  hasKind(trace, event, kind.SENT) && wordAt(trace, event, 'message') === message
+  isFirstSend(trace, event) && wordAt(trace, event, 'message') === message
+
+/** Returns the first SENT event of the message that a SENT event sends. A retransmission has the loss as its cause. */
+export const firstSendOf = (trace: Trace, sent: EventIndex): EventIndex =>
+  isRetransmission(trace, sent) ? causeOf(trace, causeOf(trace, sent)) : sent
 
 export const isLostOnCutLink = (trace: Trace, event: EventIndex): boolean => hasRule(trace, event, rule.LOST_BY_CUT)
 

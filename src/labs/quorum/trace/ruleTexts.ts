@@ -90,6 +90,15 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   // What happened to a message.
   'lost-by-cut': { source: 'the scenario', description: 'A cut link drops the message without an error.' },
+  'quorum-retransmitted': {
+    source: 'Linux tcp_retransmit_timer; RFC 6298',
+    description:
+      'TCP sends a lost message again after about 200 ms, and doubles its pause after each attempt. The first attempt after the cut gets through.',
+  },
+  'periodic-record': {
+    source: 'QuorumController.registerWriteNoOpRecord; KIP-835',
+    description: 'The active controller writes an empty record after each interval, so its log is never idle for long.',
+  },
   'lost-alone': { source: 'the scenario', description: 'A fault drops this message without an error.' },
   'lost-by-reset': {
     source: 'the scenario; KafkaNetworkChannel',

@@ -1,5 +1,6 @@
 // The keys of the topic, broker and controller settings that affect a failover.
 
+import { IDLE_INTERVAL_KEY } from '../../../base/kafka/fetchBound.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { ClusterBehavior, Mode } from './behavior.ts'
 
@@ -14,6 +15,7 @@ export const keys = {
   minIsr: 'min.insync.replicas',
   unclean: 'unclean.leader.election.enable',
   elr: 'eligible.leader.replicas.version',
+  idleInterval: IDLE_INTERVAL_KEY,
   quorumFetch: 'controller.quorum.fetch.timeout.ms',
   quorumElection: 'controller.quorum.election.timeout.ms',
   offsetsReplicas: 'offsets.topic.replication.factor',
@@ -29,7 +31,15 @@ export const sessionKeyOf = ({ mode }: Pick<ClusterBehavior, 'mode'>): string =>
 /** The settings that have no effect in a mode. */
 export const unusedKeys: { readonly [mode in Mode]: readonly string[] } = {
   KRaft: [keys.zookeeperSession],
-  ZooKeeper: [keys.session, keys.ownSession, keys.heartbeat, keys.registration, keys.quorumFetch, keys.quorumElection],
+  ZooKeeper: [
+    keys.session,
+    keys.ownSession,
+    keys.heartbeat,
+    keys.registration,
+    keys.quorumFetch,
+    keys.quorumElection,
+    keys.idleInterval,
+  ],
 }
 
 /** Of the consumers. */

@@ -3,6 +3,7 @@
 
 import type { Instant, Ms } from '../../../base/core/time.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import type { DataKernel } from '../../../base/kafka/kernel/dataSchedule.ts'
 import type { QuorumBehavior } from './behavior.ts'
 
 /** The settings that all nodes share. The letters are their symbols in formulas. */
@@ -19,6 +20,8 @@ export type QuorumConfig = {
   readonly retryBackoff: Ms
   /** controller.quorum.append.linger.ms. */
   readonly appendLinger: Ms
+  /** metadata.max.idle.interval.ms. With 0, the leader writes no periodic record. */
+  readonly idleInterval: Ms
   /** W: how long a Fetch may wait at the leader (KafkaRaftClient.MAX_FETCH_WAIT_MS). Not configurable. */
   readonly maxFetchWait: Ms
 }
@@ -157,6 +160,8 @@ export type QuorumWorld = {
   readonly config: QuorumConfig
   /** False if the Raft threads use the network directly, as in the recordings of KafkaRaftClient. */
   readonly hasNetworkClients: boolean
+  /** It retransmits the messages that a cut drops. The recordings of KafkaRaftClient have no TCP, so a cut loses them. */
+  readonly kernel?: DataKernel
   readonly voters: readonly number[]
   readonly observers: readonly number[]
   /** The default one-way latency, also from a node to itself. `latencies` overrides it. */
@@ -168,7 +173,7 @@ export type QuorumWorld = {
   readonly events: readonly NodeEvent[]
   readonly faults: readonly QuorumFaultEvent[]
   readonly start: QuorumStart
-  /** With a steady start: how much later than the first follower the last one begins to fetch. */
+  /** With a steady start: how much later than the first follower the last one fetches, at first and after new records. */
   readonly followerOffset?: Ms
   readonly eventLimit: number
 }

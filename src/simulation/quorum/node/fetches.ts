@@ -94,6 +94,7 @@ export function updateCheckQuorum(node: RaftNode, replica: number): void {
 export function advanceHighWatermark(node: RaftNode): void {
   const mark = node.leaderState.nextHighWatermark(node.highWatermark)
   if (mark === node.highWatermark) return
+  if (node.highWatermark === UNSET) node.periodicRecords?.activate()
   node.setHighWatermark(mark, rule.HIGH_WATERMARK_ADVANCED)
   if (node.context.behavior.earlyAnswer !== 'records or mark') return
   completeWaitingFetches(node, Number.POSITIVE_INFINITY, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED)

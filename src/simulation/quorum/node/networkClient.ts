@@ -176,6 +176,7 @@ export class RaftNetworkClient {
     connection.sentAt = NEVER
     connection.backoffUntil = this.node.now + RECONNECT_BACKOFF_MS
     this.dropQueued(connection)
+    this.node.context.network.closeConnection(this.node.index, to)
     this.onClosed(to, event)
   }
 

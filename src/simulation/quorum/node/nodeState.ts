@@ -40,6 +40,8 @@ export abstract class NodeState {
   retries = 1
   hasFetched = false
   hasUpdatedLeader = false
+  /** It has fetched records since it sent its last Fetch. */
+  hasNewRecords = false
   /** In Resigned: the voters that acknowledged EndQuorumEpoch, and the preferred successors. */
   readonly endAcknowledged: Uint8Array
   successors: readonly number[] = []

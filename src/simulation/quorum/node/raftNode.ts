@@ -10,6 +10,7 @@ import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { CANDIDATE, FOLLOWER, LEADER, messageWords, PROSPECTIVE, RESIGNED, roleWords, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
+import type { PeriodicRecords } from '../periodicRecords.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import type { RaftNetworkClient } from './networkClient.ts'
@@ -36,6 +37,8 @@ const NOT_TRACED = -2
 export class RaftNode extends NodeState {
   /** Undefined in a world without network clients. */
   networkClient: RaftNetworkClient | undefined
+  /** Undefined if the log is idle. */
+  periodicRecords: PeriodicRecords | undefined
   private changes = 0
   private readonly changeRule = new Uint16Array(CHANGE_COUNT)
   private readonly changeCause = new Int32Array(CHANGE_COUNT)

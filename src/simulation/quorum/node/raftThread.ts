@@ -171,6 +171,7 @@ export function stopProcess(node: RaftNode): void {
   inbox.length = 0
   node.slots.resetAll()
   node.networkClient?.reset()
+  context.network.closeConnectionsOf(node.index)
   node.highWatermark = UNSET
   node.incarnation++
 }

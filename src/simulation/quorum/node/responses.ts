@@ -113,6 +113,7 @@ function handleFetchResponse(node: RaftNode, message: Message): void {
     if (records > 0) {
       log.appendAsFollower(message.records, log.end + records)
       node.logChanged(rule.RECORDS_FETCHED)
+      node.hasNewRecords = true
     }
     const mark = Math.min(message.c, log.end)
     if (mark > node.highWatermark) node.setHighWatermark(mark, rule.HIGH_WATERMARK_FETCHED)

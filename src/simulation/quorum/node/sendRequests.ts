@@ -81,6 +81,10 @@ function sendFetch(node: RaftNode, to: number, why: number): void {
   message.a = log.end
   message.b = log.lastEpoch
   message.c = behavior.earlyAnswer === 'records or mark' ? node.highWatermark : UNSET
+  // A follower stores new records before it fetches again, and real hosts differ in how long that takes. Since Kafka 4.1,
+  // the leader answers this Fetch at once, so the followers' timers are that far apart. Before that, they stay together.
+  if (node.hasNewRecords) message.delay = context.offsetsMs[node.index]
+  node.hasNewRecords = false
   sendRequest(node, message, why)
 }
 

@@ -25,11 +25,9 @@ import { toCandidate, toProspective, updateVoterPeriod } from './transitions.ts'
 const NEVER = Number.POSITIVE_INFINITY
 
 /**
- * The first voter leads epoch 1, all logs are equal, and each follower has just received a Fetch response. The responses of
- * the voters are spread evenly over `offset` ms.
+ * The first voter leads epoch 1, all logs are equal, and each follower has just received a Fetch response.
  */
-export function beginSteady(nodes: readonly RaftNode[], leader: number, offset: number): void {
-  const followers = nodes.filter(({ isVoter, index }) => isVoter && index !== leader)
+export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
   for (const node of nodes) {
     const { context, index } = node
     const { fetchTimeout } = context.config
@@ -44,10 +42,10 @@ export function beginSteady(nodes: readonly RaftNode[], leader: number, offset: 
       leaderState.acknowledged.fill(1)
       leaderState.lastFetch.fill(0)
       if (leaderState.tickAt === 0) leaderState.tickAt = Math.trunc(fetchTimeout / 2)
+      node.periodicRecords?.beginSteady()
     } else {
       node.hasFetched = true
-      const place = followers.indexOf(node)
-      node.firstWake = place > 0 ? Math.round((offset * place) / (followers.length - 1)) : 0
+      node.firstWake = context.offsetsMs[index]
       node.fetchDeadline = node.firstWake + fetchTimeout
       node.updateVoterAt = node.firstWake + updateVoterPeriod(node)
     }

@@ -15,6 +15,7 @@ export const WAIT = kind('WAIT', { wakesAt: 'instant' }, undefined, 'quiet')
 /**
  * A message is sent. `epoch` is the request's epoch or the response's leader epoch (NONE for a top-level error).
  * `error` is NONE in a request. `arrivesAt` is NEVER if the message is lost in transit, and the rule gives the reason.
+ * A retransmission that gets through is a second SENT event with the same `nth`, whose cause is the MISSED event.
  * The extra fields depend on the kind:
  * Fetch: offset, last epoch, high watermark
  * Fetch response: leader, record count, high watermark, then epoch and end offset if the logs diverge
@@ -85,4 +86,7 @@ export const HAPPENED = kind('HAPPENED', { what: 'word', fault: 'count' })
 /** A request waits in the network client, and the rule says for what. `nth` is the number that it gets if it is sent. */
 export const QUEUED = kind('QUEUED', { message: 'word', to: 'count', nth: 'count' })
 
-defineRoutine(SENT, ARRIVED, HANDLED, PARKED, UNPARKED, LOG, HIGH_WATERMARK, TICK, FETCH_TIMER, QUORUM_TIMER)
+/** The active controller writes its periodic record, which is empty. */
+export const NO_OP = kind('NO_OP', {})
+
+defineRoutine(NO_OP, SENT, ARRIVED, HANDLED, PARKED, UNPARKED, LOG, HIGH_WATERMARK, TICK, FETCH_TIMER, QUORUM_TIMER)

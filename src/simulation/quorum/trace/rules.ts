@@ -97,3 +97,7 @@ export const SHUTDOWN_OVER = rule('shutdown-over', 'client')
 export const CONNECTION_TIMED_OUT = rule('quorum-connection-timed-out', 'setting', REQUEST)
 export const QUEUED_BEHIND_OLD_REQUEST = rule('queued-behind-old-request', 'client')
 export const QUEUED_FOR_NEW_CONNECTION = rule('queued-for-new-connection', 'client')
+
+// The active controller, and the kernel.
+export const PERIODIC_RECORD = rule('periodic-record', 'setting', settingKeys.idleInterval)
+export const RETRANSMITTED = rule('quorum-retransmitted', 'kernel')

@@ -43,4 +43,12 @@ export const controllerSettings: DeclaredSettings = {
     unit: 'ms',
     slider: [0, 1000],
   },
+  'metadata.max.idle.interval.ms': {
+    label: 'Periodic record interval',
+    labs: { quorum: 'advanced', failover: 'advanced' },
+    optionalIn: 'any',
+    owners: ['controller'],
+    unit: 'ms',
+    slider: [0, 2000],
+  },
 }

@@ -103,6 +103,7 @@ function worldOf(input: Input, behavior: QuorumBehavior): QuorumWorld {
       requestTimeout: ms(config.Q),
       retryBackoff: ms(config.B),
       appendLinger: ms(config.linger),
+      idleInterval: ms(0),
       maxFetchWait: ms(config.W),
     },
     hasNetworkClients: false,
