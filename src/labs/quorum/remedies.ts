@@ -14,13 +14,10 @@ import {
   type Remedy,
   ROUND_TIMES,
 } from '../../analysis/results/remedy.ts'
-import { outlastsIdleFetch } from '../../base/kafka/idleFetch.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { longestLatencyOf } from '../../simulation/network/zones.ts'
 import { ELECTION, FETCH, REQUEST } from '../../simulation/quorum/input/settingKeys.ts'
-import { zoneNetworkOf } from '../shared/zones.ts'
-import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
+import { findFetchBoundMs, leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 import { DEFAULT_REQUEST_TIMEOUT_MS } from './scenario/linkSpeed.ts'
 import { faultsByNode } from './scenario/zones.ts'
 
@@ -70,13 +67,13 @@ function adjustFetchTimeout(scenario: Scenario, currentValue: Present, isVoteSlo
   const shorterMs = isFarAboveDefault ? DEFAULT_FETCH_TIMEOUT_MS : MIN_FETCH_TIMEOUT_MS
   // A shorter fetch timeout comes with an election timeout of at most the default, unless the votes need more time.
   const electionTimeout = isVoteSlow ? {} : atMost(currentValue, ELECTION, DEFAULT_ELECTION_TIMEOUT_MS)
-  const latencyMs = longestLatencyOf(zoneNetworkOf(scenario.world))
+  const boundMs = findFetchBoundMs(scenario, 0)
   const mayKeepTimeout = currentMs >= DEFAULT_FETCH_TIMEOUT_MS && faults.some(({ kind }) => kind === 'pause')
 
   return adjustable(currentValue, FETCH, {
     safe: [MIN_FETCH_TIMEOUT_MS, Math.max(MAX_FETCH_TIMEOUT_MS, currentMs)],
-    // The values to choose from are the round times that are long enough for a Fetch without new records.
-    steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, latencyMs)),
+    // The values to choose from are the round times that are long enough for each Fetch of a healthy follower.
+    steps: ROUND_TIMES.filter((ms) => ms > boundMs),
     // `needs` returns the other settings that must change along with a value.
     needs: (ms) => (ms < currentMs ? electionTimeout : {}),
     lower: {
@@ -107,7 +104,7 @@ function adjustElectionTimeout(currentValue: Present, isVoteSlow: boolean): Reme
   })
 }
 
-/** Returns the request timeout that outlasts an idle Fetch, also while a link is slow, or 0 without followers. */
+/** Returns the request timeout that outlasts a held Fetch, also while a link is slow, or 0 without followers. */
 function findLeastRequestTimeoutMs(scenario: Scenario): number {
   const healthyMs = leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0
   const slowLinks = scenario.world.faults.filter(({ on, kind }) => on && kind === 'slow link')

@@ -16,7 +16,7 @@ export const fetchWords: TradeOffWords = {
   harmWhenHealthy: 'the quorum holds elections although its leader is healthy',
   noHarmWhenHealthy: 'the quorum keeps a healthy leader',
   whyAboveDelay:
-    'When the leader has no new records, it waits up to 500 ms before it answers a Fetch. Such a wait can come just before a freeze and just after it, and the follower’s timer keeps running. That is why the timeout must be well above the length of the freeze.',
+    'The leader holds a Fetch until its next record, which can take 500 ms. Such a wait can come just before a freeze, and the follower’s timer keeps running. That is why the timeout must be well above the length of the freeze.',
   sideEffect: {
     endsAt: (value) => `Repeats of BeginQuorumEpoch end at ${value}`,
     explain: (value) =>

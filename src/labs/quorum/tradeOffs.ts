@@ -1,11 +1,26 @@
 // The 2 sides of the fetch timeout (KIP-1236).
 
-import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
+import {
+  type LeastTimeout,
+  type TradeOff,
+  temporaryFaults,
+  usualFailure,
+  usualFaultsOf,
+} from '../../analysis/sweep/sides/tradeOff.ts'
+import { formatMillis } from '../../base/core/text/duration.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { findFetchBoundMs } from './scenario/advice.ts'
 import { fetchWords } from './tradeOffWords.ts'
 
 /** In ms. A run simulates each Fetch for twice the timeout, and a sweep takes thousands of runs. */
 const LONGEST_DELAY = 10 * 60_000
+
+/** The runs of a delay start with a steady quorum, so they cannot show the longer wait after an election. */
+function findBoundAfterElection(system: Scenario): LeastTimeout {
+  const boundMs = findFetchBoundMs(system, 0)
+  const reason = `After an election, a follower can wait ${formatMillis(boundMs)} for a Fetch response. The timeout must be longer than that.`
+  return { boundMs, reason }
+}
 
 export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
@@ -19,6 +34,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         worldFor: temporaryFaults([{ ...kill.fault, kind: 'pause' }]),
         measure: 'elections',
         sideEffect: 'repeats',
+        leastIn: findBoundAfterElection,
       },
       hasChanceAtEnds: true,
       longestDelay: LONGEST_DELAY,

@@ -88,15 +88,19 @@ function requireShortFailure(scenario: Scenario, sides: Sides, label: string): R
  */
 function requireHarmlessDelay(scenario: Scenario, sides: Sides): Requirement {
   const harmless = requireAbsence(scenario, sides.tradeOff.delay.measure)
-  const delayMs = sides.length
   const settingId = sides.timer.input
+  if (!settingId) return harmless
   // The rule applies only to a delay that has a length, and that is of the kind which the lab declares.
-  if (!delayMs || !settingId || !hasUsualDelay(sides)) return harmless
+  const delayMs = hasUsualDelay(sides) ? sides.length : undefined
+  const { leastIn } = sides.tradeOff.delay
+  if (!delayMs && !leastIn) return harmless
 
-  const reason = `The timeout must be longer than the delay of ${readableDuration(delayMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
   const certainFailureIn = (system: Scenario): string | undefined => {
     const timeoutMs = Number(inputOf(system, settingId)?.get(system, 0))
-    return timeoutMs <= delayMs ? reason : undefined
+    if (delayMs && timeoutMs <= delayMs)
+      return `The timeout must be longer than the delay of ${readableDuration(delayMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
+    const least = leastIn?.(system)
+    return least && timeoutMs <= least.boundMs ? least.reason : undefined
   }
   return { ...harmless, certainFailureIn }
 }

@@ -40,6 +40,9 @@ type RelatedFailure = {
   readonly world: Partial<World>
 }
 
+/** A timeout of `boundMs` or less is never safe. `reason` says why, in whole sentences. */
+export type LeastTimeout = { readonly boundMs: number; readonly reason: string }
+
 /** What a timeout must outlast. */
 type TemporaryDelay = {
   /** The id of a count that must be 0, or of a wait that must not fail. */
@@ -52,6 +55,8 @@ type TemporaryDelay = {
   readonly sideEffect?: string
   /** The id of another timer that must outlast the delay too. */
   readonly alsoLimitedBy?: string
+  /** A wait that the timeout must outlast even without the delay, and that the runs of the delay do not have. */
+  leastIn?(system: Scenario): LeastTimeout
 }
 
 export type TradeOff = {

@@ -108,7 +108,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
   const blockingEvent = findResetBlocker(trace, timeout.event)
   if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
-    const text = `${name}’s link works again, but no retry of its Fetch succeeds within the ${limit}.`
+    const text = `${name}’s link works again, but TCP does not retransmit the lost message within the ${limit}.`
     return { text, timers }
   }
 

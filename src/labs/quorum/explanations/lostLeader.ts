@@ -19,7 +19,7 @@ import {
   losingCandidatesOf,
 } from '../results/elections.ts'
 import { areLinked } from '../results/workingLeader.ts'
-import { findShorteningEndEpoch } from '../trace/queries.ts'
+import { findShorteningEndEpoch, isLostOnCutLink } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import { type LeaderLoss, startsBeforeFault } from './leaderLoss.ts'
 import { nameFetchTimeout } from './mechanisms.ts'
@@ -105,6 +105,12 @@ export const leaderIsBackInVain: Entry = ({ trace, loss, config, nameOf }) => {
   if (!isBackBeforeTimeout) return undefined
   const lostEvent = findResetBlocker(trace, timeout.event)
   const isLostDuringFault = hasKind(trace, lostEvent, MISSED) && timeOf(trace, lostEvent) < idle.from
+  if (isLostDuringFault && isLostOnCutLink(trace, lostEvent))
+    return {
+      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a message that was lost during the fault. TCP doubles its pause after each retransmission, so the ${nameFetchTimeout(config)} expires first.`,
+      timers: ['fetch'],
+      steps: [{ event: lostEvent }],
+    }
   if (isLostDuringFault && config.requestTimeout >= config.fetchTimeout)
     return {
       text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a Fetch response, because a message was lost during the fault. It would fetch again only after the request timeout of ${formatDuration(config.requestTimeout)}, and its ${nameFetchTimeout(config)} expires first.`,

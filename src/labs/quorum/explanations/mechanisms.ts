@@ -4,6 +4,7 @@ import { type ComparedKeys, nameTimeout } from '../../../analysis/results/explan
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import type { SlowFetch } from './slowFetch.ts'
 
 export const ONLY_VOTER =
   'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
@@ -30,8 +31,16 @@ export function describeMissingMajority(world: QuorumWorld, running: number): st
   return `A leader needs ${needed} of the ${all} voters (controllers), but none can reach that many.`
 }
 
-export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: number): string =>
-  `When the leader has no new records, it waits ${formatDuration(maxFetchWait)} before it answers a Fetch. The network adds ${formatDuration(roundTripMs)}.`
+/** Says why a healthy leader takes so long to respond. */
+export function describeFetchWait(config: QuorumConfig, { roundTripMs, fetchMs, followsElection }: SlowFetch): string {
+  if (fetchMs === roundTripMs) return describeRoundTrip(roundTripMs)
+  const [interval, wait] = [formatDuration(config.idleInterval), formatDuration(fetchMs)]
+  if (followsElection)
+    return `A new leader writes its first periodic record only after ${interval}, so a follower waits ${wait} for a Fetch response.`
+  if (fetchMs < config.maxFetchWait + roundTripMs)
+    return `The leader holds a Fetch until its next record, which it writes every ${interval}. So a follower waits ${wait} for a response.`
+  return `When the leader has no new records, it waits ${formatDuration(config.maxFetchWait)} before it answers a Fetch. The network adds ${formatDuration(roundTripMs)}.`
+}
 
 export const describeTooSlowForFetchTimeout = (config: QuorumConfig): string =>
   `A follower with a ${nameFetchTimeout(config)} gives up before the response arrives.`
@@ -39,8 +48,15 @@ export const describeTooSlowForFetchTimeout = (config: QuorumConfig): string =>
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
   `A follower with a request timeout of ${formatDuration(requestTimeout)} can give up before such a late response arrives.`
 
-export const describeSlowFetch = (config: QuorumConfig, roundTripMs: number): string =>
-  `A Fetch without new records takes ${formatDuration(config.maxFetchWait + roundTripMs)}, but it must take less than the ${nameFetchTimeout(config)}.`
+export function describeSlowFetch(config: QuorumConfig, { roundTripMs, fetchMs, followsElection }: SlowFetch): string {
+  const [wait, limit] = [formatDuration(fetchMs), nameFetchTimeout(config)]
+  if (fetchMs === roundTripMs) return `A Fetch needs a round trip of ${wait}, but it must take less than the ${limit}.`
+  if (followsElection)
+    return `After an election, a Fetch takes ${wait} until the new leader’s first periodic record, but it must take less than the ${limit}.`
+  if (fetchMs < config.maxFetchWait + roundTripMs)
+    return `A Fetch waits ${wait} for the leader’s next periodic record, but it must take less than the ${limit}.`
+  return `A Fetch without new records takes ${wait}, but it must take less than the ${limit}.`
+}
 
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`

@@ -36,7 +36,7 @@ function describeDisruption(facts: Facts): string | undefined {
   const { trace, world, history, elections, timeouts, slowFetch, nameOf } = facts
   const isolated = elections.find(({ node, at }) => !isConnectedToMajority(history, world, node, at))
   if (isolated) return `${nameOf(isolated.node)} is cut off and does not ask the others first (no pre-vote)`
-  if (slowFetch) return 'a Fetch without new records takes longer than a follower waits'
+  if (slowFetch) return 'a Fetch takes longer than a follower waits'
   const timeout = timeouts.at(0)
   if (!timeout) return undefined
   const blockingEvent = findResetBlocker(trace, timeout.event)

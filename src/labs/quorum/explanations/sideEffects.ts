@@ -7,7 +7,7 @@ import { REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
 import { checkIntervalOf } from '../announcements/story.ts'
 import { busyLoopOf } from '../events/busyLoop.ts'
 import { observerRecovery } from '../results/history.ts'
-import { roundTripAt } from '../results/latencies.ts'
+import { fetchBoundAt, roundTripAt } from '../results/latencies.ts'
 import { nodeOf } from '../trace/queries.ts'
 import type { Entry } from './facts.ts'
 import { OBSERVER_SEARCH, UPDATE_VOTER_LOOP } from './mechanisms.ts'
@@ -48,10 +48,11 @@ export const leaderRepeatsAnnouncement: Entry = ({ readings, world }) => {
   }
   const rule = `The leader announces itself again if a voter has not fetched for half the fetch timeout (${half}).`
   const [leader, ...followers] = world.voters
-  const cycleMs = world.config.maxFetchWait + Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
+  const roundTripMs = Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
+  const cycleMs = fetchBoundAt(world, leader, roundTripMs, 0).steadyMs
   if (cycleMs >= intervalMs)
     return {
-      text: `${rule} When there are no new records, a voter fetches only every ${formatDuration(cycleMs)}.`,
+      text: `${rule} The leader holds a Fetch while it has nothing new, so a voter’s Fetches are up to ${formatDuration(cycleMs)} apart.`,
       timers,
     }
   return { text: `${rule} Even a healthy voter’s Fetch can be that late.`, timers }

@@ -7,7 +7,7 @@ import { delayedFetchOf } from '../results/delayedFetch.ts'
 import { failedPreVotes } from '../results/elections.ts'
 import { busyLoopDuration } from '../results/metric.ts'
 import type { Entry } from './facts.ts'
-import { describeIdleFetch, describeMissingResponse, describeTooSlowForRequestTimeout } from './mechanisms.ts'
+import { describeFetchWait, describeMissingResponse, describeTooSlowForRequestTimeout } from './mechanisms.ts'
 
 const followerGivesUp: Entry = ({ timeouts, config, nameOf }) => {
   const timeout = timeouts.at(0)
@@ -16,8 +16,8 @@ const followerGivesUp: Entry = ({ timeouts, config, nameOf }) => {
 
 const requestTimeoutIsShortToo: Entry = ({ config, slowFetch }) => {
   if (!slowFetch) return undefined
-  if (config.maxFetchWait + slowFetch.roundTripMs < config.requestTimeout) return undefined
-  const text = `${describeIdleFetch(config, slowFetch.roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`
+  if (slowFetch.fetchMs < config.requestTimeout) return undefined
+  const text = `${describeFetchWait(config, slowFetch)} ${describeTooSlowForRequestTimeout(config)}`
   return { text, timers: ['request'] }
 }
 

@@ -4,18 +4,19 @@
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
 //
-// An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`.
+// A slow Fetch is one that takes too long although nothing is broken (slowFetch.ts).
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
+import type { QuorumConfig } from '../../../simulation/quorum/input/world.ts'
 import { roundTripAt } from '../results/latencies.ts'
 import { findExpiredStateTimer } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import { leaderMissesFetches } from './majority.ts'
 import {
-  describeIdleFetch,
+  describeFetchWait,
   describeRoundTrip,
   describeSlowFetch,
   describeTooSlowForFetchTimeout,
@@ -75,7 +76,7 @@ function findShortestRoundTripMs({ trace, world }: Facts): number {
   return shortestMs
 }
 
-/** Fits if the response to an idle Fetch comes after the request timeout. */
+/** Fits if the response to a slow Fetch comes after the request timeout. */
 export const requestTimeoutIsTooShort: Entry = (facts) => {
   const { slowFetch, config, elections, hasPreVote, timeouts } = facts
   if (slowFetch?.limit !== 'requestTimeout') return undefined
@@ -85,7 +86,7 @@ export const requestTimeoutIsTooShort: Entry = (facts) => {
   const timesOutInVain = timeouts.length > 0 && !elections.some(({ won }) => won)
   if (!isEveryResponseLate || !timesOutInVain)
     return withEffect(facts, {
-      text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`,
+      text: `${describeFetchWait(config, slowFetch)} ${describeTooSlowForRequestTimeout(config)}`,
       ...tested,
     })
 
@@ -105,7 +106,7 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   if (!isLeaderUndisturbed) return undefined
   const name = nameOf(slowFetch.timeout.node)
   return {
-    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} So the follower ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
+    text: `${describeSlowFetch(config, slowFetch)} So the follower ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
     ...aboutFetchTimeout,
   }
 }
@@ -115,13 +116,13 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
   const election = elections.at(0)
   if (!slowFetch || !hasPreVote || election?.need !== 'unnecessary') return undefined
   // If the wait at the leader alone fills the fetch timeout, that is the more important fact.
-  if (config.fetchTimeout <= config.maxFetchWait) return undefined
+  if (expiresOnAnyNetwork(config)) return undefined
   // The pre-vote lasts from the timeout that triggers the election until the node becomes a candidate.
   const isDuringPreVote = (at: number): boolean => election.trigger.at <= at && at < election.at
   const doesOtherTimeOut = timeouts.some(({ node, at }) => node !== election.node && isDuringPreVote(at))
   if (!doesOtherTimeOut) return undefined
   return {
-    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they agree to each other’s requests for an election (pre-vote).`,
+    text: `${describeSlowFetch(config, slowFetch)} The followers time out together, so they agree to each other’s requests for an election (pre-vote).`,
     ...aboutFetchTimeout,
   }
 }
@@ -130,7 +131,7 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
 export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, measure }) => {
   if (!slowFetch || hasPreVote || measure !== 'elections') return undefined
   return {
-    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} At each timeout, a follower starts an election without asking the others first (no pre-vote).`,
+    text: `${describeSlowFetch(config, slowFetch)} At each timeout, a follower starts an election without asking the others first (no pre-vote).`,
     ...aboutFetchTimeout,
   }
 }
@@ -141,11 +142,15 @@ export const fetchTimeoutIsTooShort: Entry = (facts) => {
   if (!slowFetch) return undefined
   const { roundTripMs } = slowFetch
   const isNetworkAloneTooSlow = roundTripMs >= config.fetchTimeout
-  if (!isNetworkAloneTooSlow && config.maxFetchWait >= config.fetchTimeout)
+  if (!isNetworkAloneTooSlow && expiresOnAnyNetwork(config))
     return withEffect(facts, { text: describeLongPollAlone(facts, roundTripMs), ...aboutFetchTimeout })
-  const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
+  const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeFetchWait(config, slowFetch)
   return withEffect(facts, { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, ...aboutFetchTimeout })
 }
+
+/** Returns whether the leader of an idle log holds a Fetch for the whole fetch timeout. */
+const expiresOnAnyNetwork = ({ idleInterval, maxFetchWait, fetchTimeout }: QuorumConfig): boolean =>
+  idleInterval === 0 && fetchTimeout <= maxFetchWait
 
 /** Says what a late response means for the explained measure, if that is not obvious. */
 function withEffect(facts: Facts, explanation: WrittenExplanation): WrittenExplanation | undefined {

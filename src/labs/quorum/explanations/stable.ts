@@ -93,7 +93,7 @@ export const marginRemains: Entry = (facts) => {
   const longest = formatDuration(config.fetchTimeout - closest.left)
   const majority = majorityRemains(facts) ? 'The fault does not cost the leader its majority. ' : ''
   return {
-    text: `${majority}A running follower waits at most ${longest} for a response, because the leader holds a Fetch for up to ${formatDuration(config.maxFetchWait)} and the network adds the rest. What is left of the ${nameFetchTimeout(config)} is the margin.`,
+    text: `${majority}A running follower waits at most ${longest} for a response, because the leader holds a Fetch until it has something new, for up to ${formatDuration(config.maxFetchWait)}. What is left of the ${nameFetchTimeout(config)} is the margin.`,
     timers: ['fetch'],
   }
 }

@@ -5,10 +5,12 @@
 // 1100 ms, and the response is back at 1200 ms. A fetch timer of 500 ms has expired by then, so the search goes on after
 // the end of the period.
 
+import { memoize } from '../../../base/core/memoize.ts'
 import type { TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
 import {
   causeOf,
   type EventIndex,
+  eventsOfKind,
   fieldOf,
   firstEventFrom,
   hasKind,
@@ -19,7 +21,15 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import { MISSED, SENT, UNPARKED } from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../trace/queries.ts'
+import {
+  firstSendOf,
+  isFirstSend,
+  isReceivedMessage,
+  isRetransmission,
+  messageName,
+  nodeOf,
+  raftNodeName,
+} from '../trace/queries.ts'
 
 /**
  * Returns the times of the last request in a period, and of its response. Returns undefined if there is no request, or if
@@ -49,7 +59,7 @@ function findLastRequest(trace: Trace, period: TimerPeriod): EventIndex | undefi
   const firstEvent = firstEventFrom(trace, period.armedAt)
   const lastEvent = firstEventFrom(trace, period.endedAt) - 1
   for (let event = lastEvent; event >= firstEvent; event--) {
-    const isSentByNode = hasKind(trace, event, SENT) && subjectAt(trace, event).name === period.node
+    const isSentByNode = isFirstSend(trace, event) && subjectAt(trace, event).name === period.node
     if (!isSentByNode) continue
     const message = wordAt(trace, event, 'message')
     const isAwaited = period.timer === 'fetch' ? message === 'Fetch' : !isResponse(message)
@@ -58,8 +68,15 @@ function findLastRequest(trace: Trace, period: TimerPeriod): EventIndex | undefi
   return undefined
 }
 
+/** Returns the retransmissions that get through, by the first SENT event of their message. */
+const retransmissionsOf = memoize((trace: Trace): ReadonlyMap<EventIndex, EventIndex> => {
+  const retransmissions = eventsOfKind(trace, SENT).filter((event) => isRetransmission(trace, event))
+  return new Map(retransmissions.map((event) => [firstSendOf(trace, event), event]))
+})
+
 /** Returns when a message arrives. Returns undefined if it is lost, or if its receiver is not running. */
-function findArrivalTime(trace: Trace, sentEvent: EventIndex): number | undefined {
+function findArrivalTime(trace: Trace, firstSend: EventIndex): number | undefined {
+  const sentEvent = retransmissionsOf(trace).get(firstSend) ?? firstSend
   const arrivesAt = fieldOf(trace, sentEvent, 'arrivesAt')
   if (!Number.isFinite(arrivesAt)) return undefined
   // A message can also be lost at the instant of its arrival, which writes a MISSED event.
@@ -87,7 +104,7 @@ function findResponse(trace: Trace, requestEvent: EventIndex): EventIndex | unde
     if (nodeOf(trace, event) !== peer) continue
     if (startsHandling(trace, event, requestType) && fieldOf(trace, event, 'from') === sender)
       isHandlingRequest = fieldOf(trace, event, 'nth') === sequenceNumber
-    if (!isHandlingRequest || !hasKind(trace, event, SENT)) continue
+    if (!isHandlingRequest || !isFirstSend(trace, event)) continue
     if (fieldOf(trace, event, 'to') === sender && wordAt(trace, event, 'message') === responseType) return event
   }
   return undefined

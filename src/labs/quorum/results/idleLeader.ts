@@ -1,6 +1,7 @@
 // Finds how long a leader that can be reached again still waits for a majority to fetch from it.
 //
-// A follower whose Fetch was lost sends no other until a timeout expires. For example, the leader's links work again at
+// A follower whose Fetch was lost sends no other until TCP has delivered it or a timeout expires.
+// For example, the leader's links work again at
 // 3 s, but its followers stay silent until they replace it at 4 s. The leader cannot commit anything in that second.
 
 import { lengthOf, type Range } from '../../../base/core/range.ts'
@@ -16,7 +17,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, nodeOf } from '../trace/queries.ts'
+import { isReceivedMessage, isRetransmission, nodeOf } from '../trace/queries.ts'
 import type { StateInterval } from './history.ts'
 import { maxLatency } from './latencies.ts'
 
@@ -58,12 +59,12 @@ function findMajorityFetch(trace: Trace, { voters }: QuorumWorld, leader: number
   return undefined
 }
 
-/** Returns whether a received Fetch was sent after a response of the leader, as usual, and not after a timeout. */
+/** Returns whether a received Fetch was sent after a response of the leader, as usual, and not after a timeout or a loss. */
 function followsResponse(trace: Trace, received: number): boolean {
   const sent = causeOf(trace, received)
   if (sent < 0) return false
   const cause = causeOf(trace, sent)
-  if (!isReceivedMessage(trace, cause)) return false
+  if (!isReceivedMessage(trace, cause) || isRetransmission(trace, causeOf(trace, cause))) return false
   return isResponse(wordAt(trace, cause, 'message')) && fieldOf(trace, cause, 'from') === nodeOf(trace, received)
 }
 

@@ -5,9 +5,11 @@
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { type FetchBound, fetchBoundOf } from '../../../base/kafka/fetchBound.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../../../simulation/quorum/input/behavior.ts'
+import { rhythmOf } from '../../../simulation/quorum/input/rhythm.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { type QuorumConfig, RECONNECT_BACKOFF_MS, SETUP_ROUND_TRIPS } from '../../../simulation/quorum/input/world.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
@@ -65,12 +67,30 @@ const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[nod
 const namesOf = (input: AdviceInput, nodes: readonly number[]): string =>
   formatList(nodes.map((node) => nameOf(input, node)))
 
-const describeIdleFetch = (trip: number): string =>
-  `Without new records, a Fetch takes ${MAX_FETCH_WAIT + trip} ms: the leader waits ${MAX_FETCH_WAIT} ms, and the round trip takes ${trip} ms.`
+/** Returns the longest wait of a follower for a Fetch response. */
+function boundOf(input: AdviceInput, node: number): FetchBound {
+  const { leader, followers } = input
+  const roundTripsMs = [0, ...followers.map((each) => roundTrip(input, each, leader))].sort((a, b) => a - b)
+  const trip = roundTrip(input, node, leader)
+  return fetchBoundOf(rhythmOf(input), trip, Math.min(trip, roundTripsMs[roundTripsMs.length >> 1]))
+}
 
-/** The fetch timer margin on an idle log: F - W - round trip. */
-const idleMargin = (input: AdviceInput, node: number): number =>
-  input.config.fetchTimeout - MAX_FETCH_WAIT - roundTrip(input, node, input.leader)
+/** Says how long a follower can wait for a Fetch response although nothing fails. */
+function describeFetch(input: AdviceInput, node: number): string {
+  const trip = roundTrip(input, node, input.leader)
+  const { steadyMs, afterElectionMs } = boundOf(input, node)
+  if (steadyMs === MAX_FETCH_WAIT + trip)
+    return `Without new records, a Fetch takes ${steadyMs} ms: the leader waits ${MAX_FETCH_WAIT} ms, and the round trip takes ${trip} ms.`
+  if (afterElectionMs === trip) return `A Fetch takes a round trip of ${trip} ms.`
+  return `With a round trip of ${trip} ms, a Fetch takes up to ${steadyMs} ms, because the leader’s periodic record ends its wait. After an election, it takes up to ${afterElectionMs} ms.`
+}
+
+/** Returns the timeout in ms above which no healthy follower times out, with any leader. It is 0 without followers. */
+export function findFetchBoundMs(scenario: Scenario, variant: number): number {
+  const input = adviceInputOf(scenario, variant)
+  if (!input || input.followers.length === 0) return 0
+  return Math.max(...withEachLeader(input).map((each) => boundOf(each, farthestFollower(each)).afterElectionMs))
+}
 
 /** Runs all checks for a variant. */
 export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly TimeoutAdvice[] {
@@ -112,16 +132,11 @@ function byRoundTrip(input: AdviceInput): (readonly number[])[] {
   return [...groupBy(input.followers, latencies).values()]
 }
 
-/**
- * A healthy follower never times out. An idle Fetch waits for W, and its response must arrive before the fetch
- * timer expires.
- */
+/** A healthy follower never times out, not even after an election. */
 function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
   const [node = 0] = nodes
-  const { config, leader } = input
-  const up = oneWay(input, node, leader)
-  const down = oneWay(input, leader, node)
-  const sum = MAX_FETCH_WAIT + up + down
+  const { config } = input
+  const sum = boundOf(input, node).afterElectionMs
   const spare = config.fetchTimeout - sum
   const holds = spare > 0
   // The follower can give up on a response after the request timeout.
@@ -129,37 +144,38 @@ function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAd
   const margin = isRequestFirst
     ? `The request timeout of ${config.requestTimeout} ms expires before the fetch timeout, and leaves a margin of ${Math.max(0, config.requestTimeout - sum)} ms`
     : `The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms`
-  const parts = `Without new records, a Fetch takes ${sum} ms: ${up} ms to reach the leader, ${MAX_FETCH_WAIT} ms of waiting there, and ${down} ms for the way back.`
+  const parts = describeFetch(input, node)
   return {
     key: FETCH,
     rule: 'idleFetch',
     holds,
-    about: `A Fetch from ${namesOf(input, nodes)} completes in time, even without new records`,
+    about: `A Fetch from ${namesOf(input, nodes)} completes in time`,
     description: holds
       ? `${parts} ${margin} for a leader pause.`
-      : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
+      : `${parts} The fetch timeout of ${config.fetchTimeout} ms can expire first, even without a fault.`,
   }
 }
 
 /** The follower whose round trip to the leader is the longest. */
 const farthestFollower = (input: AdviceInput): number =>
-  input.followers.reduce((a, b) => (idleMargin(input, b) < idleMargin(input, a) ? b : a), input.followers[0] ?? 0)
+  input.followers.reduce(
+    (a, b) => (roundTrip(input, b, input.leader) > roundTrip(input, a, input.leader) ? b : a),
+    input.followers[0] ?? 0,
+  )
 
-/** An idle Fetch completes before the request timeout. */
+/** A Fetch completes before the request timeout. */
 function checkRequestTimeout(input: AdviceInput): TimeoutAdvice {
-  const trip = roundTrip(input, farthestFollower(input), input.leader)
-  const sum = MAX_FETCH_WAIT + trip
+  const node = farthestFollower(input)
+  const sum = boundOf(input, node).afterElectionMs
   const { requestTimeout } = input.config
   const holds = requestTimeout > sum
-  const parts = `${describeIdleFetch(trip)} The request timeout of ${requestTimeout} ms`
+  const parts = `${describeFetch(input, node)} The request timeout of ${requestTimeout} ms`
   return {
     key: REQUEST,
     rule: 'request',
     holds,
     about: 'A Fetch completes before the request times out',
-    description: holds
-      ? `${parts} is longer.`
-      : `${parts} expires first, so the follower can give up on every such Fetch.`,
+    description: holds ? `${parts} is longer.` : `${parts} can expire first, so the follower gives up on such a Fetch.`,
   }
 }
 
@@ -172,10 +188,10 @@ function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
     rule: 'lostMessage',
     about: 'A follower tolerates one lost Fetch or response',
   } as const
-  const idle = MAX_FETCH_WAIT + roundTrip(input, node, input.leader)
+  const longestMs = boundOf(input, node).afterElectionMs
   const timeout = `The request timeout of ${requestTimeout} ms`
-  if (requestTimeout <= idle) {
-    const description = `${timeout} is too short, because a Fetch without new records takes ${idle} ms. The follower can give up on every such Fetch, even if it is not lost.`
+  if (requestTimeout <= longestMs) {
+    const description = `${timeout} is too short, because a Fetch can take ${longestMs} ms. The follower gives up on such a Fetch, even if it is not lost.`
     return { ...common, holds: false, moot: true, description }
   }
   const firstFetchMs = measureFirstFetch(input, node)
@@ -196,7 +212,7 @@ function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
   }
 }
 
-/** Returns the ms of an idle Fetch that has to wait for a new connection. */
+/** Returns the most ms of a Fetch that has to wait for a new connection, and is then held. */
 function measureFirstFetch(input: AdviceInput, node: number): number {
   return RECONNECT_BACKOFF_MS + (SETUP_ROUND_TRIPS + 1) * roundTrip(input, node, input.leader) + MAX_FETCH_WAIT
 }
@@ -236,11 +252,10 @@ const longestDetour = (input: AdviceInput, node: number): number =>
 function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
   if (input.behavior.beginQuorumEpoch !== 'stale voters') return []
   const node = farthestFollower(input)
-  const trip = roundTrip(input, node, input.leader)
-  const sum = MAX_FETCH_WAIT + trip
+  const sum = boundOf(input, node).afterElectionMs
   const half = Math.floor(input.config.fetchTimeout / 2)
   const holds = sum < half
-  const parts = `${describeIdleFetch(trip)} Half the fetch timeout is ${half} ms.`
+  const parts = `${describeFetch(input, node)} Half the fetch timeout is ${half} ms.`
   return [
     {
       key: FETCH,

@@ -1,13 +1,14 @@
 // Tells the analysis how to vary a quorum's scenario when it verifies advice or a requirement in many runs.
 //
-// One run proves little, because the outcome depends on where in the Fetch cycle a fault starts. A cycle is the time that
-// an idle Fetch takes: with a latency of 5 ms, that is 500 ms at the leader and 10 ms on the network. So the analysis
-// starts the faults at several points of that cycle, and also tries other leaders and other timings of the followers.
+// One run proves little, because the outcome depends on where in the Fetch cycle a fault starts. A cycle is the time from one
+// periodic record to the next. On an idle log, it is the time that a Fetch takes: with a latency of 5 ms, that is 500 ms at
+// the leader and 10 ms on the network. So the analysis starts the faults at several points of that cycle, and also tries other leaders and other timings of the followers.
 
 import type { Arrangement, Verification } from '../../../analysis/results/labModel.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { roundTripAt } from '../results/latencies.ts'
 import { MAX_FETCH_WAIT, quorumInputOf } from './compile.ts'
 import { quorumOf, setQuorum } from './edit.ts'
 import { listSpecialLinks } from './latencies.ts'
@@ -68,17 +69,14 @@ export function verification(scenario: Scenario): Verification {
 const isAlwaysSlowLink = ({ kind, at, until }: Fault): boolean =>
   kind === 'slow link' && at === 0 && until === undefined
 
-/** Returns how long an idle Fetch from this leader takes, for each other node. */
+/** Returns after how many ms the Fetches from this leader repeat, for each other node. */
 function listFetchCyclesMs(quorum: QuorumWorld, leader: number): number[] {
   const followers = [...quorum.voters, ...quorum.observers].filter((node) => node !== leader)
-  return followers.map(
-    (node) => MAX_FETCH_WAIT + findInitialLatencyMs(quorum, leader, node) + findInitialLatencyMs(quorum, node, leader),
-  )
-}
-
-function findInitialLatencyMs(quorum: QuorumWorld, from: number, to: number): number {
-  const initial = quorum.latencies.find((link) => link.from === from && link.to === to && link.at === 0)
-  return initial?.latency ?? quorum.latency
+  const { idleInterval } = quorum.config
+  return followers.map((node) => {
+    const roundTripMs = roundTripAt(quorum, leader, node, 0)
+    return idleInterval === 0 ? MAX_FETCH_WAIT + roundTripMs : Math.max(idleInterval, roundTripMs)
+  })
 }
 
 /** Returns the least common multiple of the cycles, but at most `MAX_DRIFT_MS`. */

@@ -7,6 +7,7 @@
 import { mayHaveRole } from '../../../analysis/configFiles/serverRoles.ts'
 import type { Configuration } from '../check.ts'
 import { hasOneVoter, usesZooKeeper } from '../cluster.ts'
+import { fetchBoundIn } from '../fetchBound.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, groupBars, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -18,9 +19,6 @@ const HEARTBEAT = 'broker.heartbeat.interval.ms'
 const ZOOKEEPER_SESSION = 'zookeeper.session.timeout.ms'
 const REPLICA_LAG = 'replica.lag.time.max.ms'
 const REPLICA_WAIT = 'replica.fetch.wait.max.ms'
-
-/** How long the leader of the quorum holds a Fetch without new records (KafkaRaftClient.MAX_FETCH_WAIT_MS). */
-const QUORUM_FETCH_WAIT_MS = 500
 
 /** Returns the groups for the roles that the server may have. */
 export function brokerGroups(config: Configuration): readonly BarGroup[] {
@@ -45,9 +43,9 @@ function buildQuorumGroup(config: Configuration): readonly BarGroup[] {
   const roundTripMs = 2 * config.assumed.latency
   const roundTripText = `2 × ${formatLimit(config.assumed.latency)} assumed latency`
 
-  const idleFetchMs = QUORUM_FETCH_WAIT_MS + roundTripMs
-  const isResponseLate = idleFetchMs >= Math.min(fetchTimeoutMs, requestTimeoutMs)
-  const idleFetchBar = derivedBar(`Fetch: ${QUORUM_FETCH_WAIT_MS} ms wait + ${roundTripText}`, idleFetchMs, {
+  const longestFetchMs = fetchBoundIn(config).afterElectionMs
+  const isResponseLate = longestFetchMs >= Math.min(fetchTimeoutMs, requestTimeoutMs)
+  const responseBar = derivedBar(`Longest Fetch, at ${roundTripText}`, longestFetchMs, {
     conflict: isResponseLate ? 'The response arrives after the timeout' : undefined,
   })
   const requestBar = settingBar(config, 'Request', QUORUM_REQUEST, {
@@ -57,7 +55,7 @@ function buildQuorumGroup(config: Configuration): readonly BarGroup[] {
     conflict: roundTripMs >= usedNumber(config, ELECTION) ? 'Votes can arrive after the timeout' : undefined,
   })
 
-  const fetchBar = settingBar(config, 'Fetch timeout', QUORUM_FETCH, { inside: [...idleFetchBar, ...requestBar] })
+  const fetchBar = settingBar(config, 'Fetch timeout', QUORUM_FETCH, { inside: [...responseBar, ...requestBar] })
   const electionBar = settingBar(config, 'Election', ELECTION, { inside: voteBar })
   return groupBars('Controller quorum', 'Detecting a failed leader takes', fetchTimeoutMs, [
     ...fetchBar,

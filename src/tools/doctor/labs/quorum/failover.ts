@@ -9,7 +9,7 @@ import type { Check, Configuration, FindingSeverity, SettingChange, Setup } from
 import { canReplaceController } from '../../cluster.ts'
 import { evidenceOf, settingIn } from '../../sentences.ts'
 import { changeTo, runTrial } from '../../trial.ts'
-import { idleFetchFits, idleFetchTime, isQuorumVoter, NOT_SIMULATED, quorumSetup } from './setup.ts'
+import { isQuorumVoter, longestFetchFits, longestFetchMs, NOT_SIMULATED, quorumSetup } from './setup.ts'
 
 const NOTABLE_ABOVE = 15_000
 const RISKY_FROM = 60_000
@@ -22,7 +22,7 @@ export const leaderStops = (config: Configuration): Setup =>
     config,
     'The active controller crashes',
     numberIn(config, FETCH) + 6 * numberIn(config, ELECTION) + NOTABLE_ABOVE,
-    [{ kind: 'stop', node: 0, at: 2 * idleFetchTime(config), on: true }],
+    [{ kind: 'stop', node: 0, at: 2 * longestFetchMs(config), on: true }],
   )
 
 export const failoverCheck: Check = {
@@ -33,10 +33,10 @@ export const failoverCheck: Check = {
   source: 'KafkaRaftClient; KIP-595',
   components: ['broker'],
   *examine(config) {
-    if (!isQuorumVoter(config) || !canReplaceController(config) || !idleFetchFits(config)) return undefined
+    if (!isQuorumVoter(config) || !canReplaceController(config) || !longestFetchFits(config)) return undefined
     const result = yield* runTrial(config, {
       ...leaderStops(config),
-      isGood: ({ leaderless }, each) => severityOf(leaderless) === 'fine' && idleFetchFits(each),
+      isGood: ({ leaderless }, each) => severityOf(leaderless) === 'fine' && longestFetchFits(each),
       candidates: fittingElectionTimeout(config),
       lowers: [FETCH],
     })

@@ -13,7 +13,14 @@ import { showsKRaft } from '../../cluster.ts'
 import { runOnce } from '../../runs.ts'
 import { evidenceOf, settingIn } from '../../sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../trial.ts'
-import { formatDisruptions, idleFetchFits, idleFetchTime, isQuorumVoter, NOT_SIMULATED, quorumSetup } from './setup.ts'
+import {
+  formatDisruptions,
+  isQuorumVoter,
+  longestFetchFits,
+  longestFetchMs,
+  NOT_SIMULATED,
+  quorumSetup,
+} from './setup.ts'
 
 const keys = [REQUEST, FETCH]
 
@@ -33,8 +40,8 @@ export const lostResponseCheck: Check = {
   components: ['broker'],
   *examine(config) {
     // The defaults alone cause this finding, so it needs a sign that there is a quorum.
-    if (!showsKRaft(config) || !isQuorumVoter(config) || !idleFetchFits(config)) return undefined
-    const until = numberIn(config, FETCH) + 8 * idleFetchTime(config)
+    if (!showsKRaft(config) || !isQuorumVoter(config) || !longestFetchFits(config)) return undefined
+    const until = numberIn(config, FETCH) + 8 * longestFetchMs(config)
     const setup = quorumSetup(config, 'One Fetch response is lost', until, [loseMessage('Fetch answer', 0, 1)])
     const candidates = earlierRetries(config, setup)
     const result = yield* runTrial(config, {
