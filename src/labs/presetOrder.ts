@@ -28,7 +28,7 @@ const ids = `
   break-producer break-quorum break-cluster break-group offline-servers refused-or-silent unanswered-request
   short-fetch-timeout half-the-fetch-timeout minimum-fetch-timeout follower-without-the-record
   setup-or-request-timeout kip-1236-lost-messages before-and-after-min-isr java-or-librdkafka isolated-leader
-  two-request-timeouts
+  two-request-timeouts fetch-timeout-and-records idle-log-or-records
 `
   .trim()
   .split(/\s+/)

@@ -3,25 +3,26 @@
 import type { KafkaDocument } from './document.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
+/** The KIP's own example, which has an idle log. */
 const EXAMPLE = 'short-fetch-timeout'
 
 /** The first variant has twice the wait of a Fetch, but not twice the round trip on top. */
 const repeatsWithinRoundTrip = [`v1.${FETCH} > 999 ms`, `v1.${FETCH} < 1001 ms + 4 × v1.latency`, 'v1.repeats > 0']
 const roundTripCounts = {
   verdict: 'holds only if',
-  conclusion: 'This holds only if you add the round trip to the 500 ms.',
+  conclusion: 'On an idle log, this holds only if you add the round trip to the 500 ms.',
 } as const
-const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With a latency of {v1.latency}, the number of repeats is {v1.repeats} if the timeout is {v1.${FETCH}}, and {v2.repeats} if it is {v2.${FETCH}}.`
+const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With an idle log and a latency of {v1.latency}, the number of repeats is {v1.repeats} if the timeout is {v1.${FETCH}}, and {v2.repeats} if it is {v2.${FETCH}}.`
 
 export const kip1236: KafkaDocument = {
   number: 'KIP-1236',
   title: 'A minimum for the quorum’s fetch timeout',
   lab: 'quorum',
-  example: EXAMPLE,
+  example: 'fetch-timeout-and-records',
   lesson: 'quorum',
   tradeOff: { question: 'Is 1000 ms the right minimum?', sides: { timeout: FETCH, delay: 0, proposed: 1000 } },
   reading:
-    'The KIP describes Kafka 4.2, the first release with KAFKA-16926. Its example has a fetch timer of 500 ms, which we take to be the fetch timeout. We simulate three voters (controllers) with a new leader and without any writes. The claim about lost messages uses the proposed timeout of 1000 ms, because with 500 ms the follower times out even if nothing is lost.',
+    'The KIP describes Kafka 4.2, the first release with KAFKA-16926. Its example has a fetch timer of 500 ms, which we take to be the fetch timeout. The KIP assumes an idle log, so its claims run with metadata.max.idle.interval.ms=0, and with three voters (controllers). A controller with default settings is never idle, because it writes a record every 500 ms. The claim about lost messages uses the proposed timeout of 1000 ms, because with 500 ms the follower times out even if nothing is lost.',
   claims: [
     {
       title: 'A short timeout causes elections',
@@ -33,7 +34,7 @@ export const kip1236: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.elections > 0', 'v1.timeouts > 1', 'v1.nodes > 2'],
-          text: 'With {v1.nodes} voters, the number of elections is {v1.elections}. A follower first asks the others whether an election is needed (pre-vote). That does not help, because the followers time out together and agree with each other.',
+          text: 'With an idle log and {v1.nodes} voters, the number of elections is {v1.elections}. A follower first asks the others whether an election is needed (pre-vote). That does not help, because the followers time out together and agree with each other.',
         },
         {
           verdict: 'does not hold',
@@ -151,7 +152,7 @@ export const kip1236: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
-          conclusion: 'This holds only if the timer is last reset at 300 ms.',
+          conclusion: 'This holds only if the log is idle, and the timer is last reset at 300 ms.',
           when: [
             `v1.${FETCH} = 500 ms`,
             'v1.latency = 100 ms',
@@ -190,7 +191,8 @@ export const kip1236: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
-          conclusion: 'This holds only if the latency is below 250 ms, and no message is lost or delayed.',
+          conclusion:
+            'On an idle log, this holds only if the latency is below 250 ms, and no message is lost or delayed.',
           when: [
             `v1.${FETCH} = 1000 ms`,
             `v2.${FETCH} = 1000 ms`,
@@ -199,7 +201,7 @@ export const kip1236: KafkaDocument = {
             'v1.latency < 250 ms',
             'v2.latency > 249 ms',
           ],
-          text: 'The leader waits 500 ms before it answers a Fetch, and the network adds a round trip. With a latency of {v1.latency}, the response arrives {v1.margin} before the timeout. With a latency of {v2.latency}, the follower times out.',
+          text: 'Without new records, the leader waits 500 ms before it answers a Fetch, and the network adds a round trip. With a latency of {v1.latency}, the response arrives {v1.margin} before the timeout. With a latency of {v2.latency}, the follower times out.',
         },
         {
           verdict: 'holds',
@@ -264,6 +266,27 @@ export const kip1236: KafkaDocument = {
             rejected: 'v2, pre-votes-rejected',
           },
           text: 'After its Fetch is lost, n2 times out at {expires}. The other voters do not agree to an election (pre-vote), so the leader does not change. A lost BeginQuorumEpoch does not cause a timeout or an election.',
+        },
+      ],
+    },
+    {
+      isOurs: true,
+      title: 'A default controller is never idle',
+      text: 'The active controller writes a record every 500 ms, so the minimum of 1000 ms is enough for a higher latency than on an idle log.',
+      preset: 'idle-log-or-records',
+      inputs: [FETCH, 'latency'],
+      picture: { compared: [0, 1], measure: 'elections', timers: ['fetch'], moment: 'v1, ROLE, Prospective' },
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.timeouts > 0', 'v2.timeouts = 0', `v2.${FETCH} = 1000 ms`],
+          text: 'With a latency of {v1.latency}, the followers time out on an idle log, but have a margin of {v2.margin} with the record. Since Kafka 4.1, the minimum is enough below a latency of 500 ms. Earlier releases still hold the first Fetch after an election, so their limit stays 250 ms.',
+        },
+        {
+          verdict: 'holds only if',
+          conclusion: 'This holds only if a round trip takes less than the fetch timeout.',
+          when: ['v2.timeouts > 0', `v2.${FETCH} < 2 × v2.latency + 1 ms`],
+          text: 'With a latency of {v2.latency}, the followers time out although the leader has a new record for each Fetch.',
         },
       ],
     },

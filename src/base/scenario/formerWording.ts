@@ -217,6 +217,7 @@ const rows: readonly (readonly string[])[] = [
   'no-topic - rnfv',
   'too-fast - rnfv',
   'no-coord - rnfv',
+  'spin 7mea',
 ].map((row) => row.split(' '))
 
 /** The link name of the preset that once had this title. */

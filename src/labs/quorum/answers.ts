@@ -6,7 +6,7 @@ export const answers: PresetAnswers = {
   'far-apart': [
     {
       when: ['v1.elections > 0'],
-      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is too short. It must cover the leader’s freeze, a round trip, and the 500 ms that the leader waits for new records.',
+      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is too short. It must cover the leader’s freeze, a round trip, and the wait for the leader’s next record, which is up to 500 ms.',
     },
     { when: [], text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} avoids elections here.' },
   ],

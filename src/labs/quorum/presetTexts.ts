@@ -37,13 +37,25 @@ export const presetTexts: PresetTexts = {
     problem: QUESTIONS,
     keywords: ['stretch cluster', 'multi region', 'cross region', 'KRaft latency', 'controller GC pause'],
     background:
-      'When the leader has no new records, it waits 500 ms before it answers a Fetch. The fetch timeout must cover that wait, a round trip, and the leader’s longest pause. But with a longer timeout, the followers also replace a failed leader later.',
+      'The leader holds a Fetch until its next record, which it writes every 500 ms. The fetch timeout must cover that wait, a round trip, and the leader’s longest pause. But with a longer timeout, the followers also replace a failed leader later.',
   },
   'thousand-at-200': {
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996', 'KIP-1236'],
     background:
-      'Each Fetch response restarts the follower’s fetch timer. When the leader has no new records, it waits 500 ms before it answers, so each Fetch takes 500 ms plus a round trip. The margin is the time that is left on the timer when the response arrives. In this example, one response never arrives. If only a packet were lost, TCP would send it again, and the response would just be late.',
+      'Each Fetch response restarts the follower’s fetch timer. The leader answers when it has something new, and writes a record every 500 ms. The margin is the time that is left on the timer when the response arrives. In this example, one response never arrives. If only a packet were lost, TCP would send it again, and the response would just be late.',
+  },
+  'fetch-timeout-and-records': {
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [...fetchTimeoutLogs, 'KIP-1236', 'NoOpRecord', 'metadata.max.idle.interval.ms'],
+    background:
+      'The leader holds a Fetch until it has something new. The active controller writes an empty record every 500 ms, so a follower on a fast network waits almost that long for each response. With a shorter fetch timeout, all followers time out together, and agree to an election.',
+  },
+  'idle-log-or-records': {
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: ['KIP-1236', 'KIP-835', 'NoOpRecord', 'metadata.max.idle.interval.ms'],
+    background:
+      'On an idle log, a Fetch takes 500 ms plus a round trip. A controller with default settings is never idle, because it writes an empty record every 500 ms. Distant followers then find a new record with each Fetch, and wait only for the round trip.',
   },
   'short-fetch-timeout': {
     problem: TIMEOUT_TOO_SHORT,

@@ -25,6 +25,23 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v1.elections > 0', 'v1.controller.quorum.request.timeout.ms = 2 s'],
     },
   ],
+  'fetch-timeout-and-records': [
+    {
+      action: 'Raise the latency to 100 ms',
+      apply: set('latency', 100),
+      outcome:
+        'The slower network has no election. The leader also answers when a record is committed, one round trip after it was written, and that divides the wait in two.',
+      expected: ['v1.elections = 0', 'v1.timeouts = 0'],
+    },
+  ],
+  'idle-log-or-records': [
+    {
+      action: 'Raise the latency to 500 ms',
+      apply: set('latency', 500),
+      outcome: 'The round trip alone now takes the whole fetch timeout, so the periodic record no longer helps.',
+      expected: ['v2.timeouts > 0'],
+    },
+  ],
   'short-fetch-timeout': [
     {
       action: 'Use two voters',

@@ -80,7 +80,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
       stops: `when the leader has new records${behavior.earlyAnswer === 'records or mark' ? ' or has committed more records' : ''}, or loses its role.`,
       expiry: 'The leader sends an empty response, which resets the follower’s fetch timeout.',
       relation:
-        'The follower’s fetch timeout and request timeout run meanwhile. Both must be longer than this wait plus a round trip.',
+        'The follower’s fetch timeout and request timeout run meanwhile. By default, the leader’s periodic record ends this wait (metadata.max.idle.interval.ms). On an idle log, both timeouts must be longer than the whole wait plus a round trip.',
       default: `${FETCH_WAIT_MAX} ms, which no setting changes`,
       ...origin,
       source: 'KafkaRaftClient.handleFetchRequest',
@@ -102,10 +102,10 @@ const fetchHelp = ({ preVote }: QuorumBehavior): TimerHelp => ({
           'A voter starts an election, which makes even a healthy leader step down. An observer, which cannot vote, only looks for the leader.',
         log: 'Become candidate due to fetch timeout',
       }),
-  relation: `This timeout is how a follower detects a failed leader. It must cover the ${FETCH_WAIT_MAX} ms that the leader waits for new records, a round trip, and the longest pause. The leader’s check-quorum timeout is 1.5 times as long. Each round of votes has its own limit, the election timeout.`,
+  relation: `This timeout is how a follower detects a failed leader. It must cover the time that the leader holds a Fetch, which is up to ${FETCH_WAIT_MAX} ms, a round trip, and the longest pause. The leader’s check-quorum timeout is 1.5 times as long. Each round of votes has its own limit, the election timeout.`,
   ...origin,
   source: 'FollowerState.hasFetchTimeoutExpired; KafkaRaftClient.pollFollowerAsVoter',
-  tooShort: example('short-fetch-timeout', 0, 'elections', 'The followers replace a healthy leader'),
+  tooShort: example('fetch-timeout-and-records', 0, 'elections', 'The followers replace a healthy leader'),
   tooLong: example('leader-cut-off', 1, 'leaderless', 'An isolated leader is replaced late'),
 })
 

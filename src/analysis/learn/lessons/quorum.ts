@@ -2,7 +2,8 @@ import type { Lesson, LessonScene } from '../lesson.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const world = { latency: 100 }
-const short = (kafka: string): object => ({ kafka, name: `Kafka ${kafka}, 600 ms`, config: { [FETCH]: 600 } })
+const fastNetwork = { latency: 10 }
+const short = (kafka: string): object => ({ kafka, name: `Kafka ${kafka}, 400 ms`, config: { [FETCH]: 400 } })
 const moments = {
   fetch: 'SENT, n2, Fetch',
   waits: 'PARKED',
@@ -25,9 +26,12 @@ const crash: LessonScene = {
   moments: { ...moments, crash: 'FAULT' },
   picture: { measure: 'leaderless' },
 }
-const tooShort: LessonScene = { scenario: { lab: 'quorum', until: 4000, world, variants: [short('4.4')] }, moments }
+const tooShort: LessonScene = {
+  scenario: { lab: 'quorum', until: 4000, world: fastNetwork, variants: [short('4.4')] },
+  moments,
+}
 const both: LessonScene = {
-  scenario: { lab: 'quorum', until: 10_000, world, variants: [short('3.9'), short('4.4')] },
+  scenario: { lab: 'quorum', until: 10_000, world: fastNetwork, variants: [short('3.9'), short('4.4')] },
   moments: { asks: 'v2, SENT, PreVote' },
 }
 const task: LessonScene = {
@@ -66,17 +70,17 @@ export const quorum: Lesson = {
     },
     {
       scene: healthy,
-      at: 'waits + 250 ms',
+      at: 'waits + 50 ms',
       timers: ['fetch-wait'],
       messages: ['Fetch'],
-      text: 'There is no new metadata, so the leader waits {response - waits} before it answers each Fetch.',
+      text: 'There is no new metadata, so the leader holds each Fetch. But it writes an empty record every {v1.metadata.max.idle.interval.ms}.',
     },
     {
       scene: healthy,
       at: 'response + 50 ms',
       timers: ['fetch'],
       messages: ['Fetch'],
-      text: 'Then the leader responds. Meanwhile, each follower’s [fetch timer|setting] has been counting down.',
+      text: 'The leader responds with that record. Meanwhile, each follower’s [fetch timer|setting] has been counting down.',
       shows: ['response'],
     },
     {
@@ -114,13 +118,13 @@ export const quorum: Lesson = {
       messages: ['Fetch', 'Vote'],
       text: 'For a faster failover, someone sets the fetch timeout to {v1.controller.quorum.fetch.timeout.ms}.',
       prediction: {
-        prompt: 'The round trip is 200 ms, and nothing fails. What happens?',
-        showsAt: 'vote + 10 ms',
+        prompt: 'The round trip is now only 20 ms, and nothing fails. What happens?',
+        showsAt: 'vote + 5 ms',
         choices: [
           {
-            label: 'Nothing, the timeout allows three round trips',
+            label: 'Nothing, the timeout allows 20 round trips',
             when: 'v1.elections = 0',
-            why: 'Without new metadata, the leader also waits 500 ms before it answers a Fetch. With the round trip, the response takes 700 ms, so the fetch timer expires first.',
+            why: 'The leader also holds a Fetch until its next record, which it writes only every 500 ms. So the fetch timer expires first.',
           },
           {
             label: 'Nothing, the leader sends heartbeats',
@@ -130,14 +134,14 @@ export const quorum: Lesson = {
           {
             label: 'The followers start an election',
             when: 'v1.elections > 0',
-            why: 'Without new metadata, the response to a Fetch takes 500 ms plus the round trip. The fetch timer expires first, although the leader is healthy.',
+            why: 'The leader holds a Fetch until its next record, which it writes only every 500 ms. The fetch timer expires first, although the leader is healthy.',
           },
         ],
       },
     },
     {
       scene: both,
-      at: 'asks + 25 ms',
+      at: 'asks + 5 ms',
       messages: ['Vote'],
       text: 'Since Kafka 4.0, a follower first asks the others whether they still hear from the leader. Here, both followers have timed out.',
       shows: ['PreVote'],
@@ -174,7 +178,7 @@ export const quorum: Lesson = {
       text: '',
       summary: [
         'The leader’s responses reset the fetch timer.',
-        'The timeout must cover 500 ms, a round trip and any pause.',
+        'The timeout must cover a held Fetch and any pause.',
         'A longer timeout delays each failover.',
       ],
     },

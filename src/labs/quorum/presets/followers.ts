@@ -2,7 +2,7 @@
 
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
-import { cutLinks, loseMessage, quorumPreset, release, withFaults, worldWithQuorum } from './parts.ts'
+import { cutLinks, loseMessage, quorumPreset, release, withFaults, withIdleLog, worldWithQuorum } from './parts.ts'
 
 export const followerPresets: readonly Preset[] = [
   // G29.
@@ -24,8 +24,8 @@ export const followerPresets: readonly Preset[] = [
   quorumPreset({
     id: 'update-raft-voter',
     link: 'update',
-    revision: 2,
-    title: 'A healthy quorum and UpdateRaftVoter',
+    revision: 3,
+    title: 'A healthy quorum and UpdateRaftVoter, with an idle log',
     question:
       'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
     measure: 'margin',
@@ -34,27 +34,32 @@ export const followerPresets: readonly Preset[] = [
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100),
-    variants: [release('4.0', { [FETCH]: 1000 }), release('4.1', { [FETCH]: 1000 }), release('4.2', { [FETCH]: 1000 })],
+    variants: withIdleLog([
+      release('4.0', { [FETCH]: 1000 }),
+      release('4.1', { [FETCH]: 1000 }),
+      release('4.2', { [FETCH]: 1000 }),
+    ]),
   }),
   quorumPreset({
     id: 'spinning-follower',
     link: 'spin',
-    revision: 2,
-    title: 'An idle follower and its poll loop (Kafka 4.1)',
+    revision: 3,
+    title: 'A follower and its poll loop (Kafka 4.1)',
     question:
-      'The follower must send UpdateRaftVoter, but its Fetch is still unanswered. What does its Raft thread do until the response arrives?',
+      'The log is idle. The follower must send UpdateRaftVoter, but its Fetch is still unanswered. What does its Raft thread do until the response arrives?',
     measure: 'busyLoop',
     inputs: ['latency', FETCH],
     compare: [1, 2],
     seed: 1,
     until: 3000,
     world: worldWithQuorum(2, 10),
-    variants: [release('4.0'), release('4.1'), release('4.2')],
+    variants: withIdleLog([release('4.0'), release('4.1'), release('4.2')]),
   }),
   quorumPreset({
     id: 'kip-1236-lost-messages',
     link: 'lost-each',
-    title: 'A Fetch or a repeated BeginQuorumEpoch is lost',
+    revision: 2,
+    title: 'A Fetch or a repeated BeginQuorumEpoch is lost, with an idle log',
     question:
       'Followers send Fetch, and the leader announces itself with BeginQuorumEpoch. Which loss makes a follower time out (KIP-1236)?',
     measure: 'timeouts',
@@ -68,9 +73,9 @@ export const followerPresets: readonly Preset[] = [
       start: 'elected',
       faults: [loseMessage('BeginQuorumEpoch', 0, 1, false, 2), loseMessage('Fetch', 1, 0, false, 4)],
     }),
-    variants: [
+    variants: withIdleLog([
       withFaults(release('4.2', { [FETCH]: 1000 }, '1 BeginQuorumEpoch lost'), [0], 2),
       withFaults(release('4.2', { [FETCH]: 1000 }, '1 Fetch lost'), [1], 2),
-    ],
+    ]),
   }),
 ]

@@ -17,10 +17,12 @@ export const quorumQuestion: Preset = questionPreset({
 
 export const quorumGroups: PresetGroups = {
   examples: ['leader-cut-off', 'thousand-at-200', 'five-voters', 'return-of-a-node'],
-  common: ['thousand-at-200', 'leader-cut-off', 'leader-pause', 'return-of-a-node', 'five-voters', 'one-slow-follower'],
+  common: ['thousand-at-200', 'leader-cut-off', 'clean-resign', 'return-of-a-node', 'five-voters', 'one-way-cuts'],
   proposal: {
     name: 'KIP-1236',
     ids: [
+      'fetch-timeout-and-records',
+      'idle-log-or-records',
       'short-fetch-timeout',
       'half-the-fetch-timeout',
       'minimum-fetch-timeout',

@@ -1,5 +1,6 @@
 // The building blocks of the quorum presets.
 
+import { IDLE_INTERVAL_KEY } from '../../../base/kafka/fetchBound.ts'
 import type { Config } from '../../../base/kafka/settings/types.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { type Preset, preset } from '../../../base/scenario/preset.ts'
@@ -31,6 +32,13 @@ export const release = (kafka: string, controller?: Settings, name = `Kafka ${ka
   kafka,
   config: controller ? { controller } : {},
 })
+
+/** Turns off the periodic record in each variant, as KIP-1236 assumes. */
+export const withIdleLog = (variants: readonly Variant[]): Variant[] =>
+  variants.map((variant) => ({
+    ...variant,
+    config: { controller: { ...variant.config.controller, [IDLE_INTERVAL_KEY]: 0 } },
+  }))
 
 /** Enables only the faults whose indexes are in `on`. `faults` is the total count. */
 export const withFaults = (of: Variant, on: readonly number[], faults: number): Variant => ({

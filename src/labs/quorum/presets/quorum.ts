@@ -1,6 +1,7 @@
 // The preset scenarios of the quorum lab. Random draws cannot be scripted here, so seeds and settings are chosen to
 // produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
+import { IDLE_INTERVAL_KEY } from '../../../base/kafka/fetchBound.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { followerPresets } from './followers.ts'
@@ -12,6 +13,7 @@ import {
   release,
   SEED_OF_TWO_TIMEOUTS,
   withFaults,
+  withIdleLog,
   withLatency,
   worldWithQuorum,
 } from './parts.ts'
@@ -36,8 +38,8 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'kip-1236-readings',
     link: 'kip1236',
-    revision: 2,
-    title: 'The example of KIP-1236',
+    revision: 3,
+    title: 'The example of KIP-1236, with an idle log',
     question:
       'KIP-1236 describes a follower that times out at 800 ms although its leader is healthy. Does that happen, and does a 1000 ms fetch timeout prevent it?',
     picture: { measure: 'timeouts', timers: ['fetch'] },
@@ -45,33 +47,33 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100, { start: 'elected' }),
-    variants: [
+    variants: withIdleLog([
       release('4.0', { [FETCH]: 500 }, '500 ms fetch timeout'),
       release('4.0', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
-    ],
+    ]),
     view: { from: 0, to: 1100, tab: 'messages' },
   }),
   quorumPreset({
     id: 'short-fetch-timeout',
     link: 'short-fetch',
-    revision: 3,
-    title: 'A healthy quorum and its fetch timeout',
+    revision: 4,
+    title: 'A healthy quorum and its fetch timeout, with an idle log',
     question: 'Do the followers replace a healthy leader, and does the 1000 ms minimum of KIP-1236 prevent that?',
     picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
     until: 4000,
     world: worldWithQuorum(3, 100, { start: 'elected' }),
-    variants: [
+    variants: withIdleLog([
       release('4.2', { [FETCH]: 500 }, '500 ms timeout'),
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
-    ],
+    ]),
   }),
   quorumPreset({
     id: 'half-the-fetch-timeout',
     link: 'half-fetch',
-    revision: 2,
-    title: 'A healthy quorum and its BeginQuorumEpoch timer',
+    revision: 3,
+    title: 'A healthy quorum and its BeginQuorumEpoch timer, with an idle log',
     question:
       'The leader announces itself again to a voter that has not fetched for half the fetch timeout. Is a fetch timeout of 1000 ms long enough to avoid that?',
     measure: 'repeats',
@@ -80,16 +82,17 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 4000,
     world: worldWithQuorum(3, 100, { start: 'elected' }),
-    variants: [
+    variants: withIdleLog([
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
       release('4.2', { [FETCH]: 1500 }, '1500 ms timeout'),
-    ],
+    ]),
     view: { range: [0, 4000] },
   }),
   quorumPreset({
     id: 'minimum-fetch-timeout',
     link: 'min-fetch',
-    title: 'Distant voters and the minimum fetch timeout of KIP-1236',
+    revision: 2,
+    title: 'Distant voters and the minimum of KIP-1236, with an idle log',
     question:
       'With a fetch timeout of 1000 ms, how high can the latency be before the followers replace a healthy leader?',
     picture: { measure: 'elections', timers: ['fetch'] },
@@ -97,17 +100,18 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 6000,
     world: worldWithQuorum(3, 249),
-    variants: [
+    variants: withIdleLog([
       release('4.2', { [FETCH]: 1000 }, '249 ms latency'),
       withLatency(release('4.2', { [FETCH]: 1000 }, '250 ms latency'), 250),
-    ],
+    ]),
   }),
   // G02, G03, G07 and G08. From 3.9.1, a voter fetches once before it knows the leader, so its first Fetch as a
   // follower is number 2.
   quorumPreset({
     id: 'kip-1236-pre-vote',
     link: 'kip1236p',
-    title: 'The example of KIP-1236 and pre-vote',
+    revision: 2,
+    title: 'The example of KIP-1236 and pre-vote, with an idle log',
     question:
       'In Kafka 4.4, a follower asks the other voters before it starts an election. The example of KIP-1236 can be read in four ways. Does any of them lead to an election?',
     inputs: ['latency', FETCH],
@@ -115,12 +119,12 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false, 2)] }),
-    variants: [
+    variants: withIdleLog([
       release('4.4', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
       release('4.4', { [FETCH]: 700 }, '700 ms fetch timeout'),
       release('4.4', { [FETCH]: 500 }, '500 ms fetch timeout'),
       withFaults(release('4.4', { [FETCH]: 1000 }, '1 s timeout and 1 Fetch lost'), [0], 1),
-    ],
+    ]),
   }),
   // G15 and G16.
   quorumPreset({
@@ -229,7 +233,8 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'bound-249-250',
     link: 'edge',
-    title: 'A healthy quorum and its limit on latency',
+    revision: 2,
+    title: 'A healthy quorum and its limit on latency, with an idle log',
     question:
       'The fetch timeout is 1000 ms and nothing fails. What changes when the latency grows from 249 ms to 250 ms?',
     inputs: ['nodes', 'latency', FETCH],
@@ -237,34 +242,36 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 10_000,
     world: worldWithQuorum(2, 249),
-    variants: [
+    variants: withIdleLog([
       release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 249 ms latency'),
       withLatency(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 250 ms latency'), 250),
       release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 249 ms latency'),
       withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 250 ms latency'), 250),
-    ],
+    ]),
   }),
   // G09 and G10.
   quorumPreset({
     id: 'below-the-bound',
     link: 'below',
-    title: 'A healthy quorum on either side of the KIP-1236 minimum',
+    revision: 2,
+    title: 'A quorum on either side of the KIP-1236 minimum, with an idle log',
     question:
       'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that minimum separate the stable quorums from the unstable ones?',
     inputs: ['latency', FETCH],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(2, 10, { proposedBound: true }),
-    variants: [
+    variants: withIdleLog([
       release('4.4', { [FETCH]: 600 }, '600 ms timeout, 10 ms latency'),
       withLatency(release('4.4', { [FETCH]: 1000 }, '1 s timeout, 250 ms latency'), 250),
-    ],
+    ]),
   }),
   // G21.
   quorumPreset({
     id: 'asymmetric-latency',
     link: 'asym',
-    title: 'The path from the leader to a follower is slow',
+    revision: 2,
+    title: 'The path from the leader to a follower is slow, with an idle log',
     question:
       'A Fetch reaches the leader in 50 ms, but the response takes longer. Does one direction matter, or the round trip?',
     inputs: ['latency', FETCH],
@@ -272,18 +279,18 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 6000,
     world: worldWithQuorum(2, 300, { links: [{ from: 1, to: 0, latency: 50 }] }),
-    variants: [
+    variants: withIdleLog([
       release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 300 ms return path'),
       withLatency(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 450 ms return path'), 450),
       withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 450 ms return path'), 450),
-    ],
+    ]),
   }),
   // G22 (a) and (b).
   quorumPreset({
     id: 'leader-pause',
     link: 'pause',
-    revision: 2,
-    title: 'The leader pauses for about 1.5 s',
+    revision: 3,
+    title: 'The leader pauses for about 1.5 s, with an idle log',
     question:
       'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
     inputs: ['latency', FETCH],
@@ -296,10 +303,10 @@ export const quorumPresets: readonly Preset[] = [
         { at: 500, until: 1990, kind: 'pause', node: 0, on: false },
       ],
     }),
-    variants: [
+    variants: withIdleLog([
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1489 ms pause'), [0], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1490 ms pause'), [1], 2),
-    ],
+    ]),
   }),
   // G23.
   quorumPreset({
@@ -356,7 +363,8 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'churn-with-pre-vote',
     link: 'churn',
-    title: 'All voters are far apart (pre-vote)',
+    revision: 2,
+    title: 'All voters are far apart, with an idle log (pre-vote)',
     question:
       'Nothing fails, but all followers time out at the same time. Does the leader stay if they must ask each other before an election (pre-vote)?',
     inputs: ['nodes', 'latency', FETCH],
@@ -364,13 +372,18 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 10_000,
     world: worldWithQuorum(3, 100),
-    variants: [release('3.9.1', { [FETCH]: 700 }), release('4.0', { [FETCH]: 700 }), release('4.4', { [FETCH]: 700 })],
+    variants: withIdleLog([
+      release('3.9.1', { [FETCH]: 700 }),
+      release('4.0', { [FETCH]: 700 }),
+      release('4.4', { [FETCH]: 700 }),
+    ]),
   }),
   // G28.
   quorumPreset({
     id: 'one-slow-follower',
     link: 'slow',
-    title: 'One follower is far from the leader',
+    revision: 2,
+    title: 'One follower is far from the leader, with an idle log',
     question:
       'One of the three voters has a latency of 100 ms, and the fetch timeout is 700 ms. How does that affect the others?',
     inputs: ['latency', FETCH],
@@ -383,7 +396,43 @@ export const quorumPresets: readonly Preset[] = [
         { from: 2, to: 0, latency: 10 },
       ],
     }),
-    variants: [release('3.9.1', { [FETCH]: 700 }), release('4.0', { [FETCH]: 700 }), release('4.4', { [FETCH]: 700 })],
+    variants: withIdleLog([
+      release('3.9.1', { [FETCH]: 700 }),
+      release('4.0', { [FETCH]: 700 }),
+      release('4.4', { [FETCH]: 700 }),
+    ]),
   }),
   ...followerPresets,
+  // Real controllers confirm both variants of the next two presets (test/golden/steady.test.ts).
+  quorumPreset({
+    id: 'fetch-timeout-and-records',
+    link: 'fetch-records',
+    title: 'Healthy controllers and their fetch timeout',
+    question: 'Do the followers replace a healthy leader, and does the 1000 ms minimum of KIP-1236 prevent that?',
+    picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
+    inputs: [FETCH, 'nodes', 'latency'],
+    seed: 1,
+    until: 3000,
+    world: worldWithQuorum(3, 1),
+    variants: [
+      release('4.2', { [FETCH]: 400 }, '400 ms timeout'),
+      release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
+    ],
+  }),
+  quorumPreset({
+    id: 'idle-log-or-records',
+    link: 'idle-or-not',
+    title: 'Distant controllers with and without the periodic record',
+    question:
+      'KIP-1236 assumes an idle log. Is its minimum of 1000 ms enough for distant controllers with default settings?',
+    picture: { measure: 'elections', timers: ['fetch'] },
+    inputs: [FETCH, 'latency', IDLE_INTERVAL_KEY],
+    seed: 1,
+    until: 8000,
+    world: worldWithQuorum(3, 300),
+    variants: [
+      release('4.4', { [FETCH]: 1000, [IDLE_INTERVAL_KEY]: 0 }, 'an idle log'),
+      release('4.4', { [FETCH]: 1000 }, 'a record every 500 ms'),
+    ],
+  }),
 ]

@@ -2,19 +2,20 @@
 
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
-import { quorumPreset, release, worldWithQuorum } from './parts.ts'
+import { quorumPreset, release, withIdleLog, worldWithQuorum } from './parts.ts'
 
 export const sweepPresets: readonly Preset[] = [
   quorumPreset({
     id: 'sweep-kip-1236',
     link: 'sweep-bound',
-    title: 'Fetch timeout against latency',
+    revision: 2,
+    title: 'Fetch timeout against latency, with an idle log',
     question: 'Is the 1000 ms minimum of KIP-1236 enough?',
     inputs: ['latency', FETCH],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(3, 150),
-    variants: [release('3.9.1', { [FETCH]: 1000 })],
+    variants: withIdleLog([release('3.9.1', { [FETCH]: 1000 })]),
     vary: ['latency=0..500', `${FETCH}=500..2000`],
     requirements: ['elections = 0'],
   }),
