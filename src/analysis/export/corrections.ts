@@ -500,6 +500,12 @@ export const corrections: readonly Correction[] = [
     labs: ['quorum', 'groups'],
     needs: [hasFault('cut link', 'cut zone')],
   },
+  {
+    id: 'preferred-leader-election',
+    text: 'Every 5 min, the controller gives each partition back to its preferred leader, if that broker is in sync (auto.leader.rebalance.enable).',
+    labs: ['failover'],
+    needs: [(_, __, until) => until === 'auto' || until >= 300_000],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -14,8 +14,9 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Elections',
     models:
-      'The controller prefers an in-sync replica as the new leader, then an eligible leader replica (ELR), and then the last leader. In an unclean election, it can choose any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that learns of the change before the new leader does waits for replica.fetch.backoff.ms.',
-    leavesOut: 'Preferred leader elections, which by default move a leader back within 5 min, and reassignments.',
+      'The controller prefers an in-sync replica as the new leader, then an eligible leader replica (ELR), and then the last leader. In an unclean election, it can choose any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that learns of the change before the new leader does waits for replica.fetch.backoff.ms. By default, the controller checks every 5 min whether a partition can return to its preferred leader. That rule is taken from Kafka’s source.',
+    leavesOut:
+      'Reassignments. The first check of the preferred leaders comes a whole interval after the start of the run, or with KRaft up to 3.9, after a leader has moved. A real one can come sooner.',
     held: 'real failovers',
   },
   {
@@ -23,7 +24,7 @@ export const modeledFailover: readonly ModeledFact[] = [
     models:
       'Followers fetch with long polls and truncate to the leader’s log. With acks=all, a write waits for the whole ISR, and blocks the later requests of its connection. The leader removes a follower that lags. Up to 2.6, an isolated leader then waits for ZooKeeper, and blocks the writes and reads of the first partition that it checks.',
     leavesOut:
-      'Bandwidth, and the time that a message takes to transfer. We only calculate whether the socket buffers allow the rate at the given latency. The startup time and the catch-up time are inputs, and do not depend on the size of a log. A real leader can block a partition of another topic instead, including the offsets topic.',
+      'Bandwidth, and the time that a message takes to transfer. We only calculate whether the socket buffers and the size of a Fetch allow the rate at the given latency. The startup time and the catch-up time are inputs, and do not depend on the size of a log. A real leader can block a partition of another topic instead, including the offsets topic.',
     held: 'real failovers',
   },
   {

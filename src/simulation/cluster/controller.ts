@@ -10,6 +10,7 @@ import type { Context } from './context.ts'
 import { elect, type PartitionState } from './election.ts'
 import { nextTick } from './input/phases.ts'
 import { minIsrAt } from './input/world.ts'
+import { PreferredLeaderCheck } from './preferredLeaders.ts'
 import { HEARTBEAT, NO_LEADER, PARTITION, SESSION, type SessionState, toBits } from './trace/events.ts'
 import * as rule from './trace/rules.ts'
 
@@ -59,6 +60,7 @@ export class Controller {
   private readonly partitions: PartitionState[]
   private readonly sessions: Session[]
   private readonly isKRaft: boolean
+  private readonly leaderCheck: PreferredLeaderCheck
 
   constructor(
     private readonly context: Context,
@@ -75,6 +77,7 @@ export class Controller {
       elr: [],
       event: 0,
     }))
+    this.leaderCheck = new PreferredLeaderCheck(context, this.partitions, () => this.electPreferredLeaders())
     this.sessions = context.phases.map(({ heartbeat }, broker) => ({
       state: 'unfenced',
       contactAt: nextTick(-1, heartbeat, config.heartbeatInterval) - config.heartbeatInterval,
@@ -123,6 +126,7 @@ export class Controller {
     if (election !== undefined) {
       this.awaitsFirstContact = !behavior.periodicFencing
       this.checkPhase = now + config.sessionTimeout + 1
+      this.leaderCheck.restart()
       for (const [broker, session] of this.sessions.entries()) {
         const isRenewed = !this.isFenced(broker) || behavior.electionRenewsFenced
         session.contactAt = isRenewed ? now : now - config.sessionTimeout - 1
@@ -241,6 +245,30 @@ export class Controller {
     return this.partitions[partition]
   }
 
+  /** Whether a check up to this instant would give a partition back to its preferred leader, if nothing else changes. */
+  movesLeaderBy(at: number): boolean {
+    return this.leaderCheck.dueAt <= at && this.partitions.some((_, partition) => this.canReturn(partition))
+  }
+
+  private canReturn(partition: number): boolean {
+    const [preferred] = this.context.assignments[partition]
+    const { leader, isr } = this.partitions[partition]
+    return leader !== preferred && isr.includes(preferred) && this.isActive(preferred)
+  }
+
+  /** PartitionChangeBuilder.electPreferredLeader. */
+  private electPreferredLeaders(): void {
+    const returning = [...this.partitions.keys()].filter((partition) => this.canReturn(partition))
+    if (!this.isAvailable || returning.length === 0) return
+    for (const partition of returning) {
+      const before = this.partitions[partition]
+      const [leader] = this.context.assignments[partition]
+      const after = { ...before, leader, lastLeader: leader, leaderEpoch: before.leaderEpoch + 1 }
+      this.change(partition, after, rule.PREFERRED_ELECTION, before.event)
+    }
+    this.publish()
+  }
+
   private watchSession(broker: number): void {
     const { stopwatch, contactEvent } = this.sessions[broker]
     stopwatch?.start(this.context.input.config.sessionTimeout, this.silenceOf(broker), contactEvent)
@@ -323,6 +351,7 @@ export class Controller {
     const unfenced = [...this.sessions.keys()].filter((broker) => !this.isFenced(broker))
     this.metadata = { version: this.metadata.version + 1, partitions: [...this.partitions], unfenced }
     this.brokers.published(this.metadata)
+    this.leaderCheck.schedule()
   }
 
   private recordSession(broker: number, state: SessionState, why: number, cause: EventIndex): number {

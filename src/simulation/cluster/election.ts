@@ -1,6 +1,6 @@
 // Models      the controller's state of a partition, and how it changes with the ISR and the active brokers.
 // Kafka       controller/PartitionChangeBuilder: electAnyLeader, maybePopulateTargetElr. With ZooKeeper: Election.
-// Leaves out  preferred leader elections, reassignments.
+// Leaves out  reassignments.
 
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { ClusterConfig } from './input/world.ts'

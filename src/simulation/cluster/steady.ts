@@ -66,6 +66,7 @@ export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: 
 function takeFingerprintIfQuiet({ context, cluster, client, producer }: RunningFailover): string | undefined {
   const failedRecords = producer.failuresIfIdle()
   if (failedRecords === undefined) return undefined
+  if (cluster.controller.movesLeaderBy(context.engine.until)) return undefined
   // The client has no timeout or metadata update due before the run ends, and all replicas have caught up.
   const isQuiet = client.quietUntil() > context.engine.until && cluster.isSteady
   if (!isQuiet) return undefined

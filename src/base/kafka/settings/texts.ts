@@ -8,6 +8,7 @@ import { declaredSetting } from './form.ts'
 import { librdkafkaKeyOf, settingIdOf } from './librdkafkaKeys.ts'
 import { librdkafkaTexts, textsOnlyOfLibrdkafka } from './librdkafkaTexts.ts'
 import { settingOf } from './settings.ts'
+import { throughputTexts } from './throughputTexts.ts'
 import type { Component } from './types.ts'
 
 export const settingTexts: { readonly [key: string]: Texts } = {
@@ -214,6 +215,18 @@ export const settingTexts: { readonly [key: string]: Texts } = {
     modeled:
       'A leader becomes the active controller when a majority has its first record. From then on, it writes one record after each interval. In Broker failover, this setting only decides whether the fetch timeout is long enough for a stable quorum.',
   },
+  'auto.leader.rebalance.enable': {
+    help: 'Whether the controller gives a partition back to its preferred leader, which is the first of its replicas.',
+    source: 'ReplicationConfigs',
+    modeled: 'With false, a broker that has lost a partition leads it again only if the new leader fails.',
+  },
+  'leader.imbalance.check.interval.seconds': {
+    help: 'The time between two checks of the preferred leaders, in seconds.',
+    source: 'ReplicationConfigs',
+    modeled:
+      'At each check, a preferred leader that is in sync gets its partitions back. The time counts from the start of the run, or with KRaft up to Kafka 3.9, from the moment at which a leader moves.',
+  },
+  ...throughputTexts,
   'request.required.acks': {
     help: 'How many in-sync replicas must have a record before it is acknowledged to a Kafka 0.8 producer. Use 0, 1, a higher number, or -1 for all.',
     source: 'SyncProducerConfig; KafkaApis.handleProduceRequest',

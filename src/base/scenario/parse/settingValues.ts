@@ -183,6 +183,8 @@ const brokerMinimums: { readonly [key: string]: SimulatorMinimum } = {
   'broker.session.timeout.ms': groupMinimums['session.timeout.ms'],
   'zookeeper.session.timeout.ms': groupMinimums['session.timeout.ms'],
   'broker.heartbeat.interval.ms': { value: 1, because: 'A broker would send heartbeats without a pause' },
+  'leader.imbalance.check.interval.seconds': { value: 1, because: 'The controller would check without a pause' },
+  'num.replica.fetchers': { value: 1, because: 'No follower would fetch' },
 }
 
 /** Returns the simulator's own minimum for a setting, or undefined if it can run each value that Kafka accepts. */

@@ -9,7 +9,7 @@ import { brokerProcess, controllerProcess, type JavaProperties, type RealPlan } 
 
 const CONTROLLER_ID = 100
 
-/** The simulation moves no leader back. The rest keeps the servers small. */
+/** A real check of the preferred leaders would come at another time than the simulated one. The rest keeps the servers small. */
 const SERVER: JavaProperties = {
   'auto.leader.rebalance.enable': false,
   'auto.create.topics.enable': false,

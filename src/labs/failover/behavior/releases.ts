@@ -62,3 +62,6 @@ export const modesOf = (kafka: string): Mode[] => [
 
 /** Whether an active controller resigns if no majority fetches from it (KAFKA-15489). */
 export const hasCheckQuorum = (kafka: string): boolean => isSince(kafka, '3.7.0')
+
+/** Whether a KRaft controller checks the preferred leaders even while all of them lead (PeriodicTaskControlManager). */
+export const hasPeriodicLeaderCheck = (kafka: string): boolean => isSince(kafka, '4.0.0')

@@ -108,6 +108,8 @@ function describeSession({ trace, event: eventIndex, has, ...event }: Event): st
 function describePartition({ trace, event, field, has, broker, brokers }: Event): string {
   const partition = partitionAt(trace, event)
   const sets = `The ISR is ${brokers('isr')}.${field('elr') === 0 ? '' : ` The ELR is ${brokers('elr')}.`}`
+  if (has(rule.PREFERRED_ELECTION))
+    return `The controller gives ${partition} back to ${broker('leader')}, its preferred leader. ${sets}`
   const although = has(rule.CLEAN_ELECTION) ? '' : ', although it is not in the ISR'
   if (isElection(trace, event))
     return `The controller makes ${broker('leader')} the leader of ${partition}${although}. ${sets}`

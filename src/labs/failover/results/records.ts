@@ -23,7 +23,7 @@ import {
 } from '../../../simulation/client/trace/producerEvents.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { NO_LEADER, PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
-import { CLEAN_ELECTION } from '../../../simulation/cluster/trace/rules.ts'
+import { CLEAN_ELECTION, PREFERRED_ELECTION } from '../../../simulation/cluster/trace/rules.ts'
 import { activeCondition } from '../../../simulation/network/conditions.ts'
 import { finalLogOf, isElection, roundedCount } from '../trace/queries.ts'
 
@@ -170,5 +170,7 @@ function lossEventOf(
   if (wasReplaced) return truncation ?? before
   // After an election between in-sync replicas, a later one can be the one that loses the record.
   const later = elections.filter((event) => event > appended && event < (truncation ?? Infinity))
-  return later.find((event) => !hasRule(trace, event, CLEAN_ELECTION)) ?? later.at(0) ?? truncation ?? ended
+  const isInSync = (event: EventIndex): boolean =>
+    hasRule(trace, event, CLEAN_ELECTION) || hasRule(trace, event, PREFERRED_ELECTION)
+  return later.find((event) => !isInSync(event)) ?? later.at(0) ?? truncation ?? ended
 }

@@ -27,7 +27,7 @@ import { compileProducer } from '../../shared/client/compile/producer.ts'
 import { isTrue } from '../../shared/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../shared/client/scenario/types.ts'
 import { zoneNetworkOf } from '../../shared/zones.ts'
-import { modeOf, releaseBehavior } from '../behavior/releases.ts'
+import { hasPeriodicLeaderCheck, modeOf, releaseBehavior } from '../behavior/releases.ts'
 import { isConsumerFault, namedConsumersOf } from '../consumerFaults.ts'
 import { heartbeatTimeoutOf } from './brokerTimeouts.ts'
 import { electionTimersOf } from './electionTimers.ts'
@@ -95,7 +95,7 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
     ...compiled,
     faults: [...compiled.faults, ...controllerEvents],
   }
-  const config = configOf(setting, behavior, tickTime)
+  const config = configOf(spec.kafka, setting, behavior, tickTime)
   const assignments = scale.firstPartitions.map((partition) => placed[partition])
   // A broker's id in metadata is 1 more than its index.
   const leaders = arrayOf(produce.partitions, (queue) => assignments[queue % partitions][0] + 1)
@@ -146,7 +146,7 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
   }
 }
 
-function configOf(setting: EffectiveSettings, behavior: ClusterBehavior, tickTime: number): ClusterConfig {
+function configOf(kafka: string, setting: EffectiveSettings, behavior: ClusterBehavior, tickTime: number): ClusterConfig {
   const isKRaft = behavior.mode === 'KRaft'
   return {
     waitsForIsr: ['all', '-1'].includes(String(setting('acks')).trim()),
@@ -158,6 +158,9 @@ function configOf(setting: EffectiveSettings, behavior: ClusterBehavior, tickTim
     registrationTimeout: Math.max(1, Number(setting(keys.registration) ?? Infinity)),
     lagTime: Number(setting(keys.lagTime)),
     fetchBackoff: Number(setting(keys.fetchBackoff)),
+    leaderCheck: isTrue(setting(keys.leaderRebalance) ?? true)
+      ? { interval: 1000 * Number(setting(keys.leaderCheck)), isPeriodic: !isKRaft || hasPeriodicLeaderCheck(kafka) }
+      : undefined,
   }
 }
 

@@ -28,11 +28,12 @@ import {
   ELR_ELECTION,
   LAST_LEADER_ELECTION,
   SESSION_EXPIRED,
+  PREFERRED_ELECTION,
   UNCLEAN_ELECTION,
   ZOOKEEPER_SESSION_EXPIRED,
 } from '../../../simulation/cluster/trace/rules.ts'
 
-const ELECTION_RULES = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
+const ELECTION_RULES = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION, PREFERRED_ELECTION]
 
 /** Returns whether a PARTITION event names a new leader. */
 export function isElection(trace: Trace, event: EventIndex): boolean {

@@ -18,6 +18,8 @@ export const keys = {
   idleInterval: IDLE_INTERVAL_KEY,
   quorumFetch: 'controller.quorum.fetch.timeout.ms',
   quorumElection: 'controller.quorum.election.timeout.ms',
+  leaderRebalance: 'auto.leader.rebalance.enable',
+  leaderCheck: 'leader.imbalance.check.interval.seconds',
   offsetsReplicas: 'offsets.topic.replication.factor',
   offsetsMinIsr: CLUSTER_MIN_ISR_KEY,
 } as const

@@ -26,6 +26,11 @@ export type ClusterConfig = {
   readonly registrationTimeout: number
   readonly lagTime: number
   readonly fetchBackoff: number
+  /**
+   * The check that returns partitions to their preferred leaders, unless it is off. A periodic one counts its `interval`
+   * from the election of the controller, and any other from the moment at which a partition loses that leader.
+   */
+  readonly leaderCheck: { readonly interval: number; readonly isPeriodic: boolean } | undefined
 }
 
 export type ClusterFault = KindValues & {

@@ -1,4 +1,4 @@
-// The settings of the offsets topic, the partitioner and a broker's timeouts, which only a whole cluster simulates.
+// The settings of the offsets topic, the partitioner, a broker's timeouts and preferred leaders, which only a whole cluster simulates.
 
 import { CLUSTER_MIN_ISR_KEY, OWN_SESSION_KEY } from '../consumerKeys.ts'
 import { type DeclaredSettings, MINUTE } from './setting.ts'
@@ -44,5 +44,20 @@ export const clusterSettings: DeclaredSettings = {
     owners: ['broker'],
     unit: 'ms',
     slider: [1000, MINUTE],
+  },
+  'auto.leader.rebalance.enable': {
+    label: 'Return to preferred leaders',
+    labs: { failover: 'advanced' },
+    optionalIn: 'any',
+    owners: ['controller', 'broker'],
+    unit: 'word',
+  },
+  'leader.imbalance.check.interval.seconds': {
+    label: 'Preferred leader check, in s',
+    labs: { failover: 'advanced' },
+    optionalIn: 'any',
+    owners: ['controller', 'broker'],
+    unit: 'seconds',
+    slider: [1, 600],
   },
 }

@@ -1,0 +1,47 @@
+// Models      when the controller checks whether each partition is led by its preferred broker, the first of its replicas.
+// Kafka       Since 4.0: QuorumController.registerElectPreferred. Before that: maybeScheduleNextBalancePartitionLeaders.
+//             With ZooKeeper: KafkaController.processAutoPreferredReplicaLeaderElection.
+// Leaves out  leader.imbalance.per.broker.percentage of ZooKeeper, and other topics, which can start the timer earlier.
+
+import type { Context } from './context.ts'
+import type { PartitionState } from './election.ts'
+import { nextTick } from './input/phases.ts'
+
+export class PreferredLeaderCheck {
+  /** When the next check runs, in ms. It is Infinity while each partition has its preferred leader. */
+  dueAt = Infinity
+  /** The periodic checks count from here. The first controller has become active when the run starts. */
+  private activeSince = 0
+
+  constructor(
+    private readonly context: Context,
+    private readonly partitions: readonly PartitionState[],
+    private readonly onCheck: () => void,
+  ) {}
+
+  /** Schedules a check if a partition lacks its preferred leader, and none is scheduled. */
+  schedule(): void {
+    const { now, assignments, input } = this.context
+    const { leaderCheck } = input.config
+    if (!leaderCheck || this.dueAt < Infinity) return
+    if (this.partitions.every(({ leader }, partition) => leader === assignments[partition][0])) return
+
+    const dueAt = leaderCheck.isPeriodic
+      ? nextTick(now, this.activeSince, leaderCheck.interval)
+      : now + leaderCheck.interval
+    this.dueAt = dueAt
+    this.context.at(dueAt, () => {
+      if (this.dueAt !== dueAt) return
+      this.dueAt = Infinity
+      this.onCheck()
+      this.schedule()
+    })
+  }
+
+  /** A newly elected controller starts the timer again. */
+  restart(): void {
+    this.activeSince = this.context.now
+    this.dueAt = Infinity
+    this.schedule()
+  }
+}
