@@ -6,7 +6,7 @@ import type { CodeDoubt, Default, Format, Ignored } from './types.ts'
 
 /** What a container, a resource or a chart tells about the settings in it. */
 export type Deployment = {
-  /** The deployment gives its brokers no `broker.rack`. */
+  /** The deployment gives its brokers no `broker.rack`, unless a key of the file asks for one (facts/keys.ts). */
   readonly lacksRack?: boolean
   /** The controllers that its node pools have, and whether they are brokers too. */
   readonly layout?: { readonly controllers: number; readonly combinedNodes: boolean } | undefined

@@ -121,11 +121,13 @@ function describeDeployment(container: DeclaredContainer, command: string, mount
   const areRulesKnown = framework?.basis === 'file'
   const hasFile = hasVariableFile(container)
   const hasSettings = hasFile || [...variables.keys()].some((name) => !SCRIPT_VARIABLE.test(name))
+  const showsAllVariables = areRulesKnown && !hasFile && !fields.has('extends')
   return {
     runs,
     framework,
     kafka,
-    isPartial: !areRulesKnown || hasFile || fields.has('extends') || listChangedVariables(command).length > 0,
+    lacksRack: showsAllVariables,
+    isPartial: !showsAllVariables || listChangedVariables(command).length > 0,
     defaults: areRulesKnown ? listImageDefaults(image, hasSettings) : [],
   }
 }

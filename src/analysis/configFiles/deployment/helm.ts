@@ -63,12 +63,14 @@ function describeDeployment(chart: Chart, top: Chart): Deployment {
   const hasZooKeeper = findZooKeeperSwitch(chart) ?? (!mustUseKRaft && hasZooKeeperNearby(chart, top))
   // The chart writes the real address. This stand-in only tells the checks that the brokers use ZooKeeper.
   const zooKeeperAddress: Default = { key: 'zookeeper.connect', value: 'host:2181', source: 'The chart', hidden: true }
+  const brokers = countBrokers(chart) ?? topBrokers
   return {
-    brokers: countBrokers(chart) ?? topBrokers,
+    brokers,
     kafka,
-    // Only Bitnami's chart counts controllers. It sets no rack unless its values ask for one, which is a fact of its own.
-    lacksRack: layout !== undefined,
-    layout: hasZooKeeper ? undefined : layout,
+    // Neither Bitnami's chart nor Confluent's sets a rack unless its values ask for one, which is a fact of its own.
+    // Without a size or a release, the file may be an excerpt of settings, and no chart at all.
+    lacksRack: (brokers ?? kafka ?? layout) !== undefined,
+    layout: hasZooKeeper ? undefined : (layout ?? findDefaultLayout(chart)),
     defaults: hasZooKeeper ? [zooKeeperAddress] : [],
     // A chart can add settings that its values do not show.
     isPartial: true,
@@ -131,6 +133,12 @@ function findControllerLayout({ at }: Chart): Deployment['layout'] {
   const hasControllers = controllers > 0 && at('kraft.enabled')?.value !== 'false'
   if (!hasControllers) return undefined
   return { controllers, combinedNodes: at('controller.controllerOnly')?.value !== 'true' }
+}
+
+/** Returns the controllers that Bitnami's chart adds to values that count only the pure brokers. */
+function findDefaultLayout({ at }: Chart): Deployment['layout'] {
+  if (!at('broker.replicaCount') || at('controller.replicaCount')) return undefined
+  return { controllers: DEFAULT_CONTROLLERS, combinedNodes: at('controller.controllerOnly')?.value !== 'true' }
 }
 
 /** Returns the release of the chart's image. Without an image or a tag, a value such as `kafkaVersion` counts. */

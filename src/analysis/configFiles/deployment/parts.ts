@@ -12,12 +12,12 @@ const isPlainSettings = ({ leaves }: Document): boolean =>
   leaves.every(({ path }) => path.length === 0) &&
   leaves.some(({ name }) => name.includes('.') && hasKey('broker', name))
 
-/** The Kafka resource of Confluent's operator states its number of brokers. */
+/** The Kafka resource of Confluent's operator states its number of brokers. They have racks only with `spec.rackAssignment`. */
 function confluentParts(document: Document): DocumentPart[] {
   const [kind, replicas] = [document.at('kind'), document.at('spec.replicas')]
   if (kind?.value !== 'Kafka' || !document.at('apiVersion')?.value?.startsWith('platform.confluent.io/')) return []
   const brokers = createBrokerCountFact(parseLeafCount(replicas), `Line ${replicas?.line} sets the replicas.`)
-  return [{ document, path: ['spec', 'configOverrides'], line: kind.line, deployment: { brokers } }]
+  return [{ document, path: ['spec', 'configOverrides'], line: kind.line, deployment: { brokers, lacksRack: true } }]
 }
 
 /** An inner part comes before the one that contains it. */

@@ -76,11 +76,11 @@ function readAutoCreate({ config }: Source): string | undefined {
  * Returns whether a source is more than an excerpt. Only then does a missing setting show that Kafka's default applies.
  */
 function isWholeConfiguration({ section }: Source): boolean {
-  // Only the description of a whole deployment shows that brokers have no rack, or where the controllers run
-  // (`layout`).
-  const describesDeployment = section.lacksRack === true || section.layout !== undefined
-  if (describesDeployment) return true
   const { convention, framework } = section.context
+  // Only a whole resource of Strimzi shows that brokers have no rack, and only a whole deployment where the controllers
+  // run (`layout`). Other charts and operators have defaults of their own.
+  const isWholeResource = framework.value === 'strimzi' && section.lacksRack === true
+  if (isWholeResource || section.layout !== undefined) return true
   // The settings of a container image are all that its broker gets.
   const configuresImage = convention.value === 'image' || framework.value.endsWith('-image')
   if (configuresImage) return true
