@@ -19,7 +19,6 @@ import {
 import { declaredSetting, settingKeys } from '../kafka/settings/form.ts'
 import { settingIdOf } from '../kafka/settings/librdkafkaKeys.ts'
 import { INSTANCE_KEY } from '../kafka/settings/settings.ts'
-import { limitsThroughput } from '../kafka/settings/socketBuffers.ts'
 import { type Usage, upperLimitOf } from '../kafka/settings/upperLimits.ts'
 import { recordRateOf } from './declared/recordRate.ts'
 import { type Open, type OpenReason, openLimitOf, openOf, ZOOKEEPER_SERVERS } from './edit/openSettings.ts'
@@ -87,7 +86,6 @@ const isAgeLimit = (key: string): boolean => effectOfSetting(key)?.on === 'age'
 export const isBound = (key: string): boolean =>
   [TRANSACTION_KEY, 'queue.buffering.max.messages', IDLE_TOPIC_KEY, IDLE_PRODUCER_KEY].includes(key) ||
   isAgeLimit(key) ||
-  limitsThroughput(key) ||
   Boolean(upperLimitOf(key))
 
 /** A scenario keeps a value only if it is a number that a bound reads, so it keeps no secret. */
@@ -273,13 +271,6 @@ const rules: readonly OpenRule[] = [
       openOf(scenario).some(({ key }) => key === 'transactional.id')
         ? { ...NO_PASS, text: `The value of ${TRANSACTION_KEY} is not known. Write it as a number.` }
         : undefined,
-  },
-  {
-    reason: 'ignored',
-    key: limitsThroughput,
-    on: 'nothing',
-    says: (names) =>
-      `The run does not simulate ${names}. It only calculates whether a connection can carry the records.`,
   },
   // The timeout matters only as the bound of transactional.id.
   { reason: ['ignored', 'differs'], key: TRANSACTION_KEY, on: 'nothing', says: aboutTransactions },

@@ -88,7 +88,7 @@ const rows: readonly (readonly [on: SettingEffect['on'], when: Occasion, keys: s
     `log.* *.log.* *retention* *segment* *compaction* cleanup.policy min.cleanable.* flush.* index.* file.* preallocate
     message.timestamp.* message.format.* message.downconversion.* remote.* follower.fetch.* num.* *.threads *.buffer.bytes *purgatory* *quota.window.*
     offset.* offsets.* controller.* producer.id.* replica.high.* socket.listen.*
-    max.incremental.* max.request.partition.* delete.* auto.create.* auto.leader.* leader.imbalance.*`,
+    max.incremental.* max.request.partition.* delete.* auto.create.* leader.imbalance.per.broker.percentage`,
   ],
   // No release with a failover has these.
   [

@@ -12,6 +12,7 @@ import { controllerSettings } from './declared/controller.ts'
 import { groupSettings } from './declared/group.ts'
 import { librdkafkaSettings } from './declared/librdkafka.ts'
 import type { DeclaredSettings, Setting } from './declared/setting.ts'
+import { throughputSettings } from './declared/throughput.ts'
 import { topicSettings } from './declared/topic.ts'
 import { settingIdOf } from './librdkafkaKeys.ts'
 import { DRAFT_KEY, librdkafkaSettingIn, releasesWith, type SettingRow, settingOf } from './settings.ts'
@@ -27,6 +28,7 @@ const declared: DeclaredSettings = {
   ...consumerSettings,
   ...clusterSettings,
   ...librdkafkaSettings,
+  ...throughputSettings,
 }
 
 /** The id of every setting, in the order in which a configuration is written. */

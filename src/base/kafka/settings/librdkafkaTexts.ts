@@ -45,6 +45,14 @@ const text = (help: string, source: string): SettingText => ({ help, source })
 
 /** By the stored key, without a prefix. */
 export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined } = {
+  'send.buffer.bytes': text(
+    'The size of the socket buffer from which the producer sends. In librdkafka, it is called socket.send.buffer.bytes, and 0 stands for -1.',
+    'rd_kafka_transport_post_connect_setup',
+  ),
+  'receive.buffer.bytes': text(
+    'The size of the socket buffer in which a consumer receives. In librdkafka, it is called socket.receive.buffer.bytes, and 0 stands for -1.',
+    'rd_kafka_transport_post_connect_setup',
+  ),
   'socket.timeout.ms': text(
     'How long librdkafka waits for a response. A Produce request times out sooner if its oldest record expires.',
     'rd_kafka_buf_calc_timeout, rd_kafka_broker_timeout_scan',

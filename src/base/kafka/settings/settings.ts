@@ -38,6 +38,7 @@ import {
   topicSettings,
   unchecked,
 } from './recorded.ts'
+import { bufferRanges } from './socketBuffers.ts'
 import type { Component, Value } from './types.ts'
 
 /** The definition of a setting in one release. */
@@ -148,6 +149,7 @@ function collectClusterRanges(): RangesByKey {
     ...collectRanges('topic'),
     ...producerSettings,
     ...brokerSettings,
+    ...bufferRanges,
     // These two keys exist twice as well. With the prefix, they are the session timeout in a broker's own file, as
     // opposed to the controller's, and the cluster's default for min.insync.replicas, as opposed to the topic's.
     [OWN_SESSION_KEY]: brokerSettings[withoutPrefix(OWN_SESSION_KEY)],

@@ -1,23 +1,42 @@
-// The socket buffers of brokers and Java clients, which limit what a connection carries in one round trip.
+// The settings that limit what a connection carries in one round trip.
 
-/** The default sizes in bytes. `receive.buffer.bytes` has that of a consumer. */
-export const SOCKET_BUFFERS = {
-  'replica.socket.receive.buffer.bytes': 65_536,
-  'socket.send.buffer.bytes': 102_400,
-  'socket.receive.buffer.bytes': 102_400,
-  'send.buffer.bytes': 131_072,
-  'receive.buffer.bytes': 65_536,
+import { newestVersion } from '../versions.ts'
+import type { RecordedRange } from './recorded.ts'
+
+export const bufferKeys = {
+  followerReceive: 'replica.socket.receive.buffer.bytes',
+  brokerSend: 'socket.send.buffer.bytes',
+  brokerReceive: 'socket.receive.buffer.bytes',
+  producerSend: 'send.buffer.bytes',
+  consumerReceive: 'receive.buffer.bytes',
 } as const
 
-export type SocketBuffer = keyof typeof SOCKET_BUFFERS
+/** With this size, Kafka leaves a buffer to the kernel (Selectable.USE_DEFAULT_BUFFER_SIZE). */
+export const KERNEL_SIZE = -1
 
 /** A follower has this many connections to each leader. */
 export const FETCHERS_KEY = 'num.replica.fetchers'
 
-export const limitsThroughput = (key: string): boolean => key in SOCKET_BUFFERS || key === FETCHERS_KEY
+/** A follower gets about this many bytes of one partition in a Fetch. */
+export const REPLICA_FETCH_KEY = 'replica.fetch.max.bytes'
 
-/** Returns whether a value is the one that the calculation assumes anyway. Kafka's own server.properties repeats two of them. */
-export function isUsualForThroughput(key: string, value: unknown): boolean {
-  const defaults: { readonly [key: string]: number } = { ...SOCKET_BUFFERS, [FETCHERS_KEY]: 1 }
-  return defaults[key] === Number(value)
+export const throughputKeys: readonly string[] = [...Object.values(bufferKeys), FETCHERS_KEY, REPLICA_FETCH_KEY]
+
+/** librdkafka names the buffers of its own socket as a broker does. Its size 0 leaves them to the kernel. */
+export const librdkafkaBufferNames: { readonly [key: string]: string | undefined } = {
+  [bufferKeys.producerSend]: bufferKeys.brokerSend,
+  [bufferKeys.consumerReceive]: bufferKeys.brokerReceive,
+}
+
+const bufferOf = (bytes: number): RecordedRange[] => [
+  { from: '2.5.0', to: newestVersion, type: 'int', default: bytes, min: KERNEL_SIZE },
+]
+
+/** The buffers have no recording. The sources are SocketServerConfigs, ReplicationConfigs, ProducerConfig and ConsumerConfig. */
+export const bufferRanges: { readonly [key: string]: readonly RecordedRange[] } = {
+  [bufferKeys.followerReceive]: bufferOf(65_536),
+  [bufferKeys.brokerSend]: bufferOf(102_400),
+  [bufferKeys.brokerReceive]: bufferOf(102_400),
+  [bufferKeys.producerSend]: bufferOf(131_072),
+  [bufferKeys.consumerReceive]: bufferOf(65_536),
 }

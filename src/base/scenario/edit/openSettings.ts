@@ -43,8 +43,11 @@ export const unreadLines: Open = { key: 'unread', reason: 'unread' }
 /** ZooKeeper never fails in a run. With this assumption, its majority survives the loss of a zone. */
 export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'
 
+/** The kernel caps a socket buffer. With this assumption, it allows any size. */
+export const BUFFER_CAP = 'net.core.rmem_max'
+
 /** The keys that a user can assume although they are not open, because a risk of a run names them. */
-export const assumableKeys: readonly string[] = [ZOOKEEPER_SERVERS, 'retries', 'initial.broker.registration.timeout.ms']
+export const assumableKeys: readonly string[] = [ZOOKEEPER_SERVERS, 'retries', 'initial.broker.registration.timeout.ms', BUFFER_CAP]
 
 const MISPLACED_IN = ' in '
 

@@ -19,7 +19,6 @@ import {
 } from '../../kafka/settings/effects.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { javaEquivalents, keysWithOtherMeaning, toJavaValue } from '../../kafka/settings/librdkafkaKeys.ts'
-import { isUsualForThroughput } from '../../kafka/settings/socketBuffers.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 import { upperLimitOf } from '../../kafka/settings/upperLimits.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
@@ -74,8 +73,7 @@ export function findJavaAccount(
   // we can tell afterwards whether the run has reached it (openRules.ts).
   if (isBound(key)) {
     const limit = readSettingNumber({ key, value })
-    const isHarmless = isNeverReached(key, limit) || isUsualForThroughput(key, limit)
-    return { fate: isHarmless ? 'no effect' : 'open', key, value: limit }
+    return { fate: isNeverReached(key, limit) ? 'no effect' : 'open', key, value: limit }
   }
   // A list of fewer than 3 controllers or ZooKeeper servers matters too, because one failure may stop such a quorum.
   const canMatter = couldChangeOutcome(key) || suggestsSmallQuorum(key, value)

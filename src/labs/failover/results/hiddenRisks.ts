@@ -29,6 +29,7 @@ import { zoneNetworkOf } from '../../shared/zones.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compoundFaults } from '../faults.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
+import { PARTITION_FETCH_BYTES } from '../scenario/throughput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
 import { saturatesLink } from './readings.ts'
 
@@ -67,9 +68,6 @@ export function commitsUnfinishedIn(scenario: Scenario): boolean {
   const { config } = compileMembers(groupSpecOf(scenario.variants[0]), 1)
   return config.commitsUnfinished === true
 }
-
-/** The default of max.partition.fetch.bytes. */
-const PARTITION_FETCH_BYTES = 1_048_576
 
 /**
  * Returns a doubt if one poll could return a backlog that takes longer to process than max.poll.interval.ms.

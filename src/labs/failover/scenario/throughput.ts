@@ -3,108 +3,123 @@
 //
 // A TCP connection carries one window in each round trip, and Kafka sets fixed socket buffers, which limit that window
 // (Selector.configureSocketChannel, BrokerBlockingSender). For example, a follower's buffer of 64 KiB gives a window of
-// about 99 kB. With a round trip of 80 ms, that is 1.2 MB/s, however fast the link is.
+// about 99 kB. With a round trip of 80 ms, that is 1.2 MB/s, however fast the link is. A Fetch is a second limit: it gets
+// about 1 MiB of a partition, and the next one waits for its response.
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { formatDecimal, toSignificant } from '../../../base/core/text/number.ts'
-import type { ClientRole } from '../../../base/kafka/clients.ts'
-import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
-import type { SocketBuffer } from '../../../base/kafka/settings/socketBuffers.ts'
-import { FETCHERS_KEY, SOCKET_BUFFERS } from '../../../base/kafka/settings/socketBuffers.ts'
+import { AUTOMATIC_WINDOW, bufferCapOf, windowOf } from '../../../base/kafka/kernel/socketWindow.ts'
+import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { KERNEL_SIZE, REPLICA_FETCH_KEY } from '../../../base/kafka/settings/socketBuffers.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
-import { openLimitOf, openOf } from '../../../base/scenario/edit/openSettings.ts'
+import { BUFFER_CAP, openLimitOf, openOf } from '../../../base/scenario/edit/openSettings.ts'
+import { USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { zoneNetworkOf } from '../../shared/zones.ts'
+import { type ConnectionLoad, listConnectionLoads } from './connectionLoads.ts'
 import { failoverOf } from './types.ts'
 
-/** Linux doubles the size that an application sets, and keeps about a quarter of that for its own bookkeeping. */
-const WINDOW_PER_BUFFER_BYTE = 1.5
-/** With a size of -1, Linux grows a buffer by itself, by default up to this many bytes (tcp_wmem). */
-const AUTOMATIC_WINDOW = 4 * 1024 * 1024
 /** The simulation has no shorter latency than this, so it stands for any network within one site. */
 const LOCAL_LATENCY_MS = 1
 
-/** One kind of connection. `buffers` has the buffer at each of its ends that has a fixed size. */
-type ConnectionKind = {
-  readonly name: string
-  readonly bytesPerSecond: number
-  readonly buffers: readonly SocketBuffer[]
+const CONSUMER_FETCH_KEY = 'max.partition.fetch.bytes'
+/** The default of that setting. */
+export const PARTITION_FETCH_BYTES = 1_048_576
+
+/** `key` is the smallest setting that would have to grow. */
+export type ThroughputLimit = { readonly key: string; readonly text: string }
+
+/** `needed` and `carried` are the bytes of one round trip. */
+type Shortfall = {
+  readonly subject: string
+  readonly key: string
+  readonly needed: number
+  readonly carried: number
+  readonly remedy: string
 }
 
-/** `key` is the smallest buffer that would have to grow. */
-export type ThroughputLimit = { readonly key: SocketBuffer; readonly text: string }
-
-/** Returns a limit for each kind of connection that cannot carry its records. It needs the size of a record. */
-export function findThroughputLimits(scenario: Scenario, variant: number): ThroughputLimit[] {
-  const latencyMs = longestLatencyOf(zoneNetworkOf(worldOf(scenario, variant)))
+/** Returns a limit for each kind of connection that cannot carry its records. A record without a size counts as 1 kB. */
+export function findThroughputLimits(whole: Scenario, variant: number): ThroughputLimit[] {
+  const world = worldOf(whole, variant)
+  const latencyMs = longestLatencyOf(zoneNetworkOf(world))
   if (latencyMs <= LOCAL_LATENCY_MS) return []
   const roundTripMs = 2 * latencyMs
 
-  return listConnectionKinds(scenario, variant).flatMap(({ name, bytesPerSecond, buffers }) => {
-    const neededWindow = (bytesPerSecond * roundTripMs) / 1000
-    const smallBuffers = buffers
-      .filter((key) => windowOf(scenario, key) < neededWindow)
-      .sort((a, b) => windowOf(scenario, a) - windowOf(scenario, b))
-    const [key] = smallBuffers
-    if (!key) return []
-    const carried = formatSpeed((1000 * windowOf(scenario, key)) / roundTripMs)
-    const text = `${name} needs ${formatSpeed(bytesPerSecond)}, but carries only about ${carried} with a round trip of ${formatMillis(roundTripMs)}. The simulation leaves this limit out, so real Kafka would fall behind. Raise ${formatList(smallBuffers)} to at least ${findBufferFor(neededWindow)}.`
-    return [{ key, text }]
-  })
-}
-
-/** Spreads the records evenly over the connections, so the busiest real connection needs at least as much. */
-function listConnectionKinds(scenario: Scenario, variant: number): ConnectionKind[] {
+  const scenario = withOnlyVariant(whole, variant)
   const workload = failoverOf(scenario)
-  const { partitions, replicas, producers, consumers, placement, recordSize } = workload
-  const brokers = scenario.world.nodes.length
-  const total = recordRateOf(workload) * recordSize
-  const leaders = Math.min(brokers, partitions)
+  const bytesPerSecond = recordRateOf(workload) * (workload.recordSize || USUAL_RECORD_BYTES)
+  const partitionBytes = (bytesPerSecond * roundTripMs) / 1000 / workload.partitions
+  const setting = effectiveSettings(scenario.variants[0], 'cluster')
+  const cap = scenario.assume?.includes(BUFFER_CAP) ? Infinity : bufferCapOf(world.kernel)
 
-  const followers = replicas - 1
-  const followersPerLeader = placement === 'in order' ? followers : brokers - 1
-  const fetchers = openLimitOf(scenario, FETCHERS_KEY) ?? 1
-  const followerConnections = Math.min(leaders * followersPerLeader * fetchers, partitions * followers)
-  // librdkafka leaves the size of its buffers to the kernel.
-  const clientBuffer = (role: ClientRole, key: SocketBuffer): SocketBuffer[] =>
-    usesLibrdkafka(scenario.variants[variant], role) ? [] : [key]
-
-  const kinds: ConnectionKind[] = []
-  if (followers > 0)
-    kinds.push({
-      name: 'A follower’s connection to a leader',
-      bytesPerSecond: (total * followers) / followerConnections,
-      buffers: ['replica.socket.receive.buffer.bytes', 'socket.send.buffer.bytes'],
-    })
-  kinds.push({
-    name: 'A producer’s connection to a leader',
-    bytesPerSecond: total / (producers * leaders),
-    buffers: ['socket.receive.buffer.bytes', ...clientBuffer('producer', 'send.buffer.bytes')],
-  })
-  if (consumers > 0)
-    kinds.push({
-      name: 'A consumer’s connection to a leader',
-      bytesPerSecond: total / Math.min(partitions, consumers * leaders),
-      buffers: ['socket.send.buffer.bytes', ...clientBuffer('consumers', 'receive.buffer.bytes')],
-    })
-  return kinds
+  return [
+    ...listConnectionLoads(scenario).flatMap((load) => checkBuffers(load, partitionBytes, setting, cap)),
+    ...checkFetchSizes(scenario, partitionBytes, setting),
+  ].map((shortfall) => ({ key: shortfall.key, text: describe(shortfall, scenario, roundTripMs) }))
 }
 
-/** Returns the window in bytes. A buffer that the scenario names without a size is left to the kernel. */
-function windowOf(scenario: Scenario, key: SocketBuffer): number {
-  const size = openLimitOf(scenario, key)
-  const isAutomatic = size === undefined && openOf(scenario).some((open) => open.key === key)
-  return isAutomatic ? AUTOMATIC_WINDOW : WINDOW_PER_BUFFER_BYTE * (size ?? SOCKET_BUFFERS[key])
+function checkBuffers(
+  load: ConnectionLoad,
+  partitionBytes: number,
+  setting: EffectiveSettings,
+  cap: number,
+): Shortfall[] {
+  const needed = load.partitions * partitionBytes
+  const smallBuffers = load.buffers
+    .map((buffer) => ({ ...buffer, window: windowOf(Number(setting(buffer.key)), cap) }))
+    .filter(({ window }) => window < needed)
+    .sort((a, b) => a.window - b.window)
+  if (smallBuffers.length === 0) return []
+  const [{ key, window }] = smallBuffers
+  const remedy = describeBufferRemedy(formatList(smallBuffers.map(({ name }) => name)), needed, cap, load)
+  return [{ subject: load.name, key, needed, carried: window, remedy }]
 }
 
-const formatSpeed = (bytesPerSecond: number): string => `${formatDecimal(toSignificant(bytesPerSecond / 1e6, 2))} MB/s`
+function describeBufferRemedy(names: string, needed: number, cap: number, { spreadBy }: ConnectionLoad): string {
+  const size = findPowerOfTwo((bytes) => windowOf(bytes, Infinity) >= needed)
+  if (windowOf(size, cap) >= needed) return `Raise ${names} to at least ${size}.`
+  const capped = `Linux caps a fixed size at ${cap} (${BUFFER_CAP} and wmem_max)`
+  if (AUTOMATIC_WINDOW >= needed) {
+    const ofLibrdkafka = names.includes('librdkafka') ? ', or to 0 in librdkafka' : ''
+    return `Set ${names} to ${KERNEL_SIZE}${ofLibrdkafka}, so that the kernel chooses the size. ${capped}.`
+  }
+  return `${capped}, so use ${spreadBy}. If your kernel allows more, raise ${names} to at least ${size}, and add ${BUFFER_CAP} to your assumptions.`
+}
 
-/** Returns the smallest power of two that gives this window, in bytes. */
-function findBufferFor(window: number): number {
+/** A Fetch gets at least one batch, even if that is larger than its limit (UnifiedLog.read, minOneMessage). */
+function checkFetchSizes(scenario: Scenario, needed: number, setting: EffectiveSettings): Shortfall[] {
+  const { replicas, consumers, recordSize } = failoverOf(scenario)
+  const batchBytes = Math.max(Number(setting('batch.size')), recordSize)
+  const size = findPowerOfTwo((bytes) => bytes >= needed)
+  const check = (reader: string, key: string, limit: number): Shortfall[] => {
+    const carried = Math.max(limit, batchBytes)
+    const subject = `${reader}’s Fetch of one partition`
+    return carried < needed ? [{ subject, key, needed, carried, remedy: `Raise ${key} to at least ${size}.` }] : []
+  }
+  const consumerLimit = openLimitOf(scenario, CONSUMER_FETCH_KEY) ?? PARTITION_FETCH_BYTES
+  return [
+    ...(replicas > 1 ? check('A follower', REPLICA_FETCH_KEY, Number(setting(REPLICA_FETCH_KEY))) : []),
+    ...(consumers > 0 ? check('A consumer', CONSUMER_FETCH_KEY, consumerLimit) : []),
+  ]
+}
+
+function describe({ subject, needed, carried, remedy }: Shortfall, scenario: Scenario, roundTripMs: number): string {
+  const speedOf = (bytes: number): string => `${formatDecimal(toSignificant(bytes / roundTripMs / 1000, 2))} MB/s`
+  const hasSize = failoverOf(scenario).recordSize > 0
+  const isCompressed = openOf(scenario).some(({ key }) => key === 'compression.type')
+  const need = `${speedOf(needed)}${hasSize ? '' : ' for records of 1 kB'}${isCompressed ? ' before compression' : ''}`
+  const gap = `${subject} needs ${need}, but carries only about ${speedOf(carried)} with a round trip of ${formatMillis(roundTripMs)}.`
+  if (hasSize && !isCompressed)
+    return `${gap} The simulation leaves this limit out, so real Kafka would fall behind. ${remedy}`
+  const size = isCompressed ? 'the size that a record has after compression' : 'the size of your records'
+  return `${gap} So real Kafka may fall behind. ${remedy} Or enter ${size} as recordSize.`
+}
+
+function findPowerOfTwo(isEnough: (bytes: number) => boolean): number {
   let size = 1
-  while (WINDOW_PER_BUFFER_BYTE * size < window) size *= 2
+  while (!isEnough(size)) size *= 2
   return size
 }
