@@ -27,10 +27,12 @@ const before = outageOf([{ kafka: '0.8.2' }])
 const both = outageOf([{ kafka: '0.8.2' }, { kafka: '0.9' }])
 
 const blocked = { picture: { measure: 'blocked' } }
-const closing = { ...outageOf([{ kafka: '0.8.2' }, { kafka: '0.9' }], { what: 'close', at: 3000 }), ...blocked }
-// flush() was added after 0.8.2 (KIP-8), and before KIP-19 was written.
-const withFlush = { name: 'Kafka 0.8.2 with flush()', kafka: '0.8.2', knobs: { 'producer.boundedClose': true } }
-const flushing = { ...outageOf([withFlush, { kafka: '0.9' }], { what: 'flush', at: 3000 }), ...blocked }
+const close = { what: 'close', at: 3000 }
+const closing = { ...outageOf([{ kafka: '0.8.2' }, { kafka: '0.9' }], close), ...blocked }
+const closingToday = {
+  ...outageOf([{ kafka: '0.9' }, { kafka: '4.4' }], close),
+  picture: { measure: 'blocked', timers: ['request', 'delivery'] },
+}
 
 const task: LessonScene = {
   scenario: {
@@ -71,7 +73,7 @@ export const requestTimeout: Lesson = {
           {
             label: 'After about 30 s',
             when: 'v1.slowest < 60 s',
-            why: 'That needs a limit on the wait for a response, and the producer of Kafka 0.8.2 has none.',
+            why: 'That needs a limit on the wait for a response, and the Java producer of Kafka 0.8.2 has none. Only the older Scala producer had one.',
           },
           {
             label: 'After about 15 minutes',
@@ -93,13 +95,13 @@ export const requestTimeout: Lesson = {
     },
     {
       scene: closing,
-      text: '`close()` waits for all records. So without a request timeout, an application needed {v1.blocked} to shut down. Now it needs {v2.blocked}.',
+      text: '`close()` waits for all records. Without a request timeout, that takes {v1.blocked}. Kafka 0.9 does not retry by default, and needs {v2.blocked}.',
       expected: ['v1.blocked > 900 s', 'v2.blocked < 31 s'],
     },
     {
-      scene: flushing,
-      text: '`flush()` waits for all records too, and has no timeout of its own. The request timeout shortens it from {v1.blocked} to {v2.blocked}.',
-      expected: ['v1.blocked > 900 s', 'v2.blocked < 31 s'],
+      scene: closingToday,
+      text: 'Since Kafka 2.1, the producer retries after a request timeout. So `close()` and `flush()` wait until the delivery timeout, here for {v2.blocked}.',
+      expected: ['v1.blocked < 31 s', 'v2.blocked ~ v2.delivery.timeout.ms'],
     },
     {
       scene: task,
@@ -119,7 +121,7 @@ export const requestTimeout: Lesson = {
       summary: [
         'Without a timeout, only the kernel ends a wait.',
         '`request.timeout.ms` limits the wait for one response.',
-        'That also ends `flush()` and `close()`.',
+        'With today’s retries, only `delivery.timeout.ms` ends `flush()` and `close()`.',
       ],
     },
   ],

@@ -74,7 +74,7 @@ export const presetTexts: PresetTexts = {
     problem: PRODUCER_BLOCKS,
     keywords: [NOT_PRESENT, 'UnknownTopicOrPartitionException'],
     background:
-      'The producer keeps asking after the error UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each call of send() blocks for the whole max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
+      'A default broker creates a missing topic, so this needs auto.create.topics.enable=false. The producer keeps asking after the error UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each call of send() blocks for the whole max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
   },
   'tls-mismatch': {
     problem: PRODUCER_BLOCKS,
@@ -107,7 +107,7 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_TIME_OUT,
     keywords: [DISCONNECTED, 'KIP-19'],
     background:
-      'TCP does not notice a broker that reads requests but never responds. Kafka 0.8.2 has no client timeout for that. KIP-19 added request.timeout.ms. When it expires, the client closes the connection, and all requests on that connection fail.',
+      'TCP does not notice a broker that reads requests but never responds. The Java producer of Kafka 0.8.2 has no timeout for that, so it waits until the broker closes the connection. A real broker does that with a connection that has been idle for 10 min. KIP-19 added request.timeout.ms. When it expires, the client closes the connection, and all requests on that connection fail.',
   },
   'unanswered-request': {
     problem: PRODUCER_BLOCKS,

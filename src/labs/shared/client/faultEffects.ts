@@ -186,7 +186,7 @@ export const faultEffects: { readonly [kind in ClientFaultKind]: FaultEffects } 
   },
   'no topic': {
     effects: [unaffected, unaffected, 'It gets UNKNOWN_TOPIC_OR_PARTITION if it names the topic.', unaffected],
-    leavesOut: 'Automatic creation of topics. In the simulation, a deleted topic keeps its log.',
+    leavesOut: 'In the simulation, a deleted topic keeps its log.',
   },
   'no coordinator': {
     effects: [unaffected, unaffected, 'It gets COORDINATOR_NOT_AVAILABLE if it names the group.', unaffected],

@@ -292,7 +292,7 @@ const kinds = {
   'no topic': {
     label: 'topic does not exist',
     asVariant: 'a missing topic',
-    help: 'Metadata responses report UNKNOWN_TOPIC_OR_PARTITION until the topic is created.',
+    help: 'The brokers have auto.create.topics.enable=false, so metadata responses report UNKNOWN_TOPIC_OR_PARTITION until someone creates the topic.',
     workloads: withTopic,
     wording: lacking('topic', 'does not exist', 'Created at'),
   },

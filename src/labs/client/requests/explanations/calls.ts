@@ -1,6 +1,5 @@
 // Explains why a call blocks: flush(), close() or partitionsFor() of a producer, or the call of a consumer or an admin
-// client. For example: "The topic does not exist, so the brokers have no metadata for it. partitionsFor() gives up after
-// max.block.ms=60000."
+// client. For example: "partitionsFor() gives up after max.block.ms=60000."
 //
 // The two exported entries belong to the lab's table of explanations. Each returns undefined if it does not fit the run.
 // A `DrawnRun` has one variant's trace and readings, and the `measure` that the headline starts with.

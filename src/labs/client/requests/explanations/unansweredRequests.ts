@@ -67,7 +67,7 @@ export function onlyTcpCouldNotice({ status, intervals, setback }: RecordFacts):
     }
   if (setback?.problem === 'mute')
     return {
-      text: 'The producer relies on TCP to notice a failure. The broker never answers this request, but its kernel still acknowledges packets, so TCP never gives up.',
+      text: 'The producer relies on TCP to notice a failure. The broker never answers this request, but its kernel still acknowledges packets, so only the broker can end the wait.',
       ...tested,
     }
   if (setback?.problem !== 'lost') return undefined
