@@ -24,7 +24,7 @@ import { compileGroupFault, compileMembers, countJoinedPolls } from '../../share
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compoundFaults } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
-import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
+import { lacksOffsetsTopic, offsetsReplicasIn } from '../scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../scenario/placement.ts'
 import { membersOf } from '../scenario/zones.ts'
 
@@ -89,12 +89,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, eventLimit
         hosts: ofLink.length > 0 ? hostsSeenWith(input, zone, ofLink) : hostsByZone[zone],
       }
     }),
-    offsetsReplicas: assignmentsIn(scenario, variant, {
-      name: 'offsets',
-      partitions: 1,
-      replicas: Number(setting(keys.offsetsReplicas)),
-      leader: coordinator - 1,
-    })[0],
+    offsetsReplicas: offsetsReplicasIn(scenario, variant),
     named: namedConsumersOf(all).filter((index) => index < scale.realConsumers),
     isRolling: all.some(({ on, kind }) => on && kind === 'restart consumers'),
     goneConsumers: new Set(final.map(({ consumer }) => consumer)).size,

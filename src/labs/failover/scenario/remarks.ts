@@ -32,7 +32,7 @@ import { modeOf } from '../behavior/releases.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compile } from './compile.ts'
 import { electionTimersOf } from './electionTimers.ts'
-import { describeMissingOffsets } from './offsetsTopic.ts'
+import { describeLoweredFactor, describeMissingOffsets } from './offsetsTopic.ts'
 import { doRacksMatter, mostReplicasInZone } from './sharedZone.ts'
 import { type CompleteFailover, failoverOf, hasConsumers } from './types.ts'
 import { controllersOf } from './zones.ts'
@@ -231,6 +231,8 @@ function markOverruledValues(
   if (behavior.minIsrHoldsHighWatermark && config.minIsr > replicas) marks.push(markCappedMinIsr(replicas))
   const missingOffsets = describeMissingOffsets(scenario, variant)
   if (missingOffsets) marks.push({ key: keys.offsetsReplicas, label: 'too few brokers', text: missingOffsets })
+  const lowered = describeLoweredFactor(scenario, variant)
+  if (lowered) marks.push({ key: keys.offsetsReplicas, label: 'lowered to fit', text: lowered, isOverruled: true })
   return marks
 }
 

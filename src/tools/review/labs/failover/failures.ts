@@ -11,6 +11,7 @@ import { labOf } from '../../../../base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../../../base/scenario/scenario.ts'
 import { modeOf } from '../../../../labs/failover/behavior/releases.ts'
 import { FOLLOWER_LAG_MS } from '../../../../labs/failover/results/hiddenRisks.ts'
+import { offsetsReplicasIn } from '../../../../labs/failover/scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../../../../labs/failover/scenario/placement.ts'
 import { type CompleteFailover, failoverOf, hasConsumers } from '../../../../labs/failover/scenario/types.ts'
 import { controllersOf } from '../../../../labs/failover/scenario/zones.ts'
@@ -44,7 +45,6 @@ type Roles = {
   /** A broker of each kind, in two orders. The first is a leader with as few other roles as possible, or with as many. */
   readonly plainFirst: readonly BrokerKind[]
   readonly centralFirst: readonly BrokerKind[]
-  readonly follower: number | undefined
 }
 
 function rolesOf(system: Scenario): Roles {
@@ -58,7 +58,6 @@ function rolesOf(system: Scenario): Roles {
     workload: failoverOf(scenario),
     plainFirst: byRoles(1),
     centralFirst: byRoles(-1),
-    follower: assignmentsIn(scenario, 0)[0].at(1),
   }
 }
 
@@ -153,6 +152,20 @@ function controllerCrashes({ scenario, workload, plainFirst }: Roles): Declared[
   }))
 }
 
+/** A follower of the topic stalls. One of the offsets partition also blocks commits, so it is tried too if it is another broker. */
+function followerStalls({ scenario }: Roles): Declared[] {
+  const ofTopic = assignmentsIn(scenario, 0)[0].slice(1, 2)
+  const ofOffsets = hasConsumers(scenario) ? offsetsReplicasIn(scenario, 0).slice(1) : []
+  const followers = ofOffsets.includes(ofTopic[0]) ? ofTopic : [...ofTopic, ...ofOffsets.slice(0, 1)]
+  return followers.map((broker) => ({
+    title: 'A follower stalls',
+    detail: ofTopic.includes(broker) ? 'it stops fetching' : 'it stops fetching the offsets topic too',
+    ...(followers.length > 1 && { place: placeOf(broker) }),
+    faults: [{ kind: 'cut replication', node: broker }],
+    length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
+  }))
+}
+
 /** A larger cluster restarts only this many brokers. They include each zone, each controller and the coordinator. */
 const RESTARTED_BROKERS = 9
 
@@ -200,13 +213,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared[] } = {
       abrupt: broker,
       length: Infinity,
     })),
-  'follower-stalls': ({ scenario, follower }) =>
-    onlyIf(follower !== undefined, {
-      title: 'A follower stalls',
-      detail: 'it stops fetching',
-      faults: [{ kind: 'cut replication', node: follower ?? 0 }],
-      length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
-    }),
+  'follower-stalls': followerStalls,
   'controller-crashes': controllerCrashes,
   'coordinator-crashes': ({ scenario, workload, plainFirst }) =>
     onlyIf(hasConsumers(scenario) && workload.coordinator - 1 !== plainFirst[0].broker, {
