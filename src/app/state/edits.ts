@@ -22,13 +22,15 @@ import { changedView } from './view/viewState.ts'
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
 /** Edits the scenario, and runs it. Edits with the same `gesture` form one step of Undo, until `endGesture` is called. */
-export function edit(change: ScenarioEdit, gesture?: Gesture): void {
+export function edit(change: ScenarioEdit, gesture?: Gesture, enteredPaths: readonly string[] = []): void {
   const { draft } = appState()
   const scenario = applyChange(draft.scenario, change)
 
   // An edit that was typed replaces the invalid text of its field. The id of such a gesture is the field's path.
   let { invalidInputs } = draft
   if (gesture?.kind === 'typing') invalidInputs = withoutInvalidInput(invalidInputs, gesture.id)
+  // So does a value that was entered for a field somewhere else.
+  for (const path of enteredPaths) invalidInputs = withoutInvalidInput(invalidInputs, path)
   const isUnchanged = scenario === draft.scenario && invalidInputs === draft.invalidInputs
   if (isUnchanged) return
 

@@ -16,6 +16,9 @@ export const DISTANT_ZONES = [
   'wan',
 ]
 
+/** Matches the words for zones that are far apart. Their number does not say how far. */
+export const REGIONS = /region|data ?cent|\bdcs?\b/i
+
 export const sizeTerms: readonly InputTerm[] = [
   { kind: 'input', name: 'the number of brokers', host: 'broker', words: ['broker'], example: 'broker-dies' },
   {

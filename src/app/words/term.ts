@@ -29,7 +29,12 @@ export type InputTerm = WithExample & {
 }
 
 /** A simulated client, or a library that is built on it. */
-export type ClientTerm = WithExample & { readonly kind: 'client'; readonly client: Client }
+export type ClientTerm = WithExample & {
+  readonly kind: 'client'
+  readonly client: Client
+  /** The library's consumers have enable.auto.commit=false unless the user sets it. */
+  readonly commitsItself?: true
+}
 
 /** A library that we do not simulate. The diagnosis knows its messages. */
 type OtherClientTerm = Named & { readonly kind: 'other client' }

@@ -5,7 +5,7 @@
 
 import type { Client } from '../../base/kafka/clients.ts'
 import { DISTANT_ZONES, sizeTerms } from './sizes.ts'
-import type { InputTerm, Term } from './term.ts'
+import type { ClientTerm, InputTerm, Term } from './term.ts'
 
 const settingTerms: readonly InputTerm[] = [
   {
@@ -120,7 +120,7 @@ const settingTerms: readonly InputTerm[] = [
 const GO = ['go', 'golang']
 const NODE = ['node.js', 'javascript', 'typescript']
 
-const builtOn = (client: Client, name: string, words: readonly string[]): Term => ({
+const builtOn = (client: Client, name: string, words: readonly string[]): ClientTerm => ({
   kind: 'client',
   client,
   name,
@@ -136,7 +136,8 @@ const otherClient = (name: string, words: readonly string[]): Term => ({
 
 const clientTerms: readonly Term[] = [
   builtOn('java', 'Java', ['jvm', 'kotlin', 'scala', 'kafka-clients']),
-  builtOn('java', 'Spring for Apache Kafka', ['spring', 'spring boot', 'spring kafka']),
+  // KafkaMessageListenerContainer.determineAutoCommit.
+  { ...builtOn('java', 'Spring for Apache Kafka', ['spring', 'spring boot', 'spring kafka']), commitsItself: true },
   builtOn('librdkafka', 'librdkafka', ['rdkafka', 'confluent', 'confluent-kafka', 'c++', 'kcat']),
   builtOn('librdkafka', 'confluent-kafka-python', ['python']),
   builtOn('librdkafka', 'confluent-kafka-go', GO),

@@ -56,13 +56,14 @@ export function prepare(target: EntryTarget): Prepared {
   return { scenario: addProposal(scenario, target.variant), variant: scenario.variants.length, target }
 }
 
-/** Makes `changed` the page's scenario, as one step of Undo. A new proposal is drawn beside its original. */
-export function commit({ target, variant }: Prepared, changed: Scenario): void {
+/** Makes `changed` the page's scenario, as one step of Undo. A new proposal is drawn beside its original. `enteredIds` are the inputs that get a value. */
+export function commit({ target, variant }: Prepared, changed: Scenario, enteredIds: readonly string[] = []): void {
   if (target.isCopy) {
     keepInPicture(target.variant)
     useComparePanel.setState({ addedPair: [target.variant, variant], keptIds: [] })
   }
-  edit(() => changed)
+  const enteredPaths = enteredIds.flatMap((id) => inputOf(changed, id)?.path(changed, variant) ?? [])
+  edit(() => changed, undefined, enteredPaths)
 }
 
 /** Gives an input a row, in which the user then types the value of the proposal. */

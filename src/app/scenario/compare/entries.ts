@@ -7,20 +7,25 @@
 //   librdkafka                 a client
 //   5 controllers              everyday words, which words/terms.ts lists
 
+import { formatMillis } from '../../../base/core/text/duration.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import { setClient } from '../../../base/scenario/edit/clients.ts'
 import { setKafkaRelease } from '../../../base/scenario/edit/edit.ts'
 import { withoutReplacedSettings } from '../../../base/scenario/edit/replacedSettings.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { parseKafkaVersion } from '../../../base/scenario/parse/versions.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { readFieldText, unitOfInput } from '../../controls/fieldUnits.ts'
 import { keepRows } from '../../state/comparePanel.ts'
 import { endGesture } from '../../state/edits.ts'
+import { appState } from '../../state/state.ts'
 import { applyNamedInput, parseInVariants } from '../../state/typing.ts'
 import { findMissing, isAnyMissing } from '../../words/missing.ts'
 import { readPhrase } from '../../words/phrase.ts'
+import { REGIONS } from '../../words/sizes.ts'
 import type { ClientTerm } from '../../words/term.ts'
 import { withPastedSettings } from '../drawer/pastedSettings.ts'
 import { drawTimersOf } from '../drawer/pictured.ts'
@@ -39,6 +44,8 @@ export type EntryOutcome = {
 
 const TAKEN: EntryOutcome = { isTaken: true, remarks: [] }
 
+const AUTO_COMMIT = 'enable.auto.commit'
+
 const CLIENT_NAMES = { java: 'the Java client', librdkafka: 'librdkafka' }
 
 /** Applies a text to the prepared variant. If nothing of it applies, no variant is added either. */
@@ -50,8 +57,18 @@ export function applyEntry(typed: string, prepared: Prepared): EntryOutcome {
     // A single value that Kafka rejects still gets its row, where the error offers a remedy.
     if (outcome.isTaken || !entry.certain) return outcome
   }
-  if (entry.certain) return applyMeaning(entry.certain, prepared)
+  if (entry.certain) return withDistanceRemark(applyMeaning(entry.certain, prepared), text, prepared)
   return { isTaken: false, remarks: explainUncertainty(text, entry, prepared) }
+}
+
+/** `3 regions` sets only the number of zones. We do not guess how far apart they are, and say so. */
+function withDistanceRemark(outcome: EntryOutcome, text: string, { variant }: Prepared): EntryOutcome {
+  if (!outcome.isTaken || !REGIONS.test(text)) return outcome
+  const { workload, latency } = worldOf(appState().draft.scenario, variant)
+  const hasNearZones = 'zones' in workload && Number(workload.zones) > 1 && !('zoneLatency' in workload)
+  if (!hasNearZones) return outcome
+  const remark = `The zones are only ${formatMillis(latency)} apart. For regions, also set the latency between zones.`
+  return { ...outcome, remarks: [...outcome.remarks, remark] }
 }
 
 function explainUncertainty(text: string, { candidates, isKnown }: EntryMeanings, { scenario }: Prepared): string[] {
@@ -89,7 +106,7 @@ function chooseInput({ input, valueText: typedValue, isValueImplied }: InputMean
   if ('problem' in parsed && isValueImplied)
     return { isTaken: false, remarks: [`This variant cannot have ${valueText}. ${input.help ?? parsed.problem.hint}`] }
   if ('value' in parsed) {
-    commit(prepared, withoutReplacedSettings(scenario, input.set(scenario, [variant], parsed.value)))
+    commit(prepared, withoutReplacedSettings(scenario, input.set(scenario, [variant], parsed.value)), [input.id])
     showValues([input.id])
   } else {
     addRow(prepared, input)
@@ -102,7 +119,7 @@ function chooseInput({ input, valueText: typedValue, isValueImplied }: InputMean
 function applyLines(text: string, prepared: Prepared): EntryOutcome {
   const { scenario, applied, unused } = withPastedSettings(prepared.scenario, text, [prepared.variant])
   if (applied.length === 0) return { isTaken: false, remarks: unused }
-  commit(prepared, scenario)
+  commit(prepared, scenario, applied.map(({ id }) => id))
   // Of a whole file, most values are no change. A single one gets its row anyway, so that the user sees that.
   showValues(applied.filter(({ isChanged }) => isChanged || applied.length === 1).map(({ id }) => id))
   return { isTaken: true, remarks: unused }
@@ -127,8 +144,12 @@ function applyClient(term: ClientTerm, prepared: Prepared): EntryOutcome {
   const { scenario, variant } = prepared
   const { name, client } = term
   const isClientItself = name.toLowerCase() === client
-  const remarks = isClientItself ? [] : [`${name} uses ${CLIENT_NAMES[client]}.`]
-  const changed = clientRolesOf(scenario).reduce((edited, role) => setClient(edited, variant, role, client), scenario)
+  let changed = clientRolesOf(scenario).reduce((edited, role) => setClient(edited, variant, role, client), scenario)
+  const autoCommit = term.commitsItself && inputOf(changed, AUTO_COMMIT)
+  const turnsOff = autoCommit && String(autoCommit.get(changed, variant)) === 'true'
+  if (turnsOff) changed = autoCommit.set(changed, [variant], 'false')
+  const ownDefault = turnsOff ? `, with ${AUTO_COMMIT}=false` : ''
+  const remarks = isClientItself ? [] : [`${name} uses ${CLIENT_NAMES[client]}${ownDefault}.`]
   if (changed === scenario) return { isTaken: false, remarks: [...remarks, 'The variant has that client already.'] }
   const wasAccepted = configRejectionsOf(scenario).length === 0
   const [rejection] = configRejectionsOf(changed)
