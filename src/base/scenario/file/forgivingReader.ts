@@ -82,7 +82,8 @@ export class ForgivingReader extends Reader {
   private readonly repeatedPaths = new Set<string>()
   /** Where the file has each setting, by its path under the component. */
   private readonly writtenPaths = new Map<string, string>()
-  private nodesPath = 'world.nodes'
+  /** Where the file has the nodes of a world, if it uses another word for them. */
+  private readonly nodesPaths = new Map<string, string>()
   private readonly lab: Lab
   private readonly defaults: Defaults
 
@@ -107,7 +108,7 @@ export class ForgivingReader extends Reader {
   warnings(): readonly Problem[] {
     const what = 'This field is given more than once. The last value is used.'
     const repeated = [...this.repeatedPaths].map((path) => ({ path, what, hint: 'Keep 1 value.' }))
-    return [...repeated, ...this.ignored, ...warnAboutUnknownKeys(this.objects)]
+    return [...repeated, ...this.ignored, ...warnAboutUnknownKeys(this.objects, this.lab)]
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
@@ -126,7 +127,8 @@ export class ForgivingReader extends Reader {
       return undefined
     }
     const isKnobs = path.endsWith('.knobs')
-    const written = path === 'world' ? this.withNodesKey(Object.entries(input)) : Object.entries(input)
+    const hasNodes = /^(variants\.\d+\.)?world$/.test(path) && (path === 'world' || keys.includes('nodes'))
+    const written = hasNodes ? this.withNodesKey(Object.entries(input), path, keys) : Object.entries(input)
     const entries = written.map(([key, value]): Entry => [fieldNameOf(key, path), value])
     const given = this.known(entries, path, isKnobs ? Object.keys(this.lab.switches) : keys)
     for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
@@ -135,20 +137,20 @@ export class ForgivingReader extends Reader {
   }
 
   /** Renames the page's word for the nodes to `nodes`, and warns about such a word if it cannot stand for them. */
-  private withNodesKey(entries: readonly Entry[]): Entry[] {
+  private withNodesKey(entries: readonly Entry[], path: string, keys: readonly string[]): Entry[] {
     const hasNodes = entries.some(([key]) => matchWord(key, ['nodes']))
     return entries.flatMap(([key, value]): Entry[] => {
-      if (!isWordForNodes(key)) return [[key, value]]
+      if (!isWordForNodes(key) || matchWord(key, keys)) return [[key, value]]
       const hint = explainIgnoredNodes(key, value, this.lab, hasNodes)
-      if (hint) this.warn(childPath('world', key), 'This field is not known and is ignored.', hint)
-      else this.nodesPath = childPath('world', key)
+      if (hint) this.warn(childPath(path, key), 'This field is not known and is ignored.', hint)
+      else this.nodesPaths.set(childPath(path, 'nodes'), childPath(path, key))
       return hint ? [] : [['nodes', value]]
     })
   }
 
   /** A problem of the nodes names their key as the file has it. */
   override add(path: string, what: string, hint: string): void {
-    super.add(path.replace(/^world\.nodes\b/, this.nodesPath), what, hint)
+    super.add(path.replace(/^(variants\.\d+\.)?world\.nodes\b/, (nodes) => this.nodesPaths.get(nodes) ?? nodes), what, hint)
   }
 
   /** The entries that spell one of `keys`. The others become warnings, unless it `takesAny`. */
@@ -346,7 +348,7 @@ export class ForgivingReader extends Reader {
   override list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
     if (path !== 'world.nodes' || !isScalar(input)) return super.list(input, path, least, most, of)
     const bounds = { name: `The number of ${of}`, min: least, max: most, unit: '' } as const
-    return Array.from({ length: this.integer(input, this.nodesPath, bounds, least) }, (_, i) =>
+    return Array.from({ length: this.integer(input, this.nodesPaths.get(path) ?? path, bounds, least) }, (_, i) =>
       this.lab.nodes.fresh(i + 1),
     )
   }

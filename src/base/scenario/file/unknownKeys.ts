@@ -14,12 +14,14 @@ import { effectOfSetting } from '../../kafka/settings/effects.ts'
 import { declaredSetting, javaSettingKeys, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { javaEquivalents } from '../../kafka/settings/librdkafkaKeys.ts'
 import type { Component } from '../../kafka/settings/types.ts'
+import type { Lab } from '../lab.ts'
 import { labSummaries } from '../labs.ts'
 import { childPath, excerpt, formatChoices } from '../parse/reader.ts'
 import { rangeHint } from '../parse/settingValues.ts'
 import { hintForUnsimulated, isRealSetting } from '../unsimulated.ts'
 import type { Account, GivenSetting } from './accounts.ts'
 import { ownersOf } from './settingSections.ts'
+import { explainVariantKey } from './variantKeys.ts'
 
 const MAX_WARNINGS = 100
 const MAX_KEY_LENGTH = 80
@@ -56,12 +58,12 @@ export type KeysRead = {
 }
 
 /** Returns one warning for each unknown key. Values are never quoted, because a pasted setting can be a secret. */
-export function warnAboutUnknownKeys(objects: readonly KeysRead[]): readonly Problem[] {
+export function warnAboutUnknownKeys(objects: readonly KeysRead[], lab: Lab): readonly Problem[] {
   const unknownKeys = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = unknownKeys.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
     path: childPath(object.path, excerpt(key, MAX_KEY_LENGTH)),
     what: describeIgnoredKey(key, object),
-    hint: chooseHint(key, object, objects),
+    hint: explainVariantKey(key, object.path, lab) ?? chooseHint(key, object, objects),
   }))
   const unreportedCount = unknownKeys.length - warnings.length
   if (unreportedCount === 0) return warnings

@@ -12,7 +12,7 @@ import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { ACK_TIMEOUT_KEY, documentedKeyOf, settingIdOf } from '../../kafka/settings/librdkafkaKeys.ts'
-import { roleOfSetting, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
+import { librdkafkaSettingIn, roleOfSetting, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { acceptedByLibrdkafka, translatedValues, type Values } from '../edit/clientSettings.ts'
 import { limits } from '../limits.ts'
@@ -73,9 +73,12 @@ export function readParked(input: unknown, path: string, variant: ReadVariant, r
 }
 
 /** Checks each setting against the newest release that has it, so that a wrong release hides no other problem. */
-export function checkWithoutRelease(input: unknown, path: string, component: Component, reader: Reader): void {
-  for (const setting of readSettings(input, path, { component }, reader)) {
-    const definition = settingInAnyRelease(setting.key, component)
+export function checkWithoutRelease(input: unknown, path: string, variant: Omit<ReadVariant, 'kafka'>, reader: Reader): void {
+  const { component } = variant
+  for (const setting of readSettings(input, path, variant, reader)) {
+    const role = roleOfSetting(settingIdOf(setting.key), component)
+    const isOfLibrdkafka = role !== undefined && variant.own?.[role] === 'librdkafka'
+    const definition = (isOfLibrdkafka ? librdkafkaSettingIn : settingInAnyRelease)(setting.key, component)
     if (!definition) continue
     const problem = settingProblem(definition, setting.value, setting.path)
     if (problem) reader.problems.push(problem)

@@ -6,7 +6,7 @@
 //
 // A `Place` is a path in the input, such as `world.nodes`, together with the reader that collects the problems.
 
-import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
+import { networkFields, optionalClientFields, overrideFields , sizeField } from '../declared/world.ts'
 import { type FieldValues, type Place, placeIn, readField } from '../fields/field.ts'
 import { readFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
@@ -71,6 +71,7 @@ export function readVariantWorld(
     ...overrideFields.faults,
     read: (pairs: unknown, faultsPlace: Place) => readFaultOverrides(pairs, faultsPlace, newFaultIndexes),
   }
-  const overrides = readFields({ ...overrideFields, faults: faultsField }, given, place)
+  const nodes = sizeField('nodes', 1, lab.nodes.max)
+  const overrides = readFields({ ...overrideFields, faults: faultsField, nodes }, given, place)
   return Object.keys(overrides).length > 0 ? overrides : undefined
 }
