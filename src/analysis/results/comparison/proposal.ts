@@ -138,7 +138,8 @@ export function describeDecidingDefaults(run: Run, [first, second]: Compared): s
   const { scenario } = run
   const defaults = listDecidingDefaults(run, [first, second]).map((input) => {
     const [before, after] = [first, second].map((variant) => formatValue(scenario, variant, input))
-    return `${nameKey(scenario, second, input)} (${before} and ${after})`
+    const [key, otherKey] = [first, second].map((variant) => nameKey(scenario, variant, input))
+    return key === otherKey ? `${key} (${before} and ${after})` : `${key} (${before}, against ${otherKey}=${after})`
   })
   return defaults.length > 0 ? `The variants have different defaults for ${formatList(defaults)}.` : undefined
 }

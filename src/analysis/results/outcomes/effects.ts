@@ -64,8 +64,9 @@ function areEqual([before, after]: ReadingPair): boolean {
 
 /** Returns a measure's readings in the cases in which it says something. The usual time between two records does not. */
 function pairReadings(cases: readonly CasePair[], id: string, { unit }: Measure): ReadingPair[] {
+  // A wait that a headline can state counts even if it is healthy, as that of a new group for its first rebalance does.
   const isRoutine = (reading: Reading): boolean =>
-    reading.isHealthy === true || (unit === 'ms' && reading.severity === 'none')
+    unit === 'ms' ? reading.severity === 'none' : reading.isHealthy === true
   const pairs: ReadingPair[] = []
   for (const [{ [id]: before }, { [id]: after }] of cases) {
     if (!before || !after) continue

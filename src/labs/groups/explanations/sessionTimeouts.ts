@@ -29,7 +29,7 @@ const silentSinceMs = ({ trace, event, atMs }: EventFacts): number => atMs - fie
 
 const closesWithoutLeaving: EventEntry = ({ trace, event, title }) => {
   if (!hasRule(trace, causeOf(trace, event), REMAIN_IN_GROUP)) return undefined
-  const text = `${title} closes without telling the group. The coordinator keeps it as a member, with its partitions, until the session timeout passes without a heartbeat.`
+  const text = `${title} exits without leaving the group, so it keeps its partitions until the session timeout passes without a heartbeat. To avoid that wait, close the consumer at shutdown in a way that leaves the group.`
   return { ...aboutSession(text), about: ['faults'] }
 }
 

@@ -22,6 +22,7 @@ import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
 import type { GroupRun } from '../results/groupRun.ts'
+import { type Gap, NOTABLE_MS } from '../results/metrics.ts'
 import { type EventEntry, type EventFacts, type GroupEntry, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 
@@ -35,6 +36,13 @@ const staysMember = (facts: EventFacts): boolean =>
 export const waitsForBatch = ({ trace, event }: EventFacts): boolean =>
   hasRule(trace, event, rule.PROCESSING) || hasRule(trace, event, rule.BATCH_SIZE)
 
+/** Returns whether a rebalance starts during the wait, and partitions of another consumer stay unread until the wait ends. */
+function delaysOtherPartitions(facts: EventFacts): boolean {
+  const { gaps, rebalances, consumer, atMs } = facts
+  const waitsToo = (gap: Gap): boolean => gap.consumer !== consumer && gap.from + NOTABLE_MS < atMs && gap.to >= atMs
+  return staysMember(facts) && rebalances.some((event) => isDuringWait(facts, event)) && gaps.some(waitsToo)
+}
+
 const consumerIsBusyWithBatch: EventEntry = (facts) => {
   const { trace, event, world, name, title } = facts
   if (!waitsForBatch(facts)) return undefined
@@ -42,6 +50,11 @@ const consumerIsBusyWithBatch: EventEntry = (facts) => {
   if (!hasKind(trace, event, BATCH_DONE) && facts.rebalances.some((each) => each < event))
     return {
       text: `A consumer takes part in a rebalance only when it calls poll(). So the partitions wait until ${name} has finished its batch.`,
+      ...tested,
+    }
+  if (delaysOtherPartitions(facts))
+    return {
+      text: `${title} does not read new records until it has finished its batch. Other partitions wait too, because their rebalance needs a poll() from ${name}.`,
       ...tested,
     }
   if (!staysMember(facts) || !world.behavior.heartbeatThread)
