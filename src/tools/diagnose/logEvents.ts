@@ -88,6 +88,7 @@ const logEvents = {
   'member-failed': { lane: 'Session timeout', proves: timedOut('The coordinator removed a member whose session or first join had timed out') },
   'member-fenced': { lane: 'Session timeout', proves: memberRemoved },
   'member-late': { lane: 'Rebalance timeout', proves: timedOut('The coordinator removed a member that was late in a rebalance', { textBeforeTimer: 'The coordinator removed a member at', timer: 'the rebalance timeout' }) },
+  'long-rebalance': { lane: 'Long rebalance', proves: { what: 'A rebalance of the group was slow', textBeforeStart: 'It took', mayEndEarly: true } },
   // Each of these calls can have its own limit in place of the setting.
   'commit-timeout': { proves: timedOut('A commit timed out', { effect: 'The offsets may still have been committed.' }) },
   'commit-timed-out': { lane: 'Commit timeout', proves: timedOut('A commit timed out') },

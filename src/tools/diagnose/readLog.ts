@@ -11,6 +11,7 @@ import { keywordsIn } from './log/keywords.ts'
 import { type Line, LineSplitter } from './log/lines.ts'
 import type { Log } from './log/log.ts'
 import type { MessageTally } from './log/occurrences.ts'
+import { RebalanceClock } from './log/rebalances.ts'
 import { SettingLists } from './log/settingLists.ts'
 import { readSigns, Tallies } from './log/tallies.ts'
 import { RecordTime } from './log/times.ts'
@@ -55,6 +56,9 @@ export class LogReader {
   /** The process that the first line of the latest record names. Its exception and stack trace belong to it. */
   private recordProcess: LoggingProcess | undefined
   private readonly nodes = new NodeHistoryReader()
+  private readonly rebalances = new RebalanceClock()
+  /** The lines of a short text that have the keyword of a message, but not the rest of it. */
+  private readonly shortenedLines = new Set<number>()
   private readonly phrases = new Set<string>()
   private kafka: string | undefined
   private retriesLeft: Log['retriesLeft']
@@ -111,6 +115,7 @@ export class LogReader {
     this.endEntry()
     if (this.found.size === 0) this.readQuoted()
     if (this.found.size === 0) this.readTolerantly()
+    else if (this.shortenedLines.size > 0) this.readTolerantly(this.shortenedLines)
     const { versions, hasClientLog } = this.writers
     const { kafka, unknown, retriesLeft, hasOtherLines, mayBeOtherSoftware } = this
     const [causeLines, phrases] = [[...this.causeLines.values()], [...this.phrases]]
@@ -189,6 +194,8 @@ export class LogReader {
     }
     this.chain.read(text.slice(0, SEARCHED), parts[0].time !== undefined, hits.length > 0 ? this.recent.tallies : [])
     if (hits.length > 0) return
+    const isShortened = keywords.some(({ candidates }) => candidates.some(({ pattern }) => pattern?.test(text) === false))
+    if (isShortened && this.start.length <= MAX_SHORT_TEXT && !IN_TRACE.test(text)) this.shortenedLines.add(parts[0].number)
     this.hasOtherLines ||= !keywords.some(({ rows }) => rows.length > 0) && !SAYS_NOTHING.test(text.slice(0, SEARCHED))
     if (this.linesRead <= this.recent.until)
       for (const tally of this.recent.tallies) readSigns(tally, text.slice(0, SEARCHED))
@@ -205,9 +212,11 @@ export class LogReader {
     }
   }
 
-  private readTolerantly(): void {
+  /** Reads these lines of a short text, or all of them. */
+  private readTolerantly(lines?: ReadonlySet<number>): void {
     const { context, chosen, unknown } = this
     for (const [n, readings] of tolerantReadingsOf(this.start).entries()) {
+      if (lines && !lines.has(n + 1)) continue
       const { hits, assumesKafka = false } =
         readings
           .map((reading) => ({ ...reading, hits: hitsIn(reading.text, reading.keywords, context, chosen) }))
@@ -255,14 +264,16 @@ export class LogReader {
     if (this.inEntry.size > 0) this.inEntry.clear()
   }
 
-  private readHit(hit: Hit, writers: readonly string[], line: number, time?: string, source = ''): void {
+  private readHit(found: Hit, writers: readonly string[], line: number, time?: string, source = ''): void {
+    const stamp = time === undefined ? undefined : this.clock.now()
+    const hit = this.rebalances.read(found, stamp)
+    if (!hit) return
     const { message } = hit
     if (message.source === 'NetworkClient' && message.settings.length > 0 && !message.isMinor)
       this.lastTimeout = this.linesRead
     if (this.inEntry.has(message.id)) return
     this.inEntry.add(message.id)
     if (writers.length === 1) this.writers.addOnly(message)
-    const stamp = time === undefined ? undefined : this.clock.now()
     const tally = this.found.add(hit, writers, { source, line, time, stamp, process: this.recordProcess })
     if (tally) this.recent.tallies.push(tally)
   }

@@ -99,7 +99,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     event: 'setup-timeout',
     durations: { limit: /timeout value is (\d+) ms/ },
     keyword: 'socket connection setup timeout',
-    pattern: /The timeout value is (\d+) ms/,
+    pattern: /socket connection setup timeout(?:.*?The timeout value is (\d+) ms)?/,
     title: 'Disconnecting due to socket connection setup timeout',
     source: 'NetworkClient',
     settings: [SETUP],

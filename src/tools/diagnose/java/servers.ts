@@ -191,6 +191,17 @@ export const serverMessages: readonly JavaMessage[] = [
     isMinor: true,
   },
   {
+    id: 'long-rebalance',
+    event: 'long-rebalance',
+    keyword: 'Stabilized group',
+    title: 'Stabilized group, long after its rebalance began',
+    source: 'GroupMetadataManager',
+    settings: [POLL, SESSION],
+    meaning:
+      'A rebalance waits until each member has joined again. The coordinator gives up on a running member after the rebalance timeout, which is the largest max.poll.interval.ms in the group, and on a dead one after its session timeout.',
+    causes: ['rebalance-waits', 'application-hangs', 'consumer-killed'],
+  },
+  {
     id: 'server-connect-timeout',
     event: 'server-connect-timeout',
     durations: { limit: / within (\d+) ?m(?:s|illis)/ },

@@ -23,6 +23,8 @@ export type Hit = {
   readonly length: number
   /** What a Java client or a server puts before its messages: the whole, the kind of client and its ID. Empty if there is none. */
   readonly prefix: readonly (string | undefined)[]
+  /** The length of the wait in ms, if only an earlier line shows it. */
+  readonly elapsed?: number
 }
 
 /** What the earlier lines of the log have shown. */

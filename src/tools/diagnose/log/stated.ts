@@ -49,13 +49,13 @@ const NODE_PATTERNS: { readonly [client: string]: RegExp | undefined } = {
 const RECORD_COUNT = /(?:Expiring|containing) (\d{1,9}) record\(s\)|: (\d{1,9}) message\(s\) timed out/
 
 /** Returns the numbers in `text`, which is a line in which the known `message` was found. */
-export function statedIn({ message, text }: Hit): StatedNumbers {
+export function statedIn({ message, text, elapsed: measured }: Hit): StatedNumbers {
   const patterns = message.durations ?? {}
   const limit = readDurationMs(text, patterns.limit)
   // librdkafka states the excess in place of the elapsed time: "poll interval (300000ms) exceeded by 255ms".
   const excess = readDurationMs(text, patterns.excess)
   const hasLimitAndExcess = limit !== undefined && excess !== undefined
-  const elapsed = hasLimitAndExcess ? limit + excess : readDurationMs(text, patterns.elapsed)
+  const elapsed = hasLimitAndExcess ? limit + excess : (measured ?? readDurationMs(text, patterns.elapsed))
   const isSinceSend = elapsed !== undefined && text.includes('ProduceRequest in flight')
   return {
     elapsed,

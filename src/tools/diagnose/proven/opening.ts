@@ -72,7 +72,7 @@ function findProvenEvent(message: MessageFacts): ProvenEvent | undefined {
 function rateImportance({ occurrence, event, figures }: Candidate): number {
   // A minor message also occurs when nothing is wrong.
   if (occurrence.message.isMinor) return 0
-  const provesExpiry = event !== undefined && !event.isUntimed
+  const provesExpiry = event !== undefined && !event.isUntimed && !event.mayEndEarly
   const hasReachedApplication = occurrence.isError
   const hasDuration = figures.elapsed !== undefined || figures.limit !== undefined
   let importance = 1

@@ -21,6 +21,8 @@ export type ProvenEvent = {
   readonly effect?: string
   /** No timer has to expire for this message. */
   readonly isUntimed?: true
+  /** It has a length, but the wait can have ended before any timer did. */
+  readonly mayEndEarly?: true
 }
 
 export const timedOut = (what: string, more: Partial<ProvenEvent> = {}): ProvenEvent => ({ what, ...more })
