@@ -119,7 +119,11 @@ function chooseInput({ input, valueText: typedValue, isValueImplied }: InputMean
 function applyLines(text: string, prepared: Prepared): EntryOutcome {
   const { scenario, applied, unused } = withPastedSettings(prepared.scenario, text, [prepared.variant])
   if (applied.length === 0) return { isTaken: false, remarks: unused }
-  commit(prepared, scenario, applied.map(({ id }) => id))
+  commit(
+    prepared,
+    scenario,
+    applied.map(({ id }) => id),
+  )
   // Of a whole file, most values are no change. A single one gets its row anyway, so that the user sees that.
   showValues(applied.filter(({ isChanged }) => isChanged || applied.length === 1).map(({ id }) => id))
   return { isTaken: true, remarks: unused }

@@ -225,6 +225,16 @@ export const brokerSettings: { readonly [key: string]: readonly RecordedRange[] 
     { from: '2.8.0', to: '2.8.2', type: 'int', default: 60000 },
     { from: '3.0.0', to: '4.4.0', type: 'int', default: 60000 },
   ],
+  'auto.leader.rebalance.enable': [{ from: '2.5.0', to: '4.4.0', type: 'boolean', default: true }],
+  'leader.imbalance.check.interval.seconds': [
+    { from: '2.5.0', to: '3.1.2', type: 'long', default: 300 },
+    { from: '3.2.0', to: '4.4.0', type: 'long', default: 300, min: 1 },
+  ],
+  'num.replica.fetchers': [
+    { from: '2.5.0', to: '4.1.2', type: 'int', default: 1 },
+    { from: '4.2.0', to: '4.4.0', type: 'int', default: 1, min: 1 },
+  ],
+  'replica.fetch.max.bytes': [{ from: '2.5.0', to: '4.4.0', type: 'int', default: 1048576, min: 0 }],
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

@@ -47,7 +47,12 @@ export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'
 export const BUFFER_CAP = 'net.core.rmem_max'
 
 /** The keys that a user can assume although they are not open, because a risk of a run names them. */
-export const assumableKeys: readonly string[] = [ZOOKEEPER_SERVERS, 'retries', 'initial.broker.registration.timeout.ms', BUFFER_CAP]
+export const assumableKeys: readonly string[] = [
+  ZOOKEEPER_SERVERS,
+  'retries',
+  'initial.broker.registration.timeout.ms',
+  BUFFER_CAP,
+]
 
 const MISPLACED_IN = ' in '
 

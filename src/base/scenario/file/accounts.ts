@@ -51,7 +51,10 @@ const USUAL_REQUEST_TIMEOUT_MS = 30_000
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
   const separateAccounts = settings.map((given): Account<Given> => {
     // The first two functions return undefined unless the setting is of their kind.
-    const account = accountForBuffer(given, target) ?? accountForLibrdkafkaSetting(given, target) ?? findJavaAccount(given, target.component, target.kafka)
+    const account =
+      accountForBuffer(given, target) ??
+      accountForLibrdkafkaSetting(given, target) ??
+      findJavaAccount(given, target.component, target.kafka)
     return { given, ...account }
   })
   const usedAccounts = separateAccounts.filter(isUsed)

@@ -150,7 +150,11 @@ export class ForgivingReader extends Reader {
 
   /** A problem of the nodes names their key as the file has it. */
   override add(path: string, what: string, hint: string): void {
-    super.add(path.replace(/^(variants\.\d+\.)?world\.nodes\b/, (nodes) => this.nodesPaths.get(nodes) ?? nodes), what, hint)
+    super.add(
+      path.replace(/^(variants\.\d+\.)?world\.nodes\b/, (nodes) => this.nodesPaths.get(nodes) ?? nodes),
+      what,
+      hint,
+    )
   }
 
   /** The entries that spell one of `keys`. The others become warnings, unless it `takesAny`. */

@@ -18,6 +18,6 @@ export function explainVariantKey(key: string, path: string, lab: Lab): string |
     return `A variant has no workload of its own. Put ${formatChoices(lab.sizes)} directly into ${variantPath}.world.`
   const size = matchWord(key, Object.keys(sizeFields))
   if (!size) return undefined
-  const isShared = size === 'nodes' || Object.values(lab.workload.fields).length > 0 && size in lab.workload.fields
+  const isShared = size === 'nodes' || size in lab.workload.fieldsOf(lab.blank.world.workload)
   return isShared ? `In this lab, all variants have the same number of ${size}.` : `This lab has no ${size}.`
 }

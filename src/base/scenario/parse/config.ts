@@ -73,7 +73,12 @@ export function readParked(input: unknown, path: string, variant: ReadVariant, r
 }
 
 /** Checks each setting against the newest release that has it, so that a wrong release hides no other problem. */
-export function checkWithoutRelease(input: unknown, path: string, variant: Omit<ReadVariant, 'kafka'>, reader: Reader): void {
+export function checkWithoutRelease(
+  input: unknown,
+  path: string,
+  variant: Omit<ReadVariant, 'kafka'>,
+  reader: Reader,
+): void {
   const { component } = variant
   for (const setting of readSettings(input, path, variant, reader)) {
     const role = roleOfSetting(settingIdOf(setting.key), component)

@@ -7,6 +7,7 @@ import { settingIdOf } from '../../kafka/settings/librdkafkaKeys.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { bufferKeys, FETCHERS_KEY, KERNEL_SIZE } from '../../kafka/settings/socketBuffers.ts'
 import { type Open, openOf, withoutOpenSettings } from '../edit/openSettings.ts'
+import { componentOf } from '../labs.ts'
 import type { Scenario, Variant } from '../scenario.ts'
 import { settingProblem } from './settingValues.ts'
 
@@ -18,10 +19,12 @@ export function withBuffersInVariants(scenario: Scenario): Scenario {
 
   const { unsimulatedValues = [], ...rest } = withoutOpenSettings(scenario, buffers)
   const otherValues = unsimulatedValues.filter((entry) => !STORED_KEYS.includes(entry.split('=')[0]))
+  // Only a cluster has used them.
+  const isCluster = componentOf(scenario.world.workload) === 'cluster'
   return {
     ...rest,
     ...(otherValues.length > 0 && { unsimulatedValues: otherValues }),
-    variants: scenario.lab === 'failover' ? scenario.variants.map((each) => withBuffers(each, buffers)) : rest.variants,
+    variants: isCluster ? scenario.variants.map((each) => withBuffers(each, buffers)) : scenario.variants,
   }
 }
 

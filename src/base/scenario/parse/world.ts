@@ -6,7 +6,7 @@
 //
 // A `Place` is a path in the input, such as `world.nodes`, together with the reader that collects the problems.
 
-import { networkFields, optionalClientFields, overrideFields , sizeField } from '../declared/world.ts'
+import { networkFields, optionalClientFields, overrideFields, sizeField } from '../declared/world.ts'
 import { type FieldValues, type Place, placeIn, readField } from '../fields/field.ts'
 import { readFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'

@@ -12,7 +12,6 @@ import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
 import { coordinatorNode } from '../../../simulation/cluster/consumers/requests.ts'
-import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { FailoverInput, GroupedInput, GroupInput } from '../../../simulation/cluster/input/world.ts'
 import type { GroupFault } from '../../../simulation/group/input/world.ts'
 import { latencyBetween, longestLatencyOf } from '../../../simulation/network/zones.ts'
@@ -25,13 +24,12 @@ import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compoundFaults } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
 import { lacksOffsetsTopic, offsetsReplicasIn } from '../scenario/offsetsTopic.ts'
-import { assignmentsIn } from '../scenario/placement.ts'
 import { membersOf } from '../scenario/zones.ts'
 
 export function compileWithGroup(scenario: Scenario, variant: number, eventLimit?: number): GroupedInput {
   const input = compile(scenario, variant, eventLimit)
   const { workload, scale, seed, network } = input
-  const { partitions, recordEvery, timePerRecord, consumers, coordinator } = workload
+  const { partitions, recordEvery, timePerRecord, consumers } = workload
   const spec = variantOf(scenario, variant)
   const all = worldOf(scenario, variant).faults
   const ofRealGroup = groupFaultsOf(all, input)

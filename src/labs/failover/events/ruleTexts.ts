@@ -68,7 +68,8 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
       'The controller goes through the partition’s list of replicas, and elects the first one that is in sync and not fenced. That broker may have failed too, without the controller knowing it yet.',
   },
   'preferred-leader-election': {
-    source: 'ReplicationControlManager.maybeBalancePartitionLeaders; KafkaController.checkAndTriggerAutoLeaderRebalance',
+    source:
+      'ReplicationControlManager.maybeBalancePartitionLeaders; KafkaController.checkAndTriggerAutoLeaderRebalance',
     description:
       'The first replica of a partition is its preferred leader. By default, the controller checks every 5 min whether that broker is in sync, and then makes it the leader again.',
   },

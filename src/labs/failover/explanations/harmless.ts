@@ -38,7 +38,9 @@ const isOfOneBroker = ({ kind }: Fault): boolean =>
 export function nothingFails(facts: Facts): WrittenExplanation | undefined {
   if (startedFaultsOf(facts).length > 0 || facts.outages.length > 0) return undefined
   if (findThroughputLimits(facts.scenario, 0).length > 0)
-    return { text: 'This run has no fault, but a real cluster may be unable to carry these records over this distance.' }
+    return {
+      text: 'This run has no fault, but a real cluster may be unable to carry these records over this distance.',
+    }
   return {
     text: 'Nothing fails in this run. The leader handles each record at once, so nobody has to wait for a timeout.',
   }

@@ -146,7 +146,12 @@ export function compile(scenario: Scenario, variant: number, eventLimit: number 
   }
 }
 
-function configOf(kafka: string, setting: EffectiveSettings, behavior: ClusterBehavior, tickTime: number): ClusterConfig {
+function configOf(
+  kafka: string,
+  setting: EffectiveSettings,
+  behavior: ClusterBehavior,
+  tickTime: number,
+): ClusterConfig {
   const isKRaft = behavior.mode === 'KRaft'
   return {
     waitsForIsr: ['all', '-1'].includes(String(setting('acks')).trim()),

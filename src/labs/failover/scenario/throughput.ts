@@ -58,7 +58,7 @@ export function findThroughputLimits(whole: Scenario, variant: number): Throughp
   return [
     ...listConnectionLoads(scenario).flatMap((load) => checkBuffers(load, partitionBytes, setting, cap)),
     ...checkFetchSizes(scenario, partitionBytes, setting),
-  ].map((shortfall) => ({ key: shortfall.key, text: describe(shortfall, scenario, roundTripMs) }))
+  ].map((shortfall) => ({ key: shortfall.key, text: describeShortfall(shortfall, scenario, roundTripMs) }))
 }
 
 function checkBuffers(
@@ -106,7 +106,11 @@ function checkFetchSizes(scenario: Scenario, needed: number, setting: EffectiveS
   ]
 }
 
-function describe({ subject, needed, carried, remedy }: Shortfall, scenario: Scenario, roundTripMs: number): string {
+function describeShortfall(
+  { subject, needed, carried, remedy }: Shortfall,
+  scenario: Scenario,
+  roundTripMs: number,
+): string {
   const speedOf = (bytes: number): string => `${formatDecimal(toSignificant(bytes / roundTripMs / 1000, 2))} MB/s`
   const hasSize = failoverOf(scenario).recordSize > 0
   const isCompressed = openOf(scenario).some(({ key }) => key === 'compression.type')

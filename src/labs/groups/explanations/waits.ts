@@ -15,6 +15,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
+import { NOTABLE_MS } from '../../../simulation/group/consumer/process.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { endsProcess } from '../../../simulation/group/input/world.ts'
 import { BATCH_DONE, CLOSED, FETCHES_AGAIN } from '../../../simulation/group/trace/events.ts'
@@ -22,7 +23,7 @@ import * as rule from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { type Gap, NOTABLE_MS } from '../results/metrics.ts'
+import type { Gap } from '../results/metrics.ts'
 import { type EventEntry, type EventFacts, type GroupEntry, hasStaticMembers, ownEventsSince } from './facts.ts'
 import { timeoutEndsMembership } from './timeouts.ts'
 

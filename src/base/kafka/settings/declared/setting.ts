@@ -16,7 +16,17 @@ export type Setting = {
   readonly owners?: readonly ('topic' | 'broker' | 'controller')[]
   /** A released version ignored it for this component. A value there that a run cannot take is open, and refuses no file. */
   readonly optionalIn?: Component | 'any'
-  readonly unit: 'ms' | 'seconds' | 'bytes' | 'threads' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
+  readonly unit:
+    | 'ms'
+    | 'seconds'
+    | 'bytes'
+    | 'threads'
+    | 'requests'
+    | 'retries'
+    | 'replicas'
+    | 'messages'
+    | 'records'
+    | 'word'
   /** The range of its slider. The text field also accepts values outside it. */
   readonly slider?: readonly [from: number, to: number]
   /** Whether going from one value to another gives up a delivery guarantee, which advice never does. */

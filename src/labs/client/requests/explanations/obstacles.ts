@@ -38,7 +38,8 @@ import type { RecordFacts } from './facts.ts'
 /** The scenario of a drawn run has only one variant. */
 const ONLY_VARIANT = 0
 
-export const MISSING_TOPIC = 'The topic does not exist, and the brokers do not create it (auto.create.topics.enable=false).'
+export const MISSING_TOPIC =
+  'The topic does not exist, and the brokers do not create it (auto.create.topics.enable=false).'
 
 const BACKLOG = 'Records arrive faster than the broker answers, so they queue up.'
 

@@ -247,8 +247,8 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared[] } = {
       faults: [{ kind: 'restart consumers' }],
     }),
   [TWO_BROKERS]: twoBrokersFail,
-  [LEADER_ISOLATED]: ({ plainFirst, follower }) => {
-    if (follower === undefined) return []
+  [LEADER_ISOLATED]: ({ scenario, plainFirst }) => {
+    if (assignmentsIn(scenario, 0)[0].length === 1) return []
     return listLeaders(plainFirst).map(({ broker, name }) => ({
       title: 'A leader is isolated',
       detail: `${name}, which only the clients can reach`,
