@@ -252,3 +252,26 @@ test.each([
   const { model, traces, scenario } = shown()
   expect(model.leaderAt(traces[0], scenario, at)).toEqual({ node, role: 'the leader' })
 })
+
+test.each([
+  ['100 brokers', '6 brokers'],
+  ['request.timeout.ms=abc', 'request.timeout.ms=5000'],
+])('after %s, the entry %s replaces the invalid text', (invalid, valid) => {
+  openCompare(offlineLeader)
+  propose(invalid)
+  expect(Object.keys(appState().draft.invalidInputs)).toHaveLength(1)
+  propose(valid)
+  expect(appState().draft.invalidInputs).toEqual({})
+})
+
+test('Spring turns auto-commit off', () => {
+  openCompare(ownSystem('groups'))
+  propose('Spring')
+  expect(String(configs()[1]['enable.auto.commit'])).toBe('false')
+})
+
+test('3 regions are said to be as close as zones', () => {
+  openCompare(offlineLeader)
+  propose('3 regions')
+  expect(screen.getByText(/The zones are only 1\sms apart/)).toBeInTheDocument()
+})

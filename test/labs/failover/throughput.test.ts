@@ -2,11 +2,19 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parse, verify } from '../../../src/entry/library/index.ts'
+import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
 import { findThroughputLimits } from '../../../src/labs/failover/scenario/throughput.ts'
-import { command } from '../../support/command.ts'
+import { command, verify } from '../../support/smallBudgetEntries.ts'
 
-const fileOf = (workload = {}, config = {}) => ({
+const FOUR_BUFFERS = [
+  'replica.socket.receive.buffer.bytes',
+  'socket.send.buffer.bytes',
+  'socket.receive.buffer.bytes',
+  'send.buffer.bytes',
+]
+const buffersOf = (size) => Object.fromEntries(FOUR_BUFFERS.map((key) => [key, size]))
+
+const fileOf = (workload = {}, config = {}, rest = {}) => ({
   lab: 'failover',
   until: 10_000,
   world: {
@@ -15,8 +23,10 @@ const fileOf = (workload = {}, config = {}) => ({
   },
   variants: [{ kafka: '4.4', config: { 'linger.ms': 20, 'batch.size': 262_144, ...config } }],
   requirements: ['lost = 0'],
+  ...rest,
 })
-const limitsOf = (workload?, config?) => findThroughputLimits(parse(fileOf(workload, config)), 0)
+const limitsOf = (...file) => findThroughputLimits(parse(fileOf(...file)), 0)
+const keysOf = (...file) => limitsOf(...file).map(({ key }) => key)
 
 test('a follower that is 40 ms away cannot fetch 3.3 MB/s, and the output names its buffer', async () => {
   const { stdout } = await command('run - --quick', JSON.stringify(fileOf()))
@@ -31,19 +41,83 @@ test('such a run passes no requirement, although a slower system does', () => {
   expect(verify(fileOf()).holds).toBe(false)
 })
 
-test('a limit needs a record size and some distance', () => {
-  expect(limitsOf({ recordSize: 0 })).toEqual([])
-  expect(limitsOf({ zoneLatency: 1 })).toEqual([])
+test('a limit needs some distance', () => expect(limitsOf({ zoneLatency: 1 })).toEqual([]))
+
+test('a record without a size counts as 1 kB, and the warning asks for the size', () => {
+  const [{ text }] = limitsOf({ recordSize: 0 })
+  expect(text).toMatch(/for records of 1 kB.* may fall behind.*enter the size of your records/)
 })
 
-test('more fetchers, or buffers that the kernel sizes, lift the limit of a follower', () => {
-  const keysWith = (config) => limitsOf({}, config).map(({ key }) => key)
-  const automatic = { 'replica.socket.receive.buffer.bytes': -1, 'socket.send.buffer.bytes': -1 }
-  expect(keysWith({ 'num.replica.fetchers': 4 })).toEqual(['socket.receive.buffer.bytes'])
-  expect(keysWith(automatic)).toEqual(['socket.receive.buffer.bytes'])
+test('with compression, the warning is not certain', () => {
+  const [{ text }] = limitsOf({}, { 'compression.type': 'zstd' })
+  expect(text).toMatch(/before compression.* may fall behind/)
 })
 
-test('the proposed buffers remove each limit', () => {
+test('the kernel caps a fixed size, unless it is new or the user says otherwise', () => {
+  const workload = { rate: 20_000 }
+  expect(limitsOf(workload, buffersOf(524_288))[0].text).toMatch(/about 4.MB\/s.* to -1, .*net\.core\.rmem_max/)
+  expect(limitsOf(workload, buffersOf(-1))).toEqual([])
+  expect(limitsOf(workload, buffersOf(524_288), { assume: ['net.core.rmem_max'] })).toEqual([])
+  const file = fileOf(workload, buffersOf(524_288))
+  const onNewKernel = parse({ ...file, world: { ...file.world, kernel: { release: '6.18' } } })
+  expect(findThroughputLimits(onNewKernel, 0)).toEqual([])
+})
+
+test('a buffer counts only for its own variant, and --set takes it', async () => {
+  const file = fileOf()
+  const [today] = file.variants
+  const scenario = parse({
+    ...file,
+    variants: [today, { ...today, config: { ...today.config, ...buffersOf(262_144) } }],
+  })
+  expect([0, 1].map((variant) => findThroughputLimits(scenario, variant).length)).toEqual([2, 0])
+
+  const options = FOUR_BUFFERS.flatMap((key) => ['--set', `${key}=-1`])
+  const { stdout } = await command(['scenario', '-', ...options], JSON.stringify(file))
+  expect(findThroughputLimits(parse(stdout), 0)).toEqual([])
+})
+
+test.each([
+  [
+    'librdkafka',
+    'producer',
+    { 'socket.send.buffer.bytes': 200_000, 'socket.receive.buffer.bytes': 200_000 },
+    { 'send.buffer.bytes': 200_000 },
+  ],
+  ['librdkafka', 'consumer', { 'socket.receive.buffer.bytes': 0 }, { 'receive.buffer.bytes': -1 }],
+  ['java', 'producer', { 'receive.buffer.bytes': 200_000, 'socket.send.buffer.bytes': 200_000 }, undefined],
+  [
+    'java',
+    'consumer',
+    { 'receive.buffer.bytes': 200_000, 'send.buffer.bytes': 200_000 },
+    { 'receive.buffer.bytes': 200_000 },
+  ],
+  ['librdkafka', 'broker', { 'socket.send.buffer.bytes': 200_000 }, { 'socket.send.buffer.bytes': 200_000 }],
+  ['java', 'controller', { 'socket.send.buffer.bytes': 200_000 }, undefined],
+])('with %s, a buffer of the %s sizes only its own socket', (client, section, settings, expected) => {
+  const scenario = parse(fileOf({ consumers: 1 }, {}, { variants: [{ client, config: { [section]: settings } }] }))
+  expect(scenario.variants[0].config.cluster).toEqual(expected)
+  expect(scenario.unsimulated).toBeUndefined()
+})
+
+test('a fetcher has whole partitions, which are those with the same remainder', () => {
+  const workload = { rate: 9000, producers: 3 }
+  expect(keysOf(workload, { 'num.replica.fetchers': 3 })).toEqual(['replica.socket.receive.buffer.bytes'])
+  expect(keysOf(workload, { 'num.replica.fetchers': 4 })).toEqual([])
+})
+
+test('a Fetch gets about 1 MiB of a partition', () => {
+  const [workload, config] = [
+    { partitions: 1, rate: 20_000 },
+    { ...buffersOf(-1), 'batch.size': 1_000_000 },
+  ]
+  expect(limitsOf(workload, config)).toMatchObject([
+    { key: 'replica.fetch.max.bytes', text: expect.stringMatching(/about 13.MB/) },
+  ])
+  expect(limitsOf(workload, { ...config, 'replica.fetch.max.bytes': 2_097_152 })).toEqual([])
+})
+
+test('the proposed values remove each limit', () => {
   const workloads = fc.record({
     rate: fc.integer({ min: 100, max: 50_000 }),
     zoneLatency: fc.integer({ min: 2, max: 150 }),
@@ -52,15 +126,28 @@ test('the proposed buffers remove each limit', () => {
   })
   const law = fc.property(workloads, (workload) => {
     const config = {}
-    for (const { text } of limitsOf(workload)) {
-      const [, names, size] = /Raise (.+) to at least (\d+)\.$/.exec(text)
-      for (const key of names.split(' and ')) config[key] = Math.max(config[key] ?? 0, Number(size))
+    const texts = limitsOf(workload).map(({ text }) => text)
+    for (const text of texts) {
+      const [, names, size] = /(?:[Rr]aise|Set) (.+?) to (?:at least )?(-?\d+)/.exec(text)
+      const windowOf = (bytes) => (bytes === -1 ? 2 ** 22 : 1.5 * bytes)
+      for (const key of names.split(' and '))
+        if (windowOf(Number(size)) > windowOf(config[key] ?? 0)) config[key] = Number(size)
     }
-    expect(limitsOf(workload, config)).toEqual([])
+    const assume = texts.some((text) => text.includes('to your assumptions')) ? ['net.core.rmem_max'] : []
+    expect(limitsOf(workload, config, { assume })).toEqual([])
   })
   fc.assert(law, { seed: 1, numRuns: 60 })
 })
 
-test('a buffer with its default size is not an open setting', () => {
-  expect(parse(fileOf({}, { 'socket.send.buffer.bytes': 102_400 })).unsimulated).toBeUndefined()
+test('the buffers that a file has stored for the whole scenario become settings of each variant', () => {
+  const stored = {
+    ...parse(fileOf({}, {}, { variants: [{ name: 'A' }, { name: 'B' }] })),
+    unsimulated: ['socket.send.buffer.bytes', 'send.buffer.bytes', 'retention.ms'],
+    unsimulatedValues: ['socket.send.buffer.bytes=262144', 'retention.ms=5000'],
+  }
+  for (const scenario of [parse(stored), fromLink(toLink(stored))]) {
+    const cluster = { 'socket.send.buffer.bytes': 262_144, 'send.buffer.bytes': -1 }
+    expect(scenario.variants.map(({ config }) => config)).toEqual([{ cluster }, { cluster }])
+    expect(scenario).toMatchObject({ unsimulated: ['retention.ms'], unsimulatedValues: ['retention.ms=5000'] })
+  }
 })

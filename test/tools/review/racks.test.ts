@@ -120,6 +120,25 @@ describe('the files', () => {
   const strimzi = (...lines) => ['kind: Kafka', 'spec:', '  kafka:', '    replicas: 6', ...lines].join('\n')
   const compose = (line) =>
     `services:\n  kafka:\n    image: wurstmeister/kafka\n    environment:\n      KAFKA_BROKER_ID: 1\n      ${line}`
+  const bitnami = (...lines) =>
+    [
+      'image: { repository: bitnami/kafka, tag: 3.7.1 }',
+      ...lines,
+      'extraConfig: |',
+      '  min.insync.replicas=2',
+      '  num.partitions=4',
+    ].join('\n')
+  const confluent = (...lines) =>
+    [
+      'apiVersion: platform.confluent.io/v1beta1',
+      'kind: Kafka',
+      'spec:',
+      '  replicas: 6',
+      '  configOverrides:',
+      '    server:',
+      '      - min.insync.replicas=2',
+      ...lines,
+    ].join('\n')
   const read = (text, workload) =>
     withConfigurations(parse(systemOf(workload)), [{ name: 'file', text }], { keepsRelease: true }).system
 
@@ -135,9 +154,19 @@ describe('the files', () => {
     [strimzi(), 'kafka', WITHOUT_RACKS],
     [strimzi('    rack:', '      topologyKey: zone'), WITHOUT_RACKS, 'kafka'],
     [strimzi('    rack:', '      type: environment-variable', '      envVarName: ZONE'), 'kafka', 'kafka'],
+    [bitnami('broker: { replicaCount: 3 }'), 'kafka', WITHOUT_RACKS],
+    [bitnami('broker: { replicaCount: 3 }', 'brokerRackAwareness: { enabled: false }'), 'kafka', WITHOUT_RACKS],
+    [bitnami('broker: { replicaCount: 3 }', 'brokerRackAwareness: { enabled: true }'), WITHOUT_RACKS, 'kafka'],
+    [bitnami('replicaCount: 6', 'zookeeper: { enabled: true }'), 'kafka', WITHOUT_RACKS],
+    ['cp-kafka:\n  brokers: 6\n  configurationOverrides:\n    "min.insync.replicas": 2', 'kafka', WITHOUT_RACKS],
+    [confluent(), 'kafka', WITHOUT_RACKS],
+    [confluent('  rackAssignment:', '    nodeLabels: [zone]'), WITHOUT_RACKS, 'kafka'],
   ])('%j turns the placement %j into %j', (text, placement, expected) => {
     expect(read(text, { placement }).world.workload.placement).toBe(expected)
   })
+
+  test('Bitnami’s values that count only the pure brokers keep the chart’s combined nodes', () =>
+    expect(read(bitnami('broker: { replicaCount: 3 }'), {}).world.workload.combinedNodes).toBe(true))
 
   test('a system with one zone remembers that its brokers have no racks', () => {
     const system = read('node.id=1\nnum.partitions=4', { zones: 1, placement: 'kafka' })
