@@ -8,7 +8,6 @@ import { firstScreenScripts } from './scripts/chunks/firstScreen.ts'
 import { workerInPageBuild } from './scripts/chunks/worker.ts'
 import { htmlFileManifest } from './scripts/htmlFile/plugin.ts'
 import { offline } from './scripts/offline/plugin.ts'
-import { LaneSequencer } from './scripts/queue/sequencer.ts'
 
 /**
  * The Content Security Policy: the page loads only its own files. It applies to built pages only, because the dev
@@ -95,16 +94,8 @@ const UNLOADING_TESTS = ['test/analysis/workers/loadEngine.test.ts', 'test/base/
 /** These replace modules with mocks. In a shared worker, the files after them would get those mocks too. */
 const MOCKING_TESTS = ['test/app/frame.test.tsx']
 
-/** These share no analysis with the others, so the second lane of test:all takes them before any file of the core. */
-const TEXT_TESTS = ['test/{analysis/configFiles,tools/doctor,tools/diagnose}/**/*.test.ts']
-
 /** These need a DOM, even if they render no component. */
 const PAGE_TESTS = 'test/{app,labs/*/panels,tools/*/screen}/**/*.test.ts'
-
-/** In a lane of test:all, Vitest runs only the files that it can take from the queue. */
-const laneOptions = process.env.TEST_QUEUE
-  ? { runner: 'scripts/queue/runner.ts', sequence: { sequencer: LaneSequencer } }
-  : {}
 
 const nodeTests = { environment: 'node', setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'] }
 
@@ -160,7 +151,6 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     pool: 'threads',
     maxWorkers: 2,
-    ...laneOptions,
     projects: [
       {
         extends: true,
@@ -168,10 +158,9 @@ export default defineConfig({
           name: 'core',
           ...nodeTests,
           include: ['test/**/*.test.ts'],
-          exclude: [PAGE_TESTS, 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS, ...TEXT_TESTS],
+          exclude: [PAGE_TESTS, 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS],
         },
       },
-      { extends: true, test: { name: 'texts', ...nodeTests, include: TEXT_TESTS, exclude: [PAGE_TESTS] } },
       {
         extends: true,
         test: {

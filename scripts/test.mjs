@@ -16,7 +16,7 @@ import { formatFailure } from './testProgress.mjs'
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const results = 'test-results/json'
-const queue = 'test-results/queue'
+const TIMES_FILE = 'test-results/times.txt'
 const MAX_WORKERS = 4
 const SLOWEST_FILES = 10
 const LISTED_FAILURES = 10
@@ -68,9 +68,9 @@ let tested = 0
 
 /**
  * Runs one check. If `command` writes a report, `count` reads the test counts from it. With `printsLater`, its output
- * is printed when it ends, so that it does not mix with that of the other checks. With `mayBeEmpty`, it may find no test.
+ * is printed when it ends, so that it does not mix with that of the other checks.
  */
-async function check(name, command, { count, also = {}, printsLater = false, mayBeEmpty = false } = {}) {
+async function check(name, command, { count, also = {}, printsLater = false } = {}) {
   console.log(`\n== ${name}${printsLater ? ': started' : ''}`)
   const began = performance.now()
   const child = spawn(command, {
@@ -88,8 +88,7 @@ async function check(name, command, { count, also = {}, printsLater = false, may
   if (printsLater) console.log(`\n== ${name}\n${Buffer.concat(output)}`)
   if (problem) console.log(`${name}: ${problem}`)
   const counts = count === undefined ? undefined : counted(name, count)
-  const isEmpty = counts?.pass === 0 && counts.fail === 0
-  if (problem || !isEmpty || !mayBeEmpty) note(name, !problem, counts, seconds(performance.now() - began))
+  note(name, !problem, counts, seconds(performance.now() - began))
   return !problem
 }
 
@@ -124,8 +123,6 @@ const report = (file) => JSON.parse(readFileSync(join(root, results, file), 'utf
 function vitestCounts(file) {
   const { testResults } = report(file)
   for (const { name, startTime, endTime, message, assertionResults } of testResults) {
-    // A lane also reports the files that the other lane took, with neither tests nor an error.
-    if (!message && assertionResults.length === 0) continue
     const path = withSlashes(relative(root, name))
     runCounts.set(path, (runCounts.get(path) ?? 0) + 1)
     addTime(path, endTime - startTime)
@@ -157,40 +154,27 @@ function playwrightCounts() {
   return { pass: stats.expected, fail: stats.unexpected + stats.flaky + (maySkip ? 0 : stats.skipped) + errors.length }
 }
 
-for (const folder of [results, queue]) {
-  rmSync(join(root, folder), { recursive: true, force: true })
-  mkdirSync(join(root, folder), { recursive: true })
-}
+rmSync(join(root, results), { recursive: true, force: true })
+mkdirSync(join(root, results), { recursive: true })
 const colors = process.stdout.isTTY ? '' : ' --colors=off'
 
 // Each unit test worker loads and compiles all of the source. So it is faster to give each runner half of the cores
 // than to run one after the other.
 const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
 
-/** `selection` is the arguments that choose the tests, and `file` the name of their report. `lane` has a lane's environment variables. */
-function checkUnits(name, selection, file, lane) {
+/** `selection` is the arguments that choose the tests, and `file` the name of their report. */
+function checkUnits(name, selection, file, unitWorkers = workers) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=minimal --reporter=./scripts/testProgress.mjs --reporter=json --outputFile.json=${results}/${file}`
   return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
     count: () => vitestCounts(file),
-    also: { VITEST_MAX_WORKERS: String(workers), ...lane },
-    mayBeEmpty: lane !== undefined,
+    also: { VITEST_MAX_WORKERS: String(unitWorkers) },
   })
 }
 
-/**
- * Runs unit tests from the `front` or the `back` of the queue, until it meets the lane that began at the other end.
- * Two runs of Vitest are needed, because a run cannot get more workers when the browser tests have ended.
- */
-const checkLane = (end) =>
-  checkUnits(`unit tests from the ${end} of the queue`, selectedPaths.join(' '), `${end}.json`, {
-    TEST_QUEUE: join(root, queue),
-    TEST_QUEUE_END: end,
-  })
-
-/** Fails for each file of unit tests that no lane has run, or that both have. */
+/** Fails for each file of unit tests that no project of vite.config.ts has run, or that two have. */
 function checkEachFileRanOnce() {
   const files = readdirSync(join(root, 'test'), { recursive: true })
     .map((name) => `test/${withSlashes(name)}`)
@@ -231,14 +215,17 @@ if (isQuick)
 else if (isSample)
   await Promise.all([checkSource(), checkUnits('unit tests', SAMPLE_TESTS.join(' '), 'sample.json'), checkPage()])
 else {
-  if (selectedPaths.length > 0) await Promise.all([checkLane('front'), checkLane('back')])
-  else await Promise.all([checkSource(), checkLane('front'), checkPage().then(() => checkLane('back'))])
+  // The unit tests take twice as long as the browser tests, so they get a worker for each core.
+  const units = checkUnits('unit tests', selectedPaths.join(' '), 'units.json', 2 * workers)
+  await Promise.all(selectedPaths.length > 0 ? [units] : [units, checkSource().then(checkPage)])
   checkEachFileRanOnce()
 }
 
-console.log(`\nThe ${SLOWEST_FILES} slowest files:`)
-for (const [file, ms] of [...fileTimes].sort(([, a], [, b]) => b - a).slice(0, SLOWEST_FILES))
-  console.log(`${seconds(ms).padStart(15)}  ${file}`)
+const times = [...fileTimes].sort(([, a], [, b]) => b - a).map(([file, ms]) => `${seconds(ms).padStart(15)}  ${file}`)
+writeFileSync(join(root, TIMES_FILE), `${times.join('\n')}\n`)
+console.log(
+  `\nThe ${SLOWEST_FILES} slowest files (${TIMES_FILE} has all):\n${times.slice(0, SLOWEST_FILES).join('\n')}`,
+)
 
 console.log(`\n${summary.join('\n')}`)
 for (const { test, message } of failures.slice(0, LISTED_FAILURES)) console.log(formatFailure(test, message))

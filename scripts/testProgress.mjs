@@ -26,8 +26,6 @@ export default class TestProgress {
     this.done++
     if (performance.now() - this.printedAt < EVERY_MS) return
     this.printedAt = performance.now()
-    // In test:all, the two lanes are done when their counts add up to the total.
-    const lane = process.env.TEST_QUEUE_END ? ` from the ${process.env.TEST_QUEUE_END}` : ''
-    console.log(`${file.project.name}: ${this.done} of ${this.total} files${lane}`)
+    console.log(`${file.project.name}: ${this.done} of ${this.total} files`)
   }
 }
