@@ -1,12 +1,21 @@
 // The address says what is shown, so another window that opens it shows the same slide, lesson or claim.
 
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { holdTrials, openLab } from './lab.ts'
+import { startWorkersOnDemand, test } from './sharedTab.ts'
 
 const DOCUMENTS = ['kip-601', 'kip-19', 'kip-1236', 'kafka-1555']
 
 const wordsOf = (page) =>
   page.locator('h1, .step-buttons, .lesson-text, [role=tab][aria-selected=true]').allInnerTexts()
+
+/** Opens a second window, which needs no analysis either. */
+async function openOther(context) {
+  const page = await context.newPage()
+  await page.addInitScript(startWorkersOnDemand)
+  await holdTrials({ page })
+  return page
+}
 
 /** Opens the page's address in a window that has kept nothing, and expects the same words there. */
 async function expectSameAtAddress(page, other) {
@@ -20,7 +29,7 @@ test.beforeEach(holdTrials)
 for (const document of DOCUMENTS) {
   test(`each slide of ${document} has an address`, async ({ page, context }) => {
     test.slow()
-    const other = await context.newPage()
+    const other = await openOther(context)
     await openLab(page, document)
     await page.getByRole('button', { name: 'Present', exact: true }).click()
     const next = page.getByRole('button', { name: 'Next', exact: true })
@@ -36,7 +45,7 @@ for (const document of DOCUMENTS) {
 
   test(`each claim of ${document} has an address`, async ({ page, context }) => {
     test.slow()
-    const other = await context.newPage()
+    const other = await openOther(context)
     await openLab(page, document)
     const claims = page.getByRole('list', { name: 'Claims' }).getByRole('link')
     await expect(claims.first()).toBeVisible()
@@ -57,13 +66,13 @@ test('the claims are in the address, also beside another example', async ({ page
   await openLab(page, 'all-dead')
   await page.getByRole('button', { name: 'Is KIP-601 right?' }).click()
   await expect(page).toHaveURL(/\/claims$/)
-  await expectSameAtAddress(page, await context.newPage())
+  await expectSameAtAddress(page, await openOther(context))
   await page.getByRole('tab', { name: 'Why' }).click()
   await expect(page).not.toHaveURL(/claims/)
 })
 
 test('the link beside a title opens its lesson, and each step has an address', async ({ page, context }) => {
-  const other = await context.newPage()
+  const other = await openOther(context)
   await openLab(page, 'unanswered-request')
   await page.getByRole('link', { name: 'New to this? Take the lesson' }).click()
   for (let number = 1; number <= 7; number++) {
@@ -83,7 +92,7 @@ test('the slides can be edited, and the edited ones have addresses too', async (
   await page.getByRole('button', { name: /^Present \d\d steps/ }).click()
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(page).toHaveURL(/\/slide\/2$/)
-  const other = await context.newPage()
+  const other = await openOther(context)
   await other.goto(page.url())
   await expect(other.getByText('Our outage begins.')).toBeVisible()
 })

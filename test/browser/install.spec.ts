@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test as base, expect, type Page } from '@playwright/test'
+import { isSampled } from '../support/sample.ts'
 import { headline } from './lab.ts'
 import { SMALL_SYSTEM } from './smallSystem.ts'
 
@@ -154,7 +155,10 @@ test('the packed file has a working command, page and library, and no sources', 
   expectLibraryExample(dirname(modules))
 })
 
-test('an install from a git URL builds a working command and page', async ({ folder, page }) => {
+// It builds everything a second time, so only test:laws runs it.
+const wholeBuildTest = isSampled ? () => undefined : test
+
+wholeBuildTest('an install from a git URL builds a working command and page', async ({ folder, page }) => {
   // A new repository includes uncommitted changes, and works if the checkout is shallow.
   const repository = join(folder, 'repository')
   const git = (...args: string[]) => output(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...args)

@@ -52,7 +52,7 @@ async function openTab(browser: Browser, hasTouch: boolean) {
  * The page starts its workers early and warms them up, which only pays off for a user who stays. Here, a real worker
  * starts with its first request, and gets no warm-up.
  */
-function startWorkersOnDemand(): void {
+export function startWorkersOnDemand(): void {
   const RealWorker = Worker
   globalThis.Worker = class {
     constructor(url, options) {

@@ -1,5 +1,5 @@
 // The budget of cases for tests of formats, screens and verdicts that do not depend on a rare timing.
-// It is the same in test:all and test:laws. A test of the proposed values needs the full one (fullBudget.ts).
+// It is the same in test:all and test:laws. A test of the proposed values needs the full one (wholeRuns.ts).
 
 import type { CaseBudget } from '../../src/analysis/trials/budget.ts'
 import { readReview } from '../../src/tools/review/question.ts'

@@ -12,9 +12,10 @@ import { withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const read = (name: string) => parse(readFileSync(new URL(`advice/${name}.json`, import.meta.url), 'utf8'))
 const adviceIn = (name: string) => analyzed(runScenario(read(name))).analysis.advice[0]
@@ -45,17 +46,16 @@ test('advice starts from the figure in the table, although its trials are reduce
   expect([...new Set(starts)]).toEqual([cellOf(run, 0, 'outage').value])
 })
 
-fullBudgetTest('a review names the bug that its changes work around, and the upgrade', () => {
+wholeRunTest('a review names the bug that its changes work around, and the upgrade', () => {
   const { advice } = perform(reviewOf(readReview(read('old-release')))).variants[0].changes
   const needed = advice.filter(({ note = '' }) => !/KAFKA-13091.*upgrade to Kafka 3\.1/.test(note))
   expect(needed.map(({ settings }) => settings[0].id)).toEqual(['replica.lag.time.max.ms'])
 })
 
-test('the wait for a leader goes on after a failed attempt, and an automatic run keeps its length', () => {
+test('the wait for a leader goes on after a failed attempt, and an automatic run lasts until the client has connected', () => {
   const run = runScenario(read('new-address'))
-  expect([run.until, run.readings[0].leader.value, columnIdsOf(run)]).toEqual([25_000, 10_001, ['connected']])
-  expect(run.readings[0].connected.atLeast).toBe(true)
-  expect(run.longer.readings[0].connected.value).toBeCloseTo(60_000, -3)
+  expect([run.until, run.readings[0].leader.value, columnIdsOf(run)]).toEqual([70_000, 10_001, ['connected']])
+  expect(run.readings[0].connected.value).toBeCloseTo(60_000, -3)
 })
 
 test.each([25_000, 90_000])('the parts of that wait add up in a run of %i ms', (until) => {
@@ -75,5 +75,5 @@ test.each([
   ['half-the-fetch-timeout', FETCH, 1450, /has not fetched for half the fetch timeout \(725 ms\)/],
 ])('the answer of %s holds with %s=%i', (id, key, value, sentence) => {
   const edited = withSourcePreset(presetScenario(id), setSetting(presetScenario(id), 1, key, value))
-  expect(writtenTextsOf(runScenario(edited), [0, 1]).join(' ')).toMatch(sentence)
+  expect(writtenTextsOf(runScenario(withIdleLog(edited)), [0, 1]).join(' ')).toMatch(sentence)
 })

@@ -9,6 +9,7 @@ import { fromBits, toBits } from '../../../src/simulation/cluster/trace/events.t
 import { command } from '../../support/command.ts'
 import { testedReportOf } from '../../support/results.ts'
 import { sampledInputs } from '../../support/sample.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import { compareWithExact } from './referee.ts'
 import { refereeCases } from './refereeCases.ts'
 
@@ -125,18 +126,22 @@ describe('an automatic run at 300 records per second', () => {
     expect(verify(sized('leader-vanishes')).holds).toBe(true))
 })
 
-test.each([
-  ['leader-vanishes', 'outage', 30_000, 'request.timeout.ms'],
+function expectValueAndCause(name, id, value, cause): void {
+  const { measures, cause: main } = testedReportOf(parse(sized(name))).variants[0]
+  expect(Math.abs(measures[id].value - value)).toBeLessThan(0.1 * value)
+  expect((measures[id].cause ?? main).inputs[0]).toBe(cause)
+}
+
+test('leader-vanishes gets a value and a cause', () =>
+  expectValueAndCause('leader-vanishes', 'outage', 30_000, 'request.timeout.ms'))
+
+wholeRunTest.each([
   ['frozen-broker-full-buffer', 'blocked', 25_000, 'buffer.memory'],
   ['killed-during-patching', 'outage', 71_000, 'min.insync.replicas'],
   ['thirty-brokers', 'outage', 9000, 'broker.session.timeout.ms'],
   ['5000-records-per-second', 'slowest', 33, 'linger.ms'],
   ['fast-consumers', 'unread', 45_000, 'session.timeout.ms'],
-])('%s gets a value and a cause', (name, id, value, cause) => {
-  const { measures, cause: main } = testedReportOf(parse(sized(name))).variants[0]
-  expect(Math.abs(measures[id].value - value)).toBeLessThan(0.1 * value)
-  expect((measures[id].cause ?? main).inputs[0]).toBe(cause)
-})
+])('%s gets a value and a cause', expectValueAndCause)
 
 test('a zone with consumers at 200 records per second runs to its end', () => {
   const link =

@@ -11,9 +11,9 @@ import * as library from '../../../src/entry/library/index.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { command } from '../../support/command.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import { dice, seeds } from '../failover/random.ts'
 
 const STORE = 'enable.auto.offset.store'
@@ -130,7 +130,7 @@ test('a skipped record does not count as processed', async () => {
   expect(processed).toBe(all - lag - 1)
 })
 
-fullBudgetTest('a review names the risk, and fails only if the user requires it', () => {
+wholeRunTest('a review names the risk, and fails only if the user requires it', () => {
   const reviewWith = (...requirements) => {
     const { world, variants } = fileOf('failover', [], { 'session.timeout.ms': 10_000 })
     const system = library.parse(smallSystem(['consumer-crashes'], { world, variants, requirements }))

@@ -9,7 +9,7 @@ import { failureIds } from '../../../src/tools/review/labs/failover/failures.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { verdictOf } from '../../../src/tools/review/words.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 /** The only variant of a review with these failures. */
 function reviewWith(failures, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {
@@ -45,7 +45,7 @@ test('a race that few runs have is named once, and the proposal reverses it', ()
 
 const REGISTRATION = 'initial.broker.registration.timeout.ms'
 
-fullBudgetTest.each([
+wholeRunTest.each([
   [
     'broker-drops-packets',
     { retries: 3 },

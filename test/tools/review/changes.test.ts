@@ -13,9 +13,9 @@ import { failureIds } from '../../../src/tools/review/labs/failover/failures.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { statusOfReview, verdictOf } from '../../../src/tools/review/words.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { verify } from '../../support/smallBudgetEntries.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 function reviewWith({ failures, config = {}, workload = {}, budget = SMALL_BUDGET, ...rest }, onProgress) {
   const system = parse({
@@ -68,7 +68,7 @@ test('the changes hold together, also in a failure that only the first of them b
   expect(early.flatMap((step) => step.variants[0].failures.map(verdictOf))).not.toContain('holds')
 })
 
-fullBudgetTest('what no setting meets gets a change of the design, and no advice', () => {
+wholeRunTest('what no setting meets gets a change of the design, and no advice', () => {
   const review = reviewWith({ failures: ['broker-crashes'], workload: { replicas: 1 }, budget: FULL_BUDGET })
   const { advice, unmet } = review.variants[0].changes
   expect([statusOfReview(review), advice]).toEqual(['fails', []])
@@ -100,7 +100,7 @@ test('a failure that no requirement is about is no all-clear', () => {
   expect(verdictsOf(review.variants[0].failures)).toEqual({ 'no-failure': 'holds', 'broker-crashes': 'not tested' })
 })
 
-fullBudgetTest('a limit that the tried settings miss gets their best result, and one of them', () => {
+wholeRunTest('a limit that the tried settings miss gets their best result, and one of them', () => {
   const review = reviewWith({
     failures: ['consumer-hangs'],
     workload: { partitions: 2, consumers: 2 },
@@ -113,7 +113,7 @@ fullBudgetTest('a limit that the tried settings miss gets their best result, and
 const slowGroup = { partitions: 6, recordEvery: 1200, consumers: 2, timePerRecord: 100 }
 const failureIn = (review, id) => review.variants[0].failures.find(({ failure }) => failure.id === id)
 
-fullBudgetTest('a backlog that can overrun the poll interval gets smaller batches as a tested change', () => {
+wholeRunTest('a backlog that can overrun the poll interval gets smaller batches as a tested change', () => {
   const config = { 'max.poll.interval.ms': 10_000, 'enable.auto.commit': false }
   const review = reviewWith({
     failures: ['consumer-crashes'],

@@ -6,9 +6,9 @@ import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { analyze } from '../../../src/entry/library/index.ts'
 import { reviewTextOf } from '../../../src/tools/review/formats/documents.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { proposedValuesOf, smallQuestion } from '../../support/reviewedSystem.ts'
 import { SHORT_TIMEOUTS } from '../../support/smallSystem.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import '../../support/smallReview.ts'
 import '../../support/propertySeed.ts'
 import { expect, test } from 'vitest'
@@ -18,7 +18,7 @@ const RECORD_INTERVAL_MS = 1000
 
 const fullReviewOf = (question) => perform(reviewOf({ ...question, budget: FULL_BUDGET }))
 
-fullBudgetTest('a deadline that we propose has a fifth of its length to spare in each failure', () => {
+wholeRunTest('a deadline that we propose has a fifth of its length to spare in each failure', () => {
   const between = (min, max) => fc.integer({ min, max })
   const law = fc.property(between(10, 50), fc.constantFrom('java', 'librdkafka'), fc.nat(99), (lag, client, seed) => {
     const own = client === 'java' ? SHORT_TIMEOUTS : { 'message.timeout.ms': 8000 }
@@ -46,7 +46,7 @@ const BOTH = ['broker-drops-packets', 'follower-stalls']
 const BACKOFF = 'reconnect.backoff.ms'
 
 // The check's fix for a short deadline is to delete its line. That gives 120 s in Java, and 300 s in librdkafka.
-fullBudgetTest.each([
+wholeRunTest.each([
   ['ends the outage sooner', native(58_000), { client: 'librdkafka' }, { [REQUEST]: 10_000, [DELIVERY]: 300_000 }],
   [
     'needs no shorter request timeout once the deadline has its default',
@@ -81,7 +81,7 @@ fullBudgetTest.each([
   expect(proposedValuesOf(fullReviewOf(smallQuestion(BOTH, config, rest)))).toEqual(values)
 })
 
-fullBudgetTest('a poll interval of librdkafka is not shortened for the sake of the session', () => {
+wholeRunTest('a poll interval of librdkafka is not shortened for the sake of the session', () => {
   const faults = [{ kind: 'crash', consumer: 1, at: 10_000 }]
   const world = { faults, workload: { rate: 1, partitions: 2, consumers: 2 } }
   const rest = { client: 'librdkafka', world, requirements: ['readGap <= 60 s', 'readGap <= 30 s with fault 1'] }
@@ -97,7 +97,7 @@ test('a document has a near miss that the changes remove, with the time that the
   expect(reviewTextOf(review, { date: '', urlOf: () => undefined })).toContain('today: Near miss: message.timeout.ms')
 })
 
-fullBudgetTest.each([
+wholeRunTest.each([
   [
     'groups',
     { kind: 'rolling restart', at: '10 s', downtime: '55 s', gap: '15 s' },

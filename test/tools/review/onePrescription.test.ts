@@ -132,12 +132,17 @@ test(
   1_800_000,
 )
 
-const reviewTrap = (name, system = systemFile('three-brokers')) =>
-  reviewWithin(SMALL_BUDGET, system, { configs: [readTrap(name)] })
+/** Reviews a system with a trap in its files. A finding of the check needs none of the review's own failures. */
+const reviewTrap = (name, failureIds = ['broker-crashes'], { review, ...rest } = {}) =>
+  reviewWithin(
+    SMALL_BUDGET,
+    { ...systemFile('three-brokers'), review: { ...smallSystem(failureIds).review, ...review }, ...rest },
+    { configs: [readTrap(name)] },
+  )
 const linesOf = ({ changes }) => JSON.stringify(changes)
 
 test('a long session is a warning with a tested fix, and the requirements still hold', () => {
-  const report = reviewTrap('long_session.py')
+  const report = reviewTrap('long_session.py', ['consumer-crashes'])
   expect(report.headline).toMatch(
     /^The system meets your requirements, but reads stop for .* if a consumer crashes\. To fix that, set session\.timeout\.ms=/,
   )
@@ -146,7 +151,7 @@ test('a long session is a warning with a tested fix, and the requirements still 
 })
 
 test('a topic that allows a loss gets the failure of two brokers as a warning', () => {
-  const report = reviewTrap('one-copy.properties')
+  const report = reviewTrap('one-copy.properties', ['broker-crashes', 'two-brokers-fail'])
   expect(report.headline).toMatch(
     /^The system meets your requirements, but [\d,]+ records are lost if two brokers fail in turn\. To fix that/,
   )
@@ -156,8 +161,7 @@ test('a topic that allows a loss gets the failure of two brokers as a warning', 
 })
 
 test('the failure of two brokers counts if the user has added it', () => {
-  const system = { ...systemFile('three-brokers'), review: { with: ['two-brokers-fail'] } }
-  const report = reviewTrap('one-copy.properties', system)
+  const report = reviewTrap('one-copy.properties', ['two-brokers-fail'], { review: { with: ['two-brokers-fail'] } })
   expect(report.status).toBe('fails')
   expect(report.findings.map(({ id }) => id)).not.toContain('two-brokers-fail')
 })
@@ -175,11 +179,7 @@ test('short timeouts of the servers get the findings of the check', async () => 
 })
 
 test('a fix of the check is not proposed if it breaks a requirement', () => {
-  const system = { ...systemFile('three-brokers'), requirements: ['outage <= 20 s'] }
-  const report = reviewTrap('short-timeouts.properties', {
-    ...system,
-    review: { without: ['broker-pauses', 'broker-drops-packets', 'zone-drops-packets'] },
-  })
+  const report = reviewTrap('short-timeouts.properties', ['follower-stalls'], { requirements: ['outage <= 20 s'] })
   expect([report.status, report.holdsWithChanges]).toEqual(['holds', true])
   const finding = report.findings.find(({ id }) => id === 'short-replica-lag')
   expect(finding.isFixedByChanges).toBe(false)

@@ -7,11 +7,11 @@ import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
 import { command } from '../../support/command.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { modelOf } from '../../support/run.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { python, spring, strimzi, textOf } from '../../support/targetFiles.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const IN_SPRING = '# In application.properties, or at the top level of application.yml. Remove any earlier value.'
 const RECORDS = 'queue.buffering.max.messages'
@@ -32,7 +32,7 @@ const offeredFor = (system) =>
     .flatMap(({ scenario, settings }) => appliedOf(scenario, settings))
 
 // biome-ignore format: a case is one line.
-fullBudgetTest.each([
+wholeRunTest.each([
   [{ [RECORDS]: 20 }, { recordSize: 500 }, [`${RECORDS}=100000`]],
   [{ [RECORDS]: 2000 }, { recordSize: 0, rate: 500 }, [`${RECORDS}=100000`]],
   [{ [RECORDS]: 200 }, { recordSize: 0 }, []],

@@ -3,28 +3,28 @@
 import { expect, test } from 'vitest'
 import { analyze, fromLink, review } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import * as smallBudget from '../../support/smallBudgetEntries.ts'
 import { SHORT_TIMEOUTS, smallSystem, systemFile } from '../../support/smallSystem.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const valuesOf = ({ changes }) => Object.assign({}, ...changes.map(({ set }) => set))
 
-fullBudgetTest('a hung consumer with short batches gets a short poll interval', () => {
+wholeRunTest('a hung consumer with short batches gets a short poll interval', () => {
   const report = review(systemFile('hung-consumer'))
   expect([report.holdsWithChanges, valuesOf(report)]).toEqual([true, { 'max.poll.interval.ms': 45_000 }])
 })
 
-fullBudgetTest('a cluster in 2 zones gets a lower minimum, and no third zone', () => {
+wholeRunTest('a cluster in 2 zones gets a lower minimum, and no third zone', () => {
   const report = review({ ...systemFile('four-replicas'), assume: ['zookeeper.replicas'] })
   expect([report.holdsWithChanges, valuesOf(report)]).toEqual([true, { 'min.insync.replicas': 2 }])
 })
 
-fullBudgetTest('without a third site for ZooKeeper, that cluster gets the same change, but does not hold', () => {
+wholeRunTest('without a third site for ZooKeeper, that cluster gets the same change, but does not hold', () => {
   const report = review(systemFile('four-replicas'))
   expect([report.holdsWithChanges, valuesOf(report)]).toEqual([false, { 'min.insync.replicas': 2 }])
 })
 
-fullBudgetTest('the producer changes first, unless it is kept', async () => {
+wholeRunTest('the producer changes first, unless it is kept', async () => {
   const config = { ...SHORT_TIMEOUTS, 'delivery.timeout.ms': 10_000 }
   const file = JSON.stringify(smallSystem(['broker-crashes'], { variants: [{ config }] }))
   const keysWith = async (options) =>
@@ -33,7 +33,7 @@ fullBudgetTest('the producer changes first, unless it is kept', async () => {
   expect(await keysWith(' --keep producer')).toContain('broker.session.timeout.ms')
 })
 
-fullBudgetTest('a setting that Strimzi forbids is not proposed', () => {
+wholeRunTest('a setting that Strimzi forbids is not proposed', () => {
   const text =
     'apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    version: 3.9.0\n    config:\n      min.insync.replicas: 2\n      default.replication.factor: 3\n'
   const options = { requirements: ['outage <= 9 s'], configs: [{ name: 'kafka.yaml', text }] }
@@ -55,7 +55,7 @@ test('only a loss counts if 2 brokers fail in turn', () => {
 })
 
 // biome-ignore format: a case is one line.
-fullBudgetTest.each([
+wholeRunTest.each([
   ['group.instance.id', 3, { partitions: 6 }, {}, { kind: 'rolling restart', at: 10_000 }, { kind: 'restart consumers', at: 10_000 }, 'rebalances = 0'],
   ['max.poll.records', 2, { partitions: 4, timePerRecord: 200 }, { 'max.poll.interval.ms': 20_000 }, { kind: 'crash', node: 0, at: 10_000, until: 70_000 }, { kind: 'crash', consumer: 1, at: 10_000, until: 70_000 }, 'failedCommits = 0'],
 ])('both labs and the review propose %s', (key, consumers, sizes, config, ofGroup, ofCluster, required) => {
@@ -68,7 +68,7 @@ fullBudgetTest.each([
   expect(answers.map((each) => Object.keys(valuesOf(each)))).toEqual(answers.map(() => expect.arrayContaining([key])))
 })
 
-fullBudgetTest.each([
+wholeRunTest.each([
   ['overloaded-producer', /^(max\.in\.flight|batch\.size|linger\.ms)/],
   ['silent-broker', /request\.timeout\.ms/],
 ])('the first advice for %s is about its main problem', async (name, key) => {
@@ -76,7 +76,7 @@ fullBudgetTest.each([
   expect(Object.keys(JSON.parse(stdout).variants[0].changes[0].set)[0]).toMatch(key)
 })
 
-fullBudgetTest('a minimum of the brokers is lowered for the offsets topic too', () => {
+wholeRunTest('a minimum of the brokers is lowered for the offsets topic too', () => {
   const system = smallSystem(['broker-crashes'], { world: { workload: { consumers: 2, recordEvery: 1000 } } })
   const report = review(system, { configs: [{ name: 'server.properties', text: '# broker\nmin.insync.replicas=3' }] })
   expect([report.holdsWithChanges, valuesOf(report)]).toEqual([

@@ -7,11 +7,11 @@ import { appliedOf, applyValueChanges } from '../../../src/analysis/results/appl
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, review, toLink } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
-import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { modelOf } from '../../support/run.ts'
 import { command } from '../../support/smallBudgetEntries.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { java, msk, python, strimzi, textOf } from '../../support/targetFiles.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const small = (failures, { latency = 1, ...workload } = {}) =>
   smallSystem(failures, { world: { latency, workload: { zones: 3, partitions: 3, rate: 3, ...workload } } })
@@ -75,7 +75,7 @@ test('a broker is fenced after its session less a heartbeat', () => {
 })
 
 // A session of 20 s gives about 23 s, and the shortest one of 10 s about 11 s.
-fullBudgetTest.each([
+wholeRunTest.each([
   ['keeps a tenth of the limit', 25.3, 15_000],
   ['only meets a limit that leaves no room', 12, 10_000],
 ])('a change %s', (_, limit, session) => {
@@ -84,7 +84,7 @@ fullBudgetTest.each([
   expect(Object.assign({}, ...report.changes.map(({ set }) => set))).toMatchObject({ 'session.timeout.ms': session })
 })
 
-fullBudgetTest('a crashed consumer of librdkafka needs a shorter session, and no shorter poll interval', () => {
+wholeRunTest('a crashed consumer of librdkafka needs a shorter session, and no shorter poll interval', () => {
   const system = { ...small(['consumer-crashes'], { consumers: 3 }), targets: { consumers: 'librdkafka' } }
   const { changes } = review(system, { requirements: ['readGap <= 30 s'] })
   expect(changes.flatMap(({ set }) => Object.keys(set))).toEqual(['session.timeout.ms'])
