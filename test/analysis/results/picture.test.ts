@@ -43,25 +43,29 @@ const marksOf = ({ tracks, labels }, mark) =>
   )
 const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 
-test.each(sampledInputs(allPresets()))('$id: the first view has the faults and all that is counted', ({ scenario }) => {
-  const { run, open, shown, range } = firstView(scenario)
-  const faults = faultLaneOf(run, shown)
-  const readableUntil = Math.min(...run.variants.map(({ opens }) => opens?.readableUntil ?? Infinity))
-  const counted = shown.flatMap((group, variant) => {
-    const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, 'result')
-    if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
-    const dots = lane ? marksOf(lane, 'dot') : []
-    // A quorum shows only its first elections if a Fetch would be too short to see. Its lane then says so.
-    return dots.filter(({ from }, n) => n === 0 || from <= readableUntil)
-  })
-  for (const { from, label } of [
-    ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>
-      lane ? marksOf(lane, 'span') : [],
-    ),
-    ...counted,
-  ])
-    expect(from >= range.from && from <= range.to, label).toBe(true)
-})
+/** This shows only so many of its elections, because a Fetch would be too short to see with all. Its lane says so. */
+const FIRST_ELECTIONS = { 'churn-with-pre-vote': 4 }
+
+test.each(sampledInputs(allPresets()))(
+  '$id: the first view has the faults and all that is counted',
+  ({ id, scenario }) => {
+    const { run, open, shown, range } = firstView(scenario)
+    const faults = faultLaneOf(run, shown)
+    const counted = shown.flatMap((group, variant) => {
+      const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, 'result')
+      if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
+      const dots = lane ? marksOf(lane, 'dot') : []
+      return dots.slice(0, FIRST_ELECTIONS[id])
+    })
+    for (const { from, label } of [
+      ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>
+        lane ? marksOf(lane, 'span') : [],
+      ),
+      ...counted,
+    ])
+      expect(from >= range.from && from <= range.to, label).toBe(true)
+  },
+)
 
 test('a timeout that is detected late has its limit and its end', () => {
   const [late, onTime] = firstView(preset('exact-boundary')).groups.map(({ periods }) =>
