@@ -84,8 +84,8 @@ export function layOutLaneRows(lane: Lane, top: number, { scale, spacing }: RowO
 
 /** Returns the rows of a result, a timer or a lane of state. Their `bottom` includes the space below them. */
 export function layOutPictureRows(lane: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
-  // A lane of state can have a thin row for each voter or member.
-  const rowCount = lane.kind === 'state' ? Math.max(lane.tracks.length, 1) : 1
+  // A lane of state can have a thin row for each voter or member. Its instants are marked on the first row.
+  const rowCount = lane.kind === 'state' ? Math.max(lane.tracks.filter(({ mark }) => mark !== 'dot').length, 1) : 1
   const sizes = choosePictureSizes(lane, rowCount, spacing)
   const height = Math.round(sizes.height * scale)
   const firstTop = top + Math.round(sizes.above * scale)

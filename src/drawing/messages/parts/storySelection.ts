@@ -69,7 +69,11 @@ function selectMessages(
   const messages: ClusterMessage[] = []
   for (const step of steps) {
     const timed = timedPeriodOfStep(step)
-    if (timed) messages.push(...findMessagesOfPeriod(history, timed.period, storyEndsAt))
+    if (!timed) continue
+    // A replaced leader rejects the requests that it still holds. That explains nothing.
+    const electedAt = steps.find(({ role, at }) => role === 'election' && at > step.at)?.at ?? Infinity
+    const ofPeriod = findMessagesOfPeriod(history, timed.period, storyEndsAt)
+    messages.push(...ofPeriod.filter(({ error, sentAt }) => !error || sentAt < electedAt))
   }
   for (const index of steps.keys()) messages.push(...findMessagesLeadingTo(history, steps, index))
   messages.push(...intervalMessages)

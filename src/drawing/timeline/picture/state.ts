@@ -16,16 +16,58 @@ const NARROW = 8
 /** The label of a fault can reach beyond it, if the fault has room for this share. The next label starts after it. */
 const MIN_SHARE_ON_FAULT = 0.3
 
+/** Half the width of the mark of an instant. */
+const NOTCH = 4
+const MIN_NOTCH_DISTANCE = 24
+
 /** `tone` is an index in `tones`. */
 type State = Edges & { readonly tone: number; readonly label: Label }
 
 export const drawState: DrawLane = (paint, lane, box, words, widthOf) => {
   for (const [t, track] of lane.tracks.entries()) {
+    if (track.mark === 'dot') {
+      drawInstants(paint, lane, track, box.tracks[t], words)
+      continue
+    }
     const states = statesIn(paint, lane, track)
     for (const state of states) drawPale(paint, state, box.tracks[t])
     requestLabels(paint, states, centerY(box.tracks[t]), words, widthOf, track.name)
     if (hasJustBegun(track, paint)) requestNewState(paint, states.at(-1), centerY(box.tracks[t]), words)
   }
+}
+
+/** Marks each instant with a notch in the top of the bar, and names the first. Notches that are too close say nothing. */
+function drawInstants(
+  { canvas, axis, theme }: DrawContext,
+  lane: Lane,
+  track: Track,
+  box: Box,
+  words: LabelPlacer,
+): void {
+  const marks: { x: number; label: Label }[] = []
+  forEachVisibleMark(track, axis, {
+    one: (i) => marks.push({ x: axis.x(track.from[i]), label: labelOf(lane, track, i) }),
+    pile: () => undefined,
+  })
+  if (marks.length === 0 || marks.length > axis.width / MIN_NOTCH_DISTANCE) return
+  canvas.fillStyle = theme.ink2
+  canvas.beginPath()
+  for (const { x } of marks) {
+    canvas.moveTo(x - NOTCH, box.top - 1)
+    canvas.lineTo(x + NOTCH, box.top - 1)
+    canvas.lineTo(x, box.top + NOTCH)
+  }
+  canvas.fill()
+  const [first, second] = marks
+  const place = {
+    y: centerY(box),
+    from: first.x + NOTCH + 2,
+    to: (second?.x ?? axis.width) - NOTCH,
+    align: 'start',
+  } as const
+  words.request(theme.quietFont, [
+    { ...place, rank: LABEL_RANK.inside, ink: theme.ink2, texts: labelFormsOf(first.label) },
+  ])
 }
 
 /** Whether the picture is cut at the moment at which a track enters its last state, as on the slide of an election. */

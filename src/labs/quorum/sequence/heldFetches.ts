@@ -37,8 +37,7 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
     if (!hold) return
     openHolds.delete(keyOf(event))
     hold.to = at
-    const label = describeEarlyEnd(trace, event)
-    if (label) Object.assign(hold, { label, event })
+    hold.label = describeEarlyEnd(trace, event) ?? hold.label
   }
 
   function endWithProcess(event: EventIndex, at: number): void {
@@ -58,9 +57,8 @@ export function listHeldFetches(trace: Trace): SequenceHold[] {
   return holds
 }
 
-/** Returns why a Fetch completes before its time is up, or undefined if it does not. */
+/** Returns what a Fetch has waited for, if that has come before its time was up. */
 function describeEarlyEnd(trace: Trace, event: EventIndex): string | undefined {
-  if (hasRule(trace, event, rule.FETCH_WAIT_LOG_GREW)) return 'ended by new records'
-  if (hasRule(trace, event, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED)) return 'ended by a new high watermark'
-  return hasRule(trace, event, rule.FETCH_WAIT_FAILED) ? 'failed' : undefined
+  if (hasRule(trace, event, rule.FETCH_WAIT_LOG_GREW)) return 'waits for the next record'
+  return hasRule(trace, event, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED) ? 'waits for a new high watermark' : undefined
 }
