@@ -7,6 +7,7 @@ import { definitionOf } from '../../../src/base/kafka/librdkafka/definitions.ts'
 import { verdictOf } from '../../../src/base/kafka/librdkafka/verdict.ts'
 import { newestLibrdkafka } from '../../../src/base/kafka/librdkafka/versions.ts'
 import { declaredSetting } from '../../../src/base/kafka/settings/form.ts'
+import { documentedKeyOf } from '../../../src/base/kafka/settings/librdkafkaKeys.ts'
 import { librdkafkaDefinitions } from '../../../src/base/kafka/settings/librdkafkaRows.ts'
 import { settingText } from '../../../src/base/kafka/settings/texts.ts'
 import { validateProperties } from '../../../src/base/kafka/settings/validation.ts'
@@ -18,7 +19,7 @@ const rows = clientRoles.flatMap((role) =>
 )
 
 test.each(rows)('$key of the $role has the recorded default and range', ({ role, key, row }) => {
-  const recorded = definitionOf(key, newestLibrdkafka)
+  const recorded = definitionOf(documentedKeyOf(key), newestLibrdkafka)
   expect(recorded?.client ?? componentOf[role]).toBe(componentOf[role])
   expect(String(row.default === 'all' ? -1 : row.default)).toBe(recorded?.default)
   if (!row.words) expect([row.min, row.max]).toEqual([recorded?.min, recorded?.max])
@@ -47,7 +48,7 @@ test.each(clientRoles)('the table rejects the same generated settings of the %s 
     const recorded = verdictOf({
       client,
       version: newestLibrdkafka,
-      given: given.map(([key, value]) => [key, `${value}`]),
+      given: given.map(([key, value]) => [documentedKeyOf(key), `${value}`]),
     })
     const own = validateProperties(
       { kafka: '4.4', clients: { [role]: 'librdkafka' } },

@@ -133,7 +133,10 @@ describe('settings by release', () => {
     const ofClients = settingKeys.filter(
       (key) => librdkafkaSettingIn(key, 'producer') || clients.some((client) => settingInAnyRelease(key, client)),
     )
-    expect([...settingKeysIn({ lab: 'requests' })].sort()).toEqual(ofClients.sort())
+    // Only a cluster has the distance that makes a socket buffer matter.
+    expect([...settingKeysIn({ lab: 'requests' })].sort()).toEqual(
+      ofClients.filter((key) => key !== 'send.buffer.bytes').sort(),
+    )
   })
 
   // biome-ignore format: a case is one line.

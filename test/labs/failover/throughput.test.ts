@@ -82,9 +82,14 @@ test.each([
     'librdkafka',
     'producer',
     { 'socket.send.buffer.bytes': 200_000, 'socket.receive.buffer.bytes': 200_000 },
-    { 'send.buffer.bytes': 200_000 },
+    { 'client.socket.send.buffer.bytes': 200_000 },
   ],
-  ['librdkafka', 'consumer', { 'socket.receive.buffer.bytes': 0 }, { 'receive.buffer.bytes': -1 }],
+  [
+    'librdkafka',
+    'consumer',
+    { 'socket.receive.buffer.bytes': 200_000 },
+    { 'client.socket.receive.buffer.bytes': 200_000 },
+  ],
   ['java', 'producer', { 'receive.buffer.bytes': 200_000, 'socket.send.buffer.bytes': 200_000 }, undefined],
   [
     'java',
@@ -133,7 +138,8 @@ test('the proposed values remove each limit', () => {
       for (const key of names.split(' and '))
         if (windowOf(Number(size)) > windowOf(config[key] ?? 0)) config[key] = Number(size)
     }
-    const assume = texts.some((text) => text.includes('to your assumptions')) ? ['net.core.rmem_max'] : []
+    const isToBeAssumed = (key) => texts.some((text) => text.includes(key) && text.includes('to your assumptions'))
+    const assume = ['net.core.rmem_max', 'max.partition.fetch.bytes'].filter(isToBeAssumed)
     expect(limitsOf(workload, config, { assume })).toEqual([])
   })
   fc.assert(law, { seed: 1, numRuns: 60 })

@@ -13,6 +13,10 @@ import type { Value } from './types.ts'
  * stores it under that name, and no stored key has 2 meanings.
  */
 export const ACK_TIMEOUT_KEY = 'topic.request.timeout.ms'
+/** librdkafka names the buffers of its socket as a broker does, so a scenario stores them with a prefix. */
+const CLIENT_PREFIX = 'client.'
+export const SEND_BUFFER_KEY = `${CLIENT_PREFIX}socket.send.buffer.bytes`
+export const RECEIVE_BUFFER_KEY = `${CLIENT_PREFIX}socket.receive.buffer.bytes`
 export const API_VERSION_TIMEOUT_KEY = 'api.version.request.timeout.ms'
 export const KEEPALIVE_KEY = 'socket.keepalive.enable'
 export const QUEUE_RECORDS_KEY = 'queue.buffering.max.messages'
@@ -41,6 +45,8 @@ const renamed: readonly Setting[] = [
   { names: ['max.in.flight.requests.per.connection', 'max.in.flight'], java: 'max.in.flight.requests.per.connection' },
   { names: ['fetch.wait.max.ms'], java: 'fetch.max.wait.ms' },
   { names: ['topic.metadata.refresh.interval.ms'], java: 'metadata.max.age.ms', isOfBothRoles: true },
+  { names: [SEND_BUFFER_KEY], java: 'send.buffer.bytes' },
+  { names: [RECEIVE_BUFFER_KEY], java: 'receive.buffer.bytes' },
   { names: ['bootstrap.servers', 'metadata.broker.list'], java: 'bootstrap.servers' },
   { names: ['compression.type', 'compression.codec'], java: 'compression.type' },
   { names: ['sasl.mechanism', 'sasl.mechanisms'], java: 'sasl.mechanism' },
@@ -69,7 +75,10 @@ export const librdkafkaKeyOf = (id: string): string => librdkafkaKeys.get(id) ??
 export const settingIdOf = (key: string): string => ids.get(key) ?? key
 
 /** The name of a stored key in librdkafka's documentation. */
-export const documentedKeyOf = (key: string): string => (key === ACK_TIMEOUT_KEY ? 'request.timeout.ms' : key)
+export function documentedKeyOf(key: string): string {
+  if (key === SEND_BUFFER_KEY || key === RECEIVE_BUFFER_KEY) return key.slice(CLIENT_PREFIX.length)
+  return key === ACK_TIMEOUT_KEY ? 'request.timeout.ms' : key
+}
 
 const aliases: ReadonlyMap<string, string> = new Map([
   ['request.timeout.ms', ACK_TIMEOUT_KEY],
@@ -84,18 +93,18 @@ export const storedKeyOf = (name: string): string => aliases.get(name) ?? name
 const KBYTE = 1024
 const ASSIGNOR = 'partition.assignment.strategy'
 const isCooperative = (value: Value): boolean => /^cooperative/i.test(String(value))
-const isIdleLimit = (id: string): boolean => id.endsWith('connections.max.idle.ms')
+const isZeroForNone = (id: string): boolean => /(connections\.max\.idle\.ms|\.buffer\.bytes)$/.test(id)
 
 /**
  * The value of the Java setting `id` that means the same as a value of librdkafka. Java has no fractions of a ms.
- * The clients write "no limit" differently. For the idle time, it is 0 in librdkafka and -1 in Java. For the delivery
+ * The clients write "no limit" differently. For the idle time and a buffer, it is 0 in librdkafka and -1 in Java. For the delivery
  * timeout and the metadata age, it is 0 and -1 in librdkafka, and Java gets the largest integer.
  */
 export function toJavaValue(id: string, value: Value): Value {
   if (id === ASSIGNOR) return isCooperative(value) ? 'CooperativeStickyAssignor' : 'RangeAssignor'
   if (typeof value !== 'number') return value
   if (id === 'buffer.memory') return value * KBYTE
-  if (isIdleLimit(id)) return value || -1
+  if (isZeroForNone(id)) return value || -1
   if (id === 'delivery.timeout.ms' || id.endsWith('metadata.max.age.ms')) return value > 0 ? value : INT_MAX
   return Math.ceil(value)
 }
@@ -104,7 +113,7 @@ export function toJavaValue(id: string, value: Value): Value {
 export function toLibrdkafkaValue(id: string, value: Value): Value {
   if (id === ASSIGNOR) return isCooperative(value) ? 'cooperative-sticky' : 'range,roundrobin'
   if (id === 'buffer.memory') return Math.ceil(Number(value) / KBYTE)
-  if (isIdleLimit(id)) return Number(value) < 0 ? 0 : value
+  if (isZeroForNone(id)) return Number(value) < 0 ? 0 : value
   const isUnlimited = Number(value) >= INT_MAX
   if (id.endsWith('metadata.max.age.ms')) return isUnlimited ? -1 : Math.max(1, Number(value))
   return id === 'delivery.timeout.ms' && isUnlimited ? 0 : value

@@ -9,10 +9,11 @@ import {
   OFFSET_STORE_KEY,
   QUEUE_KBYTES_KEY,
   QUEUE_RECORDS_KEY,
+  RECEIVE_BUFFER_KEY,
+  SEND_BUFFER_KEY,
 } from './librdkafkaKeys.ts'
 import { INT_MAX } from './numberLimits.ts'
 import type { RecordedRange } from './recorded.ts'
-import { bufferKeys, KERNEL_SIZE } from './socketBuffers.ts'
 
 type Definition = Pick<RecordedRange, 'type' | 'default' | 'min' | 'words'> & {
   readonly max?: number
@@ -31,9 +32,6 @@ const word = (...words: string[]) => ({ type: 'string', default: words[0], words
 const flag = (usual: boolean) => ({ ...word('true', 'false'), type: 'boolean', default: String(usual) }) as const
 
 const HOUR = 3_600_000
-
-/** A scenario stores a client's buffer as Java has it, because librdkafka's names are those of a broker's buffers. */
-const socketBuffer = number(KERNEL_SIZE, KERNEL_SIZE, 100_000_000)
 
 const ofConnections: Definitions = {
   'socket.timeout.ms': number(60_000, 10, 300_000),
@@ -65,7 +63,7 @@ export const librdkafkaDefinitions: { readonly [role in ClientRole]: Definitions
     'batch.size': number(1_000_000, 1),
     [QUEUE_KBYTES_KEY]: number(1_048_576, 1),
     [QUEUE_RECORDS_KEY]: number(100_000, 0),
-    [bufferKeys.producerSend]: socketBuffer,
+    [SEND_BUFFER_KEY]: number(0, 0, 100_000_000),
   },
   consumers: {
     ...ofConnections,
@@ -77,6 +75,6 @@ export const librdkafkaDefinitions: { readonly [role in ClientRole]: Definitions
     [OFFSET_STORE_KEY]: flag(true),
     'auto.commit.interval.ms': number(5000, 0, 24 * HOUR),
     'partition.assignment.strategy': word('range,roundrobin', 'cooperative-sticky'),
-    [bufferKeys.consumerReceive]: socketBuffer,
+    [RECEIVE_BUFFER_KEY]: number(0, 0, 100_000_000),
   },
 }

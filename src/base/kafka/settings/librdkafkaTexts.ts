@@ -8,6 +8,8 @@ import {
   OFFSET_STORE_KEY,
   QUEUE_KBYTES_KEY,
   QUEUE_RECORDS_KEY,
+  RECEIVE_BUFFER_KEY,
+  SEND_BUFFER_KEY,
 } from './librdkafkaKeys.ts'
 
 export const textsOnlyOfLibrdkafka: { readonly [key: string]: Texts } = {
@@ -45,12 +47,12 @@ const text = (help: string, source: string): SettingText => ({ help, source })
 
 /** By the stored key, without a prefix. */
 export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined } = {
-  'send.buffer.bytes': text(
-    'The size of the socket buffer from which the producer sends. In librdkafka, it is called socket.send.buffer.bytes, and 0 stands for -1.',
+  [SEND_BUFFER_KEY]: text(
+    'The size of the socket buffer from which the producer sends. With 0, the kernel chooses it.',
     'rd_kafka_transport_post_connect_setup',
   ),
-  'receive.buffer.bytes': text(
-    'The size of the socket buffer in which a consumer receives. In librdkafka, it is called socket.receive.buffer.bytes, and 0 stands for -1.',
+  [RECEIVE_BUFFER_KEY]: text(
+    'The size of the socket buffer in which a consumer receives. With 0, the kernel chooses it.',
     'rd_kafka_transport_post_connect_setup',
   ),
   'socket.timeout.ms': text(

@@ -22,12 +22,6 @@ export const REPLICA_FETCH_KEY = 'replica.fetch.max.bytes'
 
 export const throughputKeys: readonly string[] = [...Object.values(bufferKeys), FETCHERS_KEY, REPLICA_FETCH_KEY]
 
-/** librdkafka names the buffers of its own socket as a broker does. Its size 0 leaves them to the kernel. */
-export const librdkafkaBufferNames: { readonly [key: string]: string | undefined } = {
-  [bufferKeys.producerSend]: bufferKeys.brokerSend,
-  [bufferKeys.consumerReceive]: bufferKeys.brokerReceive,
-}
-
 const bufferOf = (bytes: number): RecordedRange[] => [
   { from: '2.5.0', to: newestVersion, type: 'int', default: bytes, min: KERNEL_SIZE },
 ]

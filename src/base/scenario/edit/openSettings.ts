@@ -46,12 +46,16 @@ export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'
 /** The kernel caps a socket buffer. With this assumption, it allows any size. */
 export const BUFFER_CAP = 'net.core.rmem_max'
 
+/** With this assumption, a consumer's Fetch is large enough for its distance. */
+export const CONSUMER_FETCH_KEY = 'max.partition.fetch.bytes'
+
 /** The keys that a user can assume although they are not open, because a risk of a run names them. */
 export const assumableKeys: readonly string[] = [
   ZOOKEEPER_SERVERS,
   'retries',
   'initial.broker.registration.timeout.ms',
   BUFFER_CAP,
+  CONSUMER_FETCH_KEY,
 ]
 
 const MISPLACED_IN = ' in '

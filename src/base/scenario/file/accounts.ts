@@ -2,7 +2,7 @@
 // values in a log all go through `accountFor`.
 //
 // No setting may disappear silently, so each gets an account. That has its key and value in the scenario, and its fate,
-// such as `applied` or `no effect`. Each setting is first judged by itself (bufferAccounts.ts, librdkafkaAccounts.ts,
+// such as `applied` or `no effect`. Each setting is first judged by itself (bufferOwners.ts, librdkafkaAccounts.ts,
 // javaAccounts.ts). This file then settles what depends on the others. For example, a broker has min.insync.replicas=1, and the topic has 2. The
 // topic's value is `applied`, and the broker's is `overridden`.
 //
@@ -14,7 +14,7 @@ import { CLUSTER_MIN_ISR_KEY, OWN_SESSION_KEY, withoutPrefix } from '../../kafka
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import { accountForBuffer } from './bufferAccounts.ts'
+import { withBufferOwner } from './bufferOwners.ts'
 import { type Fate, findJavaAccount, readSettingNumber } from './javaAccounts.ts'
 import {
   accountForLibrdkafkaSetting,
@@ -50,11 +50,10 @@ const USUAL_REQUEST_TIMEOUT_MS = 30_000
 /** Returns the accounts of the settings, in their order. A setting that has two effects in the run gets two accounts. */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
   const separateAccounts = settings.map((given): Account<Given> => {
-    // The first two functions return undefined unless the setting is of their kind.
-    const account =
-      accountForBuffer(given, target) ??
-      accountForLibrdkafkaSetting(given, target) ??
-      findJavaAccount(given, target.component, target.kafka)
+    const own = withBufferOwner(given, target)
+    if (!own) return { given, fate: 'no effect', key: given.key, value: given.value }
+    // The first function returns undefined unless it has an answer for a librdkafka client.
+    const account = accountForLibrdkafkaSetting(own, target) ?? findJavaAccount(own, target.component, target.kafka)
     return { given, ...account }
   })
   const usedAccounts = separateAccounts.filter(isUsed)

@@ -1,6 +1,6 @@
 // Writes scenario files. It is separate so that the page can save a file without loading the reader.
 
-import { documentedKeyOf } from '../../kafka/settings/librdkafkaKeys.ts'
+import { ACK_TIMEOUT_KEY, documentedKeyOf } from '../../kafka/settings/librdkafkaKeys.ts'
 import { toStored } from '../currentWording.ts'
 import type { Scenario, Variant } from '../scenario.ts'
 
@@ -8,7 +8,9 @@ import type { Scenario, Variant } from '../scenario.ts'
 function asWritten(variant: Variant): Variant {
   const config = Object.entries(variant.config).map(([component, values]) => [
     component,
-    Object.fromEntries(Object.entries(values).map(([key, value]) => [documentedKeyOf(key), value])),
+    Object.fromEntries(
+      Object.entries(values).map(([key, value]) => [key === ACK_TIMEOUT_KEY ? documentedKeyOf(key) : key, value]),
+    ),
   ])
   return { ...variant, config: Object.fromEntries(config) }
 }

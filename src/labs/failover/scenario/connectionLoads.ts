@@ -2,7 +2,8 @@
 
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
-import { bufferKeys, FETCHERS_KEY, librdkafkaBufferNames } from '../../../base/kafka/settings/socketBuffers.ts'
+import { documentedKeyOf, librdkafkaKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import { bufferKeys, FETCHERS_KEY } from '../../../base/kafka/settings/socketBuffers.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { assignmentsIn } from './placement.ts'
 import { failoverOf } from './types.ts'
@@ -37,7 +38,7 @@ export function listConnectionLoads(scenario: Scenario): ConnectionLoad[] {
   const ofBroker = (key: string): Buffer => ({ key, name: key })
   const ofClient = (key: string, role: 'producer' | 'consumers'): Buffer => ({
     key,
-    name: usesLibrdkafka(variant, role) ? `librdkafka’s ${librdkafkaBufferNames[key]}` : key,
+    name: usesLibrdkafka(variant, role) ? `librdkafka’s ${documentedKeyOf(librdkafkaKeyOf(key))}` : key,
   })
   const loads: ConnectionLoad[] = [
     {

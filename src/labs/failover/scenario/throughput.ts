@@ -13,7 +13,7 @@ import { AUTOMATIC_WINDOW, bufferCapOf, windowOf } from '../../../base/kafka/ker
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { KERNEL_SIZE, REPLICA_FETCH_KEY } from '../../../base/kafka/settings/socketBuffers.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
-import { BUFFER_CAP, openLimitOf, openOf } from '../../../base/scenario/edit/openSettings.ts'
+import { BUFFER_CAP, CONSUMER_FETCH_KEY, openLimitOf, openOf } from '../../../base/scenario/edit/openSettings.ts'
 import { USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -25,8 +25,7 @@ import { failoverOf } from './types.ts'
 /** The simulation has no shorter latency than this, so it stands for any network within one site. */
 const LOCAL_LATENCY_MS = 1
 
-const CONSUMER_FETCH_KEY = 'max.partition.fetch.bytes'
-/** The default of that setting. */
+/** The default of max.partition.fetch.bytes. */
 export const PARTITION_FETCH_BYTES = 1_048_576
 
 /** `key` is the smallest setting that would have to grow. */
@@ -94,15 +93,21 @@ function checkFetchSizes(scenario: Scenario, needed: number, setting: EffectiveS
   const { replicas, consumers, recordSize } = failoverOf(scenario)
   const batchBytes = Math.max(Number(setting('batch.size')), recordSize)
   const size = findPowerOfTwo((bytes) => bytes >= needed)
-  const check = (reader: string, key: string, limit: number): Shortfall[] => {
+  const check = (reader: string, key: string, limit: number, then = ''): Shortfall[] => {
     const carried = Math.max(limit, batchBytes)
     const subject = `${reader}’s Fetch of one partition`
-    return carried < needed ? [{ subject, key, needed, carried, remedy: `Raise ${key} to at least ${size}.` }] : []
+    return carried < needed
+      ? [{ subject, key, needed, carried, remedy: `Raise ${key} to at least ${size}${then}.` }]
+      : []
   }
+  // A scenario keeps the consumer's limit only if it is below the default, so the user has to state a larger one.
+  const hasConsumerLimit = consumers > 0 && !scenario.assume?.includes(CONSUMER_FETCH_KEY)
   const consumerLimit = openLimitOf(scenario, CONSUMER_FETCH_KEY) ?? PARTITION_FETCH_BYTES
   return [
     ...(replicas > 1 ? check('A follower', REPLICA_FETCH_KEY, Number(setting(REPLICA_FETCH_KEY))) : []),
-    ...(consumers > 0 ? check('A consumer', CONSUMER_FETCH_KEY, consumerLimit) : []),
+    ...(hasConsumerLimit
+      ? check('A consumer', CONSUMER_FETCH_KEY, consumerLimit, ', and add it to your assumptions')
+      : []),
   ]
 }
 
