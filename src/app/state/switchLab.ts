@@ -1,6 +1,7 @@
 // Switches between labs and presets. A preset opens with the user's own values, and each lab keeps its last scenario.
 
 import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { withFields } from '../../base/scenario/fields/records.ts'
 import { FROM_NEW, firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
@@ -56,9 +57,13 @@ export const openNewScenario = (name: string): Promise<void> =>
 
 /** Returns a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */
 export function createNewScenario(name: string): Scenario {
-  const { blank, steps, world, ownSystem } = labOf({ lab: name })
+  const lab = labOf({ lab: name })
+  const { blank, steps, world, ownSystem } = lab
   let scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
-  if (ownSystem) scenario = { ...scenario, preset: FROM_NEW }
+  if (ownSystem) {
+    const workload = withFields(lab.workload, scenario.world.workload, ownSystem.workload ?? {})
+    scenario = { ...withWorld(scenario, { workload }), preset: FROM_NEW }
+  }
   return steps ? scenario : setUntil(scenario, 'auto')
 }
 
