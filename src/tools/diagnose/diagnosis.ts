@@ -4,7 +4,7 @@
 // simulates each cause with the log's numbers. The runs can change the headline. If a log has a request timeout of 10 ms,
 // and a run without any fault has the same error, then the cause `too-short` comes first.
 
-import { code, type RichText } from '../../base/core/text/richText.ts'
+import { code, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { CauseRuns } from './causeRuns.ts'
 import type { UsualCause } from './causes/parts.ts'
 import { type CauseId, causes } from './causes.ts'
@@ -13,6 +13,7 @@ import { BROKER_IDLE } from './events/connections.ts'
 import { type CauseRanking, weighEvidence } from './evidence.ts'
 import { findClientSettings, findTimerValues } from './knownValues.ts'
 import type { Log, Occurrence } from './log/log.ts'
+import { logEventOf } from './logEvents.ts'
 import { mayBeProduce } from './order/possibleCauses.ts'
 import { type Opening, writeOpening } from './proven/opening.ts'
 import { remedies } from './remedies.ts'
@@ -98,11 +99,15 @@ export function diagnosisOf(log: Log): Diagnosis {
   const isUndecided = !best.evidence && rankedIds.some((id) => id !== best.id)
   const advice = isUndecided ? `Several causes fit. ${adviseToCheck(best)}` : adviseToCheck(best)
   const timeline = logTimelineOf(log)
+  const opening = writeOpening(log, timeline)
+  // A wait that only two lines show together is in none of the user's own words, so the headline states it too.
+  const isMeasured = logEventOf(matches[0].message).proves?.mayEndEarly
+  const headline = isMeasured ? `${toPlainText(opening.proven)}. ${advice}` : advice
   return {
     kafka,
-    ...writeOpening(log, timeline),
+    ...opening,
     timeline,
-    headline: log.mayBeOtherSoftware ? `If this is about Kafka, ${lowerSentenceStart(advice)}` : advice,
+    headline: log.mayBeOtherSoftware ? `If this is about Kafka, ${lowerSentenceStart(headline)}` : headline,
     summary: writeSummary(findings, best, isUndecided),
     matches,
     causes: mergeCauses(rankedIds, matches),

@@ -194,8 +194,8 @@ export class LogReader {
     }
     this.chain.read(text.slice(0, SEARCHED), parts[0].time !== undefined, hits.length > 0 ? this.recent.tallies : [])
     if (hits.length > 0) return
-    const isShortened = keywords.some(({ candidates }) =>
-      candidates.some(({ pattern }) => pattern?.test(text) === false),
+    const isShortened = keywords.some(
+      ({ candidates }) => candidates.length > 0 && candidates.every(({ pattern }) => pattern?.test(text) === false),
     )
     if (isShortened && this.start.length <= MAX_SHORT_TEXT && !IN_TRACE.test(text))
       this.shortenedLines.add(parts[0].number)
