@@ -10,7 +10,7 @@ const EXAMPLE = 'short-fetch-timeout'
 const repeatsWithinRoundTrip = [`v1.${FETCH} > 999 ms`, `v1.${FETCH} < 1001 ms + 4 × v1.latency`, 'v1.repeats > 0']
 const roundTripCounts = {
   verdict: 'holds only if',
-  conclusion: 'On an idle log, this holds only if you add the round trip to the 500 ms.',
+  conclusion: 'This holds only if the log is idle, and you add the round trip to the 500 ms.',
 } as const
 const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With an idle log and a latency of {v1.latency}, the number of repeats is {v1.repeats} if the timeout is {v1.${FETCH}}, and {v2.repeats} if it is {v2.${FETCH}}.`
 
@@ -192,7 +192,7 @@ export const kip1236: KafkaDocument = {
         {
           verdict: 'holds only if',
           conclusion:
-            'On an idle log, this holds only if the latency is below 250 ms, and no message is lost or delayed.',
+            'This holds only if no message is lost or delayed. On an idle log, the latency must also be below 250 ms.',
           when: [
             `v1.${FETCH} = 1000 ms`,
             `v2.${FETCH} = 1000 ms`,

@@ -165,6 +165,7 @@ export const validationCases: { readonly [key: string]: number } = {
   'controller.quorum.request.timeout.ms': 13,
   'controller.quorum.retry.backoff.ms': 9,
   'controller.quorum.append.linger.ms': 8,
+  'metadata.max.idle.interval.ms': 9,
 }
 
 /** Releases whose defaults, ranges and allowed values were read from their configuration classes. */

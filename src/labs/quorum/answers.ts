@@ -20,6 +20,10 @@ export const answers: PresetAnswers = {
       },
       text: 'If controllers do not ask each other before an election (no pre-vote), a cut in either direction changes the leader, and two controllers can both act as the leader for {replaced - elected}. With pre-vote, the leader stays in both cases.',
     },
+    {
+      when: ['v1.elections > 1', 'v3.elections > 1', 'v2.elections = 0', 'v4.elections = 0'],
+      text: 'If controllers do not ask each other before an election (no pre-vote), a cut in either direction makes the healthy leader step down again and again. With pre-vote, the leader stays in both cases.',
+    },
   ],
   'kip-1236-pre-vote': [
     {

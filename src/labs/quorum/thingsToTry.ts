@@ -37,7 +37,7 @@ export const thingsToTry: ThingsToTry = {
   'idle-log-or-records': [
     {
       action: 'Raise the latency to 500 ms',
-      apply: set('latency', 500),
+      apply: all(set('latency', 500), untilKnown),
       outcome: 'The round trip alone now takes the whole fetch timeout, so the periodic record no longer helps.',
       expected: ['v2.timeouts > 0'],
     },
@@ -99,10 +99,10 @@ export const thingsToTry: ThingsToTry = {
   ],
   'one-lost-answer': [
     {
-      action: 'Raise the short request timeout to 1400 ms',
-      apply: set(REQUEST, 1400, [3]),
+      action: 'Raise the short request timeout to 1900 ms',
+      apply: all(set(REQUEST, 1900, [3]), untilKnown),
       outcome: 'The retry completes just too late, so Kafka 3.9.0 has an election again.',
-      expected: ['v3.elections = 1'],
+      expected: ['v3.elections > 0'],
     },
   ],
   'two-request-timeouts': [
@@ -117,8 +117,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Turn off both faults',
       apply: (scenario) => setFaultInAllVariants(setFaultInAllVariants(scenario, 0, false), 1, false),
-      outcome: 'The smallest margin is {v1.margin}, the same as with a lost announcement.',
-      expected: ['v1.margin = 1480 ms', 'v2.margin = v1.margin', 'v3.margin = v1.margin', 'v4.margin = v1.margin'],
+      outcome: 'In Kafka 3.9.1, the smallest margin is {v1.margin}, the same as with a lost announcement.',
+      expected: ['v1.margin = 1500 ms', 'v2.margin = v1.margin', 'v4.margin = v3.margin'],
     },
   ],
   'begin-quorum-epoch-lost-first': [

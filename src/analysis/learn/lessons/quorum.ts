@@ -41,7 +41,7 @@ const task: LessonScene = {
     world: {
       ...world,
       faults: [
-        { kind: 'pause', node: 0, at: 2000, until: 2800 },
+        { kind: 'pause', node: 0, at: 2150, until: 2950 },
         { kind: 'stop', node: 0, at: 2000, on: false },
       ],
     },

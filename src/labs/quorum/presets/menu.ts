@@ -10,7 +10,7 @@ export const quorumQuestion: Preset = questionPreset({
   place: 7,
   title: 'My controllers are far apart, and the leader pauses',
   question: 'Which fetch timeout avoids elections?',
-  picture: { measure: 'elections', timers: ['fetch'] },
+  picture: { measure: 'elections', timers: ['fetch', 'election'] },
   inputs: ['nodes', 'latency', 'fault.1.length', FETCH],
   world: worldWithQuorum(3, 70, { faults: [{ at: 2000, until: 4000, kind: 'pause', node: 0, on: true }] }),
 })

@@ -403,16 +403,15 @@ export const quorumPresets: readonly Preset[] = [
     ]),
   }),
   ...followerPresets,
-  // Real controllers confirm both variants of the next two presets (test/golden/steady.test.ts).
   quorumPreset({
     id: 'fetch-timeout-and-records',
-    link: 'fetch-records',
+    link: 'records',
     title: 'Healthy controllers and their fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the 1000 ms minimum of KIP-1236 prevent that?',
     picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
-    until: 3000,
+    until: 1500,
     world: worldWithQuorum(3, 1),
     variants: [
       release('4.2', { [FETCH]: 400 }, '400 ms timeout'),
@@ -421,7 +420,7 @@ export const quorumPresets: readonly Preset[] = [
   }),
   quorumPreset({
     id: 'idle-log-or-records',
-    link: 'idle-or-not',
+    link: 'never-idle',
     title: 'Distant controllers with and without the periodic record',
     question:
       'KIP-1236 assumes an idle log. Is its minimum of 1000 ms enough for distant controllers with default settings?',
@@ -432,7 +431,7 @@ export const quorumPresets: readonly Preset[] = [
     world: worldWithQuorum(3, 300),
     variants: [
       release('4.4', { [FETCH]: 1000, [IDLE_INTERVAL_KEY]: 0 }, 'an idle log'),
-      release('4.4', { [FETCH]: 1000 }, 'a record every 500 ms'),
+      release('4.4', { [FETCH]: 1000 }, 'the periodic record'),
     ],
   }),
 ]

@@ -11,19 +11,19 @@ import type { GroupTcp } from '../input/world.ts'
 import type { GroupClock } from './clock.ts'
 
 /** What lets a connection work again after the cut has ended. */
-export type Recovery = 'retransmission' | 'new connection'
+export type CutRecovery = 'retransmission' | 'new connection'
 
 /** One direction of a connection, from the loss of a message until messages get through again. */
 export class RetransmissionWait {
   /** When the first unacknowledged message was sent, in scenario time. */
   private lostAt: number = NEVER
-  private recovery: Recovery = 'retransmission'
+  private recovery: CutRecovery = 'retransmission'
   private readonly timer: GroupTimer
 
   constructor(
     private readonly clock: GroupClock,
     private readonly tcp: GroupTcp | undefined,
-    onRecovered: (recovery: Recovery) => void,
+    onRecovered: (recovery: CutRecovery) => void,
   ) {
     this.timer = clock.scenarioTimer(() => {
       this.cancel()

@@ -155,6 +155,7 @@ function controllerCrashes({ scenario, workload, plainFirst }: Roles): Declared[
 /** A follower of the topic stalls. One of the offsets partition also blocks commits, so it is tried too if it is another broker. */
 function followerStalls({ scenario }: Roles): Declared[] {
   const ofTopic = assignmentsIn(scenario, 0)[0].slice(1, 2)
+  if (ofTopic.length === 0) return []
   const ofOffsets = hasConsumers(scenario) ? offsetsReplicasIn(scenario, 0).slice(1) : []
   const followers = ofOffsets.includes(ofTopic[0]) ? ofTopic : [...ofTopic, ...ofOffsets.slice(0, 1)]
   return followers.map((broker) => ({
