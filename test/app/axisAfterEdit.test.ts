@@ -99,7 +99,7 @@ test.each(sampledInputs(timedExamples))('the axis of $id holds the result of eac
 test('the axis holds the closest miss of an edit that removes the problem', () => {
   open(presetOf('thousand-at-200').scenario)
   set('controller.quorum.fetch.timeout.ms', 5000)
-  expect(expectMissesInView()).toEqual([4101, 4101])
+  expect(expectMissesInView()).toEqual([3601, 3601])
 })
 
 test('the range of an example is no zoom, and the run shows that elections repeat', () => {

@@ -16,7 +16,7 @@ import { removeVariant } from '../../src/base/scenario/edit/removeVariant.ts'
 import { fault } from '../support/client/scenario.ts'
 import { Heads } from '../support/Heads.tsx'
 import { openLab, shown } from '../support/page.ts'
-import { presetScenario } from '../support/run.ts'
+import { idlePreset } from '../support/quorum/idleLog.ts'
 
 beforeEach(() => {
   openLab()
@@ -38,7 +38,7 @@ describe('in the quorum lab', () => {
   const FETCH = 'controller.quorum.fetch.timeout.ms'
 
   beforeEach(async () => {
-    openLab(presetScenario('thousand-at-200'))
+    openLab(idlePreset('thousand-at-200'))
     reportDrawn(shown())
     await vi.waitFor(() => expect(variantResultsOf(shown())).toHaveLength(4))
   })

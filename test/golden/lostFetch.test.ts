@@ -1,7 +1,8 @@
 // A follower whose Fetch response is lost, against 162 such losses between real controllers of Kafka 3.7.2 and 4.4.0.
 //
 // A proxy on loopback withheld one response and kept the connection open. Each line of the recording has the requests,
-// the Fetch responses and the closed connections that the proxy then saw, in ms after the lost Fetch was sent.
+// the Fetch responses and the closed connections that the proxy then saw, in ms after the lost Fetch was sent. The log was
+// idle, because the leader held each retry for 500 ms.
 
 import { expect, test } from 'vitest'
 import { seededRandomSource } from '../../src/base/core/engine/randomSource.ts'
@@ -13,6 +14,7 @@ import { nodeOf } from '../../src/labs/quorum/trace/queries.ts'
 import { DISCONNECTED, FETCH_TIMER, MISSED, SENT } from '../../src/simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET } from '../../src/simulation/quorum/trace/rules.ts'
 import { readGolden } from '../support/golden.ts'
+import { IDLE_LOG } from '../support/quorum/idleLog.ts'
 import { runQuorum } from '../support/quorum/run.ts'
 
 /** The computer was busy. A real retry also waits for the retry backoff and the jitter of the reconnect backoff. */
@@ -33,6 +35,7 @@ function simulate({ kafka, voters, requestTimeout, fetchTimeout }, seed) {
   const config = {
     'controller.quorum.request.timeout.ms': requestTimeout,
     'controller.quorum.fetch.timeout.ms': fetchTimeout,
+    ...IDLE_LOG,
   }
   const fault = { kind: 'lose message', message: 'Fetch answer', node: 0, peer: 1, at: 12_000 + 7 * seed }
   // A round trip on loopback may or may not end in the millisecond in which it began.

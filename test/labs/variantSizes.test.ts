@@ -222,7 +222,7 @@ test('other partitions keep the total rate of a workload that states the time be
 })
 
 test.each([
-  ['failover', { nodes: 61 }, 'nodes', 'Use at most 60.'],
+  ['failover', { nodes: 61 }, 'nodes', 'from 1 to 60.'],
   ['failover', { replicas: 4 }, 'replicas', 'cannot have 4 replicas on 3 brokers'],
   ['failover', { partitions: 1001 }, 'partitions', '1000'],
   ['quorum', { nodes: 15 }, 'nodes', `Use at most ${limits.voters}.`],

@@ -127,8 +127,8 @@ describe('a failover', () => {
     const config = { 'controller.quorum.fetch.timeout.ms': 700 }
     const premiseAt = (zoneLatency) =>
       unstableQuorumOf(scenarioOf('failover', { workload: { zones: 3, zoneLatency } }, config), 0)
-    expect(premiseAt(99)).toBeUndefined()
-    expect(premiseAt(100).text).toContain('a controller’s Fetch request takes 700 ms')
+    expect(premiseAt(349)).toBeUndefined()
+    expect(premiseAt(350).text).toContain('a controller’s Fetch request can take 700 ms')
   })
 
   test('says where its clients are', () => {

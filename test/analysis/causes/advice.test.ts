@@ -13,6 +13,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { timeoutAdviceFor } from '../../../src/labs/quorum/scenario/advice.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario, runOf } from '../../support/run.ts'
 import { transcript } from '../../support/transcript.ts'
@@ -28,7 +29,12 @@ const links = [
 
 /** 3 controllers that are 40, 80 and 120 ms apart. */
 const controllers = (faults: object[], config = {}) =>
-  parse({ lab: 'quorum', until: 'auto', world: { workload: { links }, faults }, variants: [{ kafka: '4.4', config }] })
+  parse({
+    lab: 'quorum',
+    until: 'auto',
+    world: { workload: { links }, faults },
+    variants: [{ kafka: '4.4', config: { ...config, ...IDLE_LOG } }],
+  })
 
 const pause = { kind: 'pause', node: 0, at: 2000, until: 2800 }
 
@@ -115,7 +121,7 @@ test('a request timeout that is too short for a Fetch returns to its default', (
     lab: 'quorum',
     until: 10_000,
     world: { latency: 10 },
-    variants: [{ kafka: '3.9.1', config: { 'controller.quorum.request.timeout.ms': 400 } }],
+    variants: [{ kafka: '3.9.1', config: { 'controller.quorum.request.timeout.ms': 400, ...IDLE_LOG } }],
   })
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({

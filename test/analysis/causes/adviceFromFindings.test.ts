@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { analyze, fromLink, parse, run } from '../../../src/entry/library/index.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { analyzed } from '../../support/results.ts'
 import { transcript } from '../../support/transcript.ts'
 
@@ -103,7 +104,12 @@ describe('advice', () => {
 
   test('a harmless expiry that keeps repeating gets advice', () => {
     const faults = [{ kind: 'slow link', node: 2, at: '2 s', slower: 850 }]
-    const [{ measures, changes }] = analyze({ lab: 'quorum', until: '40 s', world: { faults } }).variants
+    const [{ measures, changes }] = analyze({
+      lab: 'quorum',
+      until: '40 s',
+      world: { faults },
+      variants: [{ config: IDLE_LOG }],
+    }).variants
     expect(measures.elections.value).toBe(0)
     expect(changes[0].result).toMatch(
       /^Benefit: .*the fetch timeout never expires \(without the change, a follower’s fetch timeout expires \d+ times/,

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { testedReportOf } from '../../support/results.ts'
 
 const scenarioOf = (name: string) =>
@@ -123,7 +124,7 @@ test.each([
 })
 
 test('two timeouts that only help together are both named', () => {
-  const config = { [FETCH]: 500, [REQUEST]: 500 }
+  const config = { [FETCH]: 500, [REQUEST]: 500, ...IDLE_LOG }
   const { reason, variants } = testedReportOf(
     parse({ lab: 'quorum', until: 10_000, world: { latency: 10 }, variants: [{ kafka: '3.9.1', config }] }),
   )
@@ -146,7 +147,7 @@ test('a large scenario says how much was tested', () => {
       lab: 'quorum',
       until: 1_200_000,
       world: { latency: 10 },
-      variants: [{ kafka: '3.9.1', config: { [REQUEST]: 400 } }],
+      variants: [{ kafka: '3.9.1', config: { [REQUEST]: 400, ...IDLE_LOG } }],
     }),
   )
   expect(chance).toMatch(/only \d+ of \d+ planned runs/)

@@ -36,6 +36,7 @@ const verdicts = {
     'holds only if',
     'holds',
     'holds only if',
+    'holds',
   ],
   'KAFKA-1555': ['holds', 'holds', 'holds', 'does not hold', 'holds', 'holds', 'holds'],
 }

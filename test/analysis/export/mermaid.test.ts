@@ -2,6 +2,7 @@ import mermaid from 'mermaid'
 import { expect, test } from 'vitest'
 import { toMermaid } from '../../../src/analysis/export/mermaid.ts'
 import type { Snapshot } from '../../../src/analysis/export/snapshot.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { runNamed, shownRun } from './shownRun.ts'
 
 /** The lines of a diagram that Mermaid accepts, unwrapped and with the participants' names. */
@@ -50,7 +51,7 @@ const expectedLines = {
 }
 
 test.each(Object.entries(expectedLines))('%s has its messages and notes in order', async (preset, expected) => {
-  const snapshot = shownRun(preset)
+  const snapshot = shownRun(preset, withIdleLog)
   const lines = await linesOf(snapshot)
   const positions = expected.map((line) => lines.lastIndexOf(line))
   expect(lines).toEqual(expect.arrayContaining(expected))

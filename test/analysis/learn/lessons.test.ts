@@ -113,12 +113,12 @@ describe.each(lessons)('$title', (lesson) => {
 
 test('a value that passes the run of a task only by luck does not pass the task', () => {
   const { scene, task } = lessons.find(({ id }) => id === 'quorum').steps.find((step) => step.task)
-  const { scenario } = withTyped(scenarioOfScene(scene), { [task.inputs[0]]: '1400' })
+  const { scenario } = withTyped(scenarioOfScene(scene), { [task.inputs[0]]: '1050' })
   expect(runOf(scenario).readings[0].elections.value).toBe(0)
   const [{ holds, worstRun }] = perform(judge(modelOf(scenario), scenario, task)).checks
   expect(holds).toBe(false)
   const worst = withTimingOf(worstRun, situationOf(modelOf(scenario), scenarioOfScene(scene), task, 0))
-  expect(runOf(withTyped(worst, { [task.inputs[0]]: '1400' }).scenario).readings[0].elections.value).toBeGreaterThan(0)
+  expect(runOf(withTyped(worst, { [task.inputs[0]]: '1050' }).scenario).readings[0].elections.value).toBeGreaterThan(0)
 })
 
 test.each([

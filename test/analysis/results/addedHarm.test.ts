@@ -10,6 +10,7 @@ import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.t
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { analyzed, otherResultsOf } from '../../support/results.ts'
 
 /** Returns the run that the page has after an edit of an example. */
@@ -59,7 +60,9 @@ test('a failure that the example already had is not added', () => {
 })
 
 test('if other seeds disagree, the headline loses its green, and the first note says why', () => {
-  const run = runAfter('return-of-a-node', withValue('controller.quorum.fetch.timeout.ms', 10_000))
+  const run = runAfter('return-of-a-node', (scenario) =>
+    withValue('controller.quorum.fetch.timeout.ms', 10_000)(withIdleLog(scenario)),
+  )
   expect(tonesOf(headlineOf(run, [1, 2]))).toEqual(['good'])
   const tested = analyzed(run, [1, 2])
   expect(tonesOf(headlineOf(tested, [1, 2]))).toEqual(['plain'])

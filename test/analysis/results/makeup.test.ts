@@ -12,6 +12,7 @@ import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { editedPreset, runOf, withLanes } from '../../support/run.ts'
 
 const ranges = fc.array(
@@ -130,7 +131,9 @@ test.each([
     'why',
     /^(?!.*faults end).*Consumer 1 starts again/s,
   ],
-])('the screen is right if %s', (_, link, part, expected) => expect(screenOf(fromLink(link))[part]).toMatch(expected))
+])('the screen is right if %s', (_, link, part, expected) =>
+  expect(screenOf(withIdleLog(fromLink(link)))[part]).toMatch(expected),
+)
 
 test('names a setup timeout that cuts off a healthy broker', () =>
   expect(screenOf(editedPreset('offline-servers', { latency: 6000 })).lines).toMatch(/Broker 3 is healthy.*needs 12 s/))

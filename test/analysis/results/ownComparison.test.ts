@@ -145,7 +145,7 @@ describe('the headline', () => {
   test('of an old link names the result that differs, and its explanations become one', () => {
     const run = drawn(decode(CUT_OFF_CONTROLLERS).scenario)
     expect(headline(run)).toBe(
-      'The quorum has no leader for 3.9 s with fetch timeout 2 s, and for 6.9 s with fetch timeout 5 s',
+      'The quorum has no leader for 4 s with fetch timeout 2 s, and for 7 s with fetch timeout 5 s',
     )
     expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
   })
@@ -153,7 +153,7 @@ describe('the headline', () => {
   test('stays with the chosen measure, while the table has both values of another problem', () => {
     const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
     expect(headline(run)).toBe('In both variants, the quorum holds 2 elections')
-    expect(tableText(run)).toMatch(/3\.9 s \| 6\.9 s/)
+    expect(tableText(run)).toMatch(/4 s \| 7 s/)
   })
 
   test('is followed by a line if the variants are identical', () => {

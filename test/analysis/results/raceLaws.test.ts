@@ -8,6 +8,7 @@ import { partOf } from '../../../src/base/scenario/labs.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../../support/editedExamples.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { sampledInputs } from '../../support/sample.ts'
 
 function racesOf(scenario) {
@@ -87,7 +88,7 @@ test('an established connection ignores the RST for a repeated SYN, and ends at 
 const firstExpiry = (file, id) => racesOf(parse(file)).find(({ timer, end }) => timer === id && end === 'expired')
 
 test('a Fetch that the leader holds for 500 ms is too late for a fetch timeout of 500 ms', () => {
-  const variants = [{ kafka: '3.9', config: { 'controller.quorum.fetch.timeout.ms': 500 } }]
+  const variants = [{ kafka: '3.9', config: { 'controller.quorum.fetch.timeout.ms': 500, ...IDLE_LOG } }]
   const { armedAt: at, exchange } = firstExpiry(
     { lab: 'quorum', until: 4000, world: { latency: 20 }, variants },
     'fetch',

@@ -58,10 +58,13 @@ test('a pause is tested just before a heartbeat, which leaves 42 s of a session 
   expect(bound).toMatchObject({ outlasted: 42_000, harmful: 43_000 })
 })
 
-test('in the chart of KIP-1236, elections end after the wait of a Fetch and a round trip, and repeats end later', () => {
-  const { example, tradeOff } = documents.find(({ number }) => number === 'KIP-1236')
+test('with the idle log of KIP-1236, elections end after the wait of a Fetch and a round trip, and repeats end later', () => {
+  const { tradeOff } = documents.find(({ number }) => number === 'KIP-1236')
   const [near, far] = [100, 200].map((ms) =>
-    sweptSides(withOptions(presetOf(example).scenario, { set: [`latency=${ms}`] }).scenario, tradeOff.sides),
+    sweptSides(
+      withOptions(presetOf('short-fetch-timeout').scenario, { set: [`latency=${ms}`] }).scenario,
+      tradeOff.sides,
+    ),
   )
   expect([near, far].map((sweep) => safeRangesOf(sweep)[0].from)).toEqual([710, 910])
   const repeatsEnd = (sweep) => rangesOfRequirement(sweep, DELAY + 1).at(-1).from

@@ -11,6 +11,7 @@ import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/cont
 import { describeZone } from '../../../src/analysis/sweep/sides/answer/zones.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { sampledSlowInputs } from '../../support/sample.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { verify } from '../../support/smallBudgetEntries.ts'
@@ -53,7 +54,7 @@ test('a shorter heartbeat interval meets a limit that no session timeout meets a
 })
 
 test('in a slow quorum, the time goes into elections, and a shorter election timeout is not enough', () => {
-  const slow = parse({ lab: 'quorum', world: { latency: 150 } })
+  const slow = withIdleLog(parse({ lab: 'quorum', world: { latency: 150 } }))
   const answer = answerOf(slow, { timeout: FETCH, delay: 3000, limit: 10_000 })
   expect(normalizeSpaces(answer.summary)).toMatch(/^If the leader can freeze for 3 s, the timeout must be at least 5/)
   expect(normalizeSpaces(describeZone(answer.zones.at(-1), answer.zones))).toMatch(/^Too long \(5[.\d]* s or more\)/)

@@ -5,6 +5,7 @@ import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import type { CaseBudget } from '../../../src/analysis/trials/budget.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { modelOf } from '../../support/run.ts'
 
 export const FETCH = 'controller.quorum.fetch.timeout.ms'
@@ -12,14 +13,16 @@ export const FETCH = 'controller.quorum.fetch.timeout.ms'
 export const pause = (length = 800, at = 2000) => ({ kind: 'pause', node: 0, at, until: at + length })
 export const crash = { kind: 'stop', node: 0, at: 2000, on: false }
 
-/** 3 voters that are 40 ms apart, whose leader pauses for 800 ms. */
+/** 3 voters that are 40 ms apart, whose leader pauses for 800 ms. The log is idle, so each Fetch takes 580 ms. */
 export const quorum = (world = {}, rest = {}) =>
-  parse({
-    lab: 'quorum',
-    world: { latency: 40, faults: [pause()], ...world },
-    variants: [{ kafka: '3.9.1' }],
-    ...rest,
-  }) as Scenario
+  withIdleLog(
+    parse({
+      lab: 'quorum',
+      world: { latency: 40, faults: [pause()], ...world },
+      variants: [{ kafka: '3.9.1' }],
+      ...rest,
+    }),
+  ) as Scenario
 
 export function swept(scenario: Scenario, vary: string[], requirements: string[], budget?: CaseBudget) {
   const question = readQuestion(modelOf(scenario), { ...scenario, vary, requirements })

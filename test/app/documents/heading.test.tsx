@@ -87,7 +87,9 @@ test('the list has titles and verdicts, and the page states the open claim and i
 
   await act(async () => edit((before) => inputOf(before, 'latency').set(before, [0, 1], 90)))
   expect(timesShown(claim.text)).toBe(1)
-  expect(textOf(rows[1])).toMatch(/With your edits: This holds only if you add the round trip to the 500 ms\. .* 90 ms/)
+  expect(textOf(rows[1])).toMatch(
+    /With your edits: This holds only if the log is idle, and you add the round trip to the 500 ms\. .* 90 ms/,
+  )
 })
 
 test('the address of a whole document keeps the headline of its example', async () => {

@@ -34,7 +34,7 @@ beforeEach(async () => {
 
 test('a new proposal gets the measure that differs, also in its link and after Redo', () => {
   propose({ [FETCH_TIMEOUT]: 5000 })
-  expect(readScreen().headline).toMatch(/no leader for 3\.9\ss today, and for 6\.9\ss with the proposal$/)
+  expect(readScreen().headline).toMatch(/no leader for 4\ss today, and for 7\ss with the proposal$/)
   undo()
   expect(measure()).toBe('elections')
   redo()
@@ -75,7 +75,7 @@ test('a third variant gets a measure in which it differs from the other drawn on
     const variants = [...scenario.variants, { ...scenario.variants[0], name: 'Proposal 2' }]
     return withValues({ ...scenario, variants }, 2, { [FETCH_TIMEOUT]: 5000 })
   })
-  expect(readScreen().headline).toMatch(/no leader .* 6\.9\ss with proposal 2$/)
+  expect(readScreen().headline).toMatch(/no leader .* 7\ss with proposal 2$/)
 })
 
 test('the first fault of a healthy system prefers a measure that differs', () => {

@@ -114,7 +114,7 @@ describe('a result that depends on chance', () => {
   })
 
   test('is not a margin, which keeps its milliseconds', () =>
-    expect(textOf(pageRunOf(latestScenario('break-quorum')))).toMatch(/a margin of 1300 ms$/))
+    expect(textOf(pageRunOf(latestScenario('break-quorum')))).toMatch(/a margin of 1700 ms$/))
 
   test('is tested if only the drawn run misses the fault', () => {
     const run = pageRunOf(edited('refused-or-silent', 'firstBroker', 'random'))

@@ -39,11 +39,11 @@ test('an upgrade that ends unnecessary elections does not look worse', async () 
       '#c1.e.return.1&title=My+controllers&until=auto&nodes=5&latency=1&f1=cut-link,3,2000-12000&variants=2&v1.name=Today&v2.kafka=4.1&v2.name=Proposal&preset=new&question=timeouts,fetch,election.b8065fb8',
     ),
   ).toMatchInlineSnapshot(`
-    "The quorum holds 6 unnecessary elections today, but no elections with Kafka 4.1
+    "The quorum holds 7 elections today, but no elections with Kafka 4.1
     Typical result and range in 50 runs:
     Outcome | Today | Proposal
-    Elections | 6 (5 to 7) | none, better
-    No working leader | 1 ms (1 to 1329 ms) | none, better"
+    Elections | 7 (6 to 9) | none, better
+    No working leader | 1.2 s (1 to 1.6 s) | none, better"
   `))
 
 test('an upgrade lists the default that decides an outcome', async () =>
@@ -79,7 +79,7 @@ test('a lucky run does not hide the usual wait', async () =>
     Processed twice | none | 153, worse (0 to 169)
     Rebalances | none | 1, worse (0 to 1)
     No record is lost, no record is skipped, no send fails, the consumers keep up, no record is duplicated, and sending does not block.
-    The variants have different defaults for socket.timeout.ms (30000 and 60000)."
+    The variants have different defaults for request.timeout.ms (30000, against socket.timeout.ms=60000)."
   `))
 
 test('a lucky run of today does not hide the gain of a proposal', async () =>
@@ -125,8 +125,8 @@ test('variants of an example that are equal only by luck differ in the table', a
     The quorum has no leader for 1.4 s with Kafka 3.9.1, and for 1.8 s with Kafka 4.4.
     Typical result and range in 100 runs:
     Outcome | Kafka 3.9.1 | Kafka 4.4
-    Elections | 2 (1 to 3) | 1, better (1 to 3)
-    No working leader | 2.4 s (1.4 s to over 6 s) | 3.3 s, worse (1.8 s to over 6 s)"
+    Elections | 2 (1 to 4) | 1, better
+    No working leader | 2.5 s (1.4 s to over 6 s) | 3.2 s, worse (1.8 s to over 4.1 s)"
   `))
 
 test('a note says that the variants of an example are equal only by luck', async () => {

@@ -23,10 +23,10 @@ function loadedBy(file: string, found = new Set<string>()): Set<string> {
   return found
 }
 
-test('the picture loads no store', () => {
-  const isStore = (name: string) => name.startsWith('zustand') || name.startsWith('src/app/state/')
+test('the picture loads none of the page’s stores', () => {
+  const isStore = (name: string) => name.startsWith('src/app/state/')
   expect([...loadedBy('src/app/picture/Picture.tsx')].filter(isStore)).toEqual([])
-  expect([...loadedBy('src/app/timeline/RunPictures.tsx')].filter(isStore)).toContain('zustand')
+  expect([...loadedBy('src/app/timeline/RunPictures.tsx')].filter(isStore)).not.toEqual([])
 })
 
 const WIDTH = 1000

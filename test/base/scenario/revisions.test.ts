@@ -8,6 +8,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { labs } from '../../support/labs.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { latestScenario, presetScenario, runOf } from '../../support/run.ts'
 
 type Change = (scenario: Scenario) => Scenario
@@ -47,7 +48,7 @@ test.each<[id: string, shown: string, next: Change, after: string]>([
   ['kafka-1555-two-failures', '2 2 0 0', set('unclean.leader.election.enable', 'false', 1), '2 0 0 0'],
   ['slow-batch', '302s 304s', set('max.poll.interval.ms', 360_000), '330s 330s'],
 ])('%s shows %s, and its thing to try has the stated effect', (id, shown, next, after) => {
-  const scenario = presetScenario(id, id === 'kafka-1555-two-failures' ? 3 : 2)
+  const scenario = withIdleLog(presetScenario(id, id === 'kafka-1555-two-failures' ? 3 : 2))
   const measure = chooseMainMeasure(runOf(scenario))
   expect([resultsOf(scenario, measure), resultsOf(next(scenario), measure)]).toEqual([shown, after])
 })

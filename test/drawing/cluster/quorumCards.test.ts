@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from '../../../src/entry/library/index.ts'
 import { cardLaws, clusterIn } from '../../support/cardLaws.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { runOf } from '../../support/run.ts'
 
 const quorumOf = (world, releases = ['4.4']) =>
@@ -29,7 +30,7 @@ function wordsOn({ nodes }, name, at) {
 }
 
 describe('a leader that is killed', () => {
-  const scenario = quorumOf({ faults: [{ kind: 'stop', node: 0, at: 1000 }] })
+  const scenario = withIdleLog(quorumOf({ faults: [{ kind: 'stop', node: 0, at: 1000 }] }))
   const cluster = clusterIn(scenario)
   const [activity] = cluster.activities
 

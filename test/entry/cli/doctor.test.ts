@@ -51,7 +51,7 @@ test('a byte order mark is reported', async () => {
 test('an assumption changes the result', async () => {
   const text = 'process.roles=controller\ncontroller.quorum.fetch.timeout.ms=600'
   expect((await doctor('--latency 5', text)).code).toBe(0)
-  expect((await doctor('--latency 80ms', text)).code).toBe(1)
+  expect((await doctor('--latency 300ms', text)).code).toBe(1)
 })
 
 test('JSON has links that run, and the guessed release is named', async () => {

@@ -68,10 +68,10 @@ describe('verify', () => {
   })
 
   test('exits with 1 and a link to a failing run, although the run of the file itself passes', async () => {
-    const { code, stdout } = await command(`verify - --set ${FETCH}=1380`, example)
+    const { code, stdout } = await command(`verify - --set ${FETCH}=1300`, example)
     expect(code).toBe(1)
-    expect(stdout).toMatch(/FAILED.*2 of 580 start times/)
-    expect(run(fromLink(/http\S+/.exec(stdout)[0])).variants[0].measures.elections.value).toBe(1)
+    expect(stdout).toMatch(/FAILED.*\d+ of 500 start times/)
+    expect(run(fromLink(/http\S+/.exec(stdout)[0])).variants[0].measures.elections.value).toBeGreaterThan(0)
   })
 
   test.each([

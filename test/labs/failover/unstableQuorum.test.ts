@@ -2,7 +2,6 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { outlastsIdleFetch } from '../../../src/base/kafka/idleFetch.ts'
 import { controllerReleases } from '../../../src/base/kafka/releases.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
@@ -32,7 +31,7 @@ test('a failover is untested exactly if its quorum holds elections in the quorum
   const margins = fc.oneof(fc.integer({ min: -2, max: 2 }), fc.integer({ min: -400, max: 1500 }))
   fc.assert(
     fc.property(clusters, margins, (cluster, margin) => {
-      const scenario = failover(500 + 2 * cluster.latency + margin, cluster)
+      const scenario = failover(Math.max(500, 2 * cluster.latency) + margin, cluster)
       const { elections } = run({ ...convert(scenario), until: 20_000 }).variants[0].measures
       expect(model.unmetPremise(scenario, 0) !== undefined).toBe(elections.value > 0)
     }),
@@ -89,7 +88,7 @@ test('no remedy leads to a quorum below the bound', () => {
         const scenario = failover(timeout, { latency, controllers })
         for (const values of [scenario, convert(scenario)].flatMap(proposedFor))
           if (FETCH in values || 'controllers' in values)
-            expect(outlastsIdleFetch(values[FETCH] ?? timeout, latency)).toBe(true)
+            expect(values[FETCH] ?? timeout).toBeGreaterThan(Math.max(525, 2 * latency))
       },
     ),
     { numRuns: sampledRuns(20) },

@@ -41,7 +41,7 @@ test('the reason for a long stop names the batch that the rebalance waits for', 
 test('a restart without leaving costs a session timeout, but repeats no records', () => {
   const faults = [{ kind: 'close without leaving', node: 1, at: '10 s', until: '20 s' }]
   const { reason, variants } = reportOf({ lab: 'groups', world: { faults }, variants: [{ kafka: '3.9' }] })
-  expect(reason).toMatch(/closes without telling the group.*session.timeout.ms=45000/)
+  expect(reason).toMatch(/exits without leaving the group.*session.timeout.ms=45000/)
   expect(variants[0].measures).toMatchObject({ duplicates: { value: 0 }, removals: { value: 1 } })
 })
 

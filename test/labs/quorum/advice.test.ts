@@ -11,6 +11,7 @@ import { leastTimeoutsFor, timeoutAdviceFor } from '../../../src/labs/quorum/sce
 import { quorumInputOf } from '../../../src/labs/quorum/scenario/compile.ts'
 import { MISSED } from '../../../src/simulation/quorum/trace/events.ts'
 import { conditionsOf } from '../../support/quorum/conditions.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
 import { withTimeouts } from './timeouts.ts'
 
@@ -37,10 +38,10 @@ function allConditions(scenario, id: string) {
   )
 }
 
-test('a check holds exactly if its condition holds for each follower of each leader', () =>
+test('on an idle log, a check holds exactly if its condition holds for each follower of each leader', () =>
   fc.assert(
     fc.property(quorums, fc.integer({ min: 1000, max: 5000 }), (quorum, fetchTimeout) => {
-      const scenario = withTimeouts(quorum, 0, { fetchTimeout, requestTimeout: 1200 })
+      const scenario = withTimeouts(withIdleLog(quorum), 0, { fetchTimeout, requestTimeout: 1200 })
       const checks = timeoutAdviceFor(scenario, 0)
       for (const id of ['idleFetch', 'beginEpoch', 'lostMessage'])
         expect(

@@ -118,7 +118,7 @@ test('the drawn periods are the expiries of the trace, and their verdicts follow
 })
 
 test('the example of repeats has each verdict, the gaps that cause them, and its story', () => {
-  const scenario = fromLink('#c1.half-fetch.2')
+  const scenario = fromLink('#c1.half-fetch.3')
   const claim = { measure: 'repeats', timers: ['begin-epoch', 'fetch'], moments: [] }
   const texts = textsOfPicture(scenario, { question: claim, range: { from: 0, to: 4000 } })
   expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again to n3'])
@@ -137,7 +137,7 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
 })
 
 test('the example of KIP-1236 labels only the repeats, and has the arriving Fetches only among all timers', () => {
-  const scenario = fromLink('#c1.short-fetch.2')
+  const scenario = fromLink('#c1.short-fetch.4')
   const namesIn = (view) => pictureIn(scenario, view).groups[0].lanes.map(({ name }) => name)
   const names = ['Elections', 'Fetch timeout', 'BeginQuorumEpoch', 'Leader']
   expect(namesIn({})).toEqual(names)
@@ -155,7 +155,7 @@ test('dense periods share a label that counts them', () => {
 })
 
 test('the example of KIP-1236 opens on the Timeline, and an old link keeps Messages', () => {
-  expect(['#c1.short-fetch.1', '#c1.short-fetch.2'].map((link) => fromLink(link).view.tab)).toEqual([
+  expect(['#c1.short-fetch.1', '#c1.short-fetch.4'].map((link) => fromLink(link).view.tab)).toEqual([
     'messages',
     undefined,
   ])

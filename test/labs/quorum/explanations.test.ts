@@ -9,6 +9,7 @@ import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { quorumMeasures } from '../../../src/labs/quorum/measures.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../src/simulation/quorum/input/settingKeys.ts'
 import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { editedPreset, latestScenario, runOf, withLanes } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -32,11 +33,11 @@ test.each([
   ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
   ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms. A majority fetches from it again'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
-  ['one-lost-answer', {}, 0, 'elections', 'its retry succeeds 389 ms before'],
-  ['one-lost-answer', { [REQUEST]: 1400 }, 0, 'elections', 'expires before a retry on a new connection succeeds'],
+  ['one-lost-answer', {}, 0, 'elections', 'its retry succeeds 889 ms before'],
+  ['one-lost-answer', { [REQUEST]: 1400, ...IDLE_LOG }, 0, 'elections', 'expires before a retry on a new connection succeeds'],
   ['two-request-timeouts', {}, 0, 'elections', 'can block its connection for two request timeouts'],
-  ['one-lost-answer', {}, 2, 'elections', 'its retry succeeds 389 ms before'],
-  ['one-lost-answer', { [REQUEST]: 400 }, 1, 'elections', 'can give up before such a late response'],
+  ['one-lost-answer', {}, 2, 'elections', 'its retry succeeds 889 ms before'],
+  ['one-lost-answer', { [REQUEST]: 400, ...IDLE_LOG }, 1, 'elections', 'can give up before such a late response'],
   ['begin-quorum-epoch', {}, 0, 'elections', 'already knows the leader'],
   ['begin-quorum-epoch-lost-first', {}, 1, 'elections', 'does not learn of a leader'],
   ['begin-quorum-epoch-lost-first', {}, 2, 'elections', 'with a Fetch of its own'],
@@ -49,12 +50,12 @@ test.each([
 // biome-ignore format: a case is one line.
 test.each([
   ['a leader cannot keep its role after a restart', withFaults([fault('stop', 0, 700, 1000)])],
-  ['still waits for a Fetch response, because a message was lost', withFaults([fault('cut link', 0, 0, 1900)])],
+  ['TCP doubles its pause after each retransmission', withFaults([fault('cut link', 0, 0, 1900)])],
   ['its successor does not win at once', withFaults([fault('cut link', 0, 3000), fault('shut down', 0, 3000)])],
   ['The run ends before that.', withFaults([fault('stop', 0, 1000)], '4.4', 1500)],
   ['only one is running', withFaults([fault('pause', 1, 0), fault('pause', 2, 0)], '4.4', 1500)],
   ['Until then, the quorum cannot commit records.', withFaults([fault('pause', 1, 0, 900), fault('pause', 2, 0, 900)])],
-  ['no retry of its Fetch succeeds', withFaults([fault('cut link', 1, 1500, 1800)]), 'elections'],
+  ['TCP does not retransmit the lost message within the fetch timeout', withFaults([fault('cut link', 1, 1500, 3400)]), 'elections'],
   ['n2 still waits for a Fetch response', withFaults([{ ...fault('lose message', 0, 1000), peer: 1, message: 'Fetch answer' }], '4.4', 2300)],
   ['has not yet heard of these elections', withFaults([fault('cut link', 1, 700)], '3.9.1'), 'elections'],
 ])('a scenario reaches: %s', (text, scenario, measure = 'leaderless') =>
@@ -87,7 +88,7 @@ test('any scenario has complete sentences for each measure', () => {
 
 test('a leader that is back is not said to be in time if an election follows', () => {
   const world = { latency: 1, faults: [fault('pause', 0, 5020, 8020)] }
-  const variants = [{ kafka: '3.9.1', config: { [FETCH]: 4500 } }]
+  const variants = [{ kafka: '3.9.1', config: { [FETCH]: 4500, ...IDLE_LOG } }]
   const { scenario } = fromFile(JSON.stringify({ lab: 'quorum', until: 19_000, world, variants }))
   expect(writtenExplanationOf(runOf(scenario), 0, 'elections')?.text).toContain('still expires')
 })

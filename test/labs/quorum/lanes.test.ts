@@ -13,6 +13,7 @@ import { sequenceOf } from '../../../src/labs/quorum/sequence/sequence.ts'
 import type { QuorumInput } from '../../../src/simulation/quorum/input/world.ts'
 import * as kind from '../../../src/simulation/quorum/trace/events.ts'
 import { messageLines, periodLines, spanLines } from '../../support/lanes.ts'
+import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { presetScenario, run, runInputOf } from '../../support/run.ts'
 
 function drawn(scenario: Scenario, variant = 0) {
@@ -25,12 +26,12 @@ function drawn(scenario: Scenario, variant = 0) {
 /** A preset's scenario for one release, with optional changes to its world. */
 function asked(preset: string, kafka: string, change: Partial<World> = {}, until?: number): Scenario {
   const scenario = presetScenario(preset)
-  return {
+  return withIdleLog({
     ...scenario,
     until: until ?? scenario.until,
     world: { ...scenario.world, ...change },
     variants: [{ name: kafka, kafka, config: {} }],
-  }
+  })
 }
 
 const at = (fault: Partial<Fault> & Pick<Fault, 'kind' | 'node'>): Fault => ({ at: 0, on: true, ...fault })

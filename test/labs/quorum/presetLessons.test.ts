@@ -1,5 +1,6 @@
 // Checks what each quorum preset is meant to show: the final leader, the number of skipped epochs, and the margin. The
 // numbers come from the recordings in test/golden/quorum.spec.jsonl.gz. Each preset lists its G number.
+// Those recordings have an idle log. test/stories has the runs with the periodic record.
 
 import { describe, expect, test } from 'vitest'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
@@ -9,6 +10,7 @@ import { setSwitch } from '../../../src/base/scenario/switches.ts'
 import { quorumPresets } from '../../../src/labs/quorum/presets/quorum.ts'
 import { proposedBoundMarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import { addNode, setLinkLatency, setQuorum } from '../../../src/labs/quorum/scenario/edit.ts'
+import { idlePreset as of } from '../../support/quorum/idleLog.ts'
 import {
   fetchTimerMargin,
   finalRoles,
@@ -18,7 +20,7 @@ import {
   spinStarts,
   tickTimes,
 } from '../../support/quorum/traceQueries.ts'
-import { presetScenario as of, traceOf, tracesOf } from '../../support/run.ts'
+import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
@@ -40,7 +42,7 @@ const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(highestEp
 const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roleChanges(trace, 'Leader'))
 
 test('every preset has an expected outcome', () => {
-  const texts = lessons.map(([id]) => id)
+  const texts = [...lessons, ...lessonsWithRecords].map(([id]) => id)
   expect([...new Set(texts)].sort()).toEqual(quorumPresets.map(({ id }) => id).sort())
 })
 
@@ -58,7 +60,8 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
   ['two-request-timeouts', 'the fetch timeout must cover two request timeouts', ['n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 390']],
   ['begin-quorum-epoch', 'to lose it does nothing, to get it does not help', ['n1 leads epoch 1, margin 1480', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['begin-quorum-epoch-lost-first', 'from 3.9.1 on a voter finds its leader by itself', ['n1 leads epoch 6, margin 1480', 'n1 leads epoch 6, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
-  ['return-of-a-node', 'who comes back leads, unless it has to ask first', ['n3 leads epoch 6, margin 1480', 'n3 leads epoch 6, margin 1480', 'n1 leads epoch 1, margin 1480']],
+  // The recorder's cut lost messages for good. Here TCP delivers the voter's last request, so it is back an epoch sooner.
+  ['return-of-a-node', 'who comes back leads, unless it has to ask first', ['n3 leads epoch 5, margin 1480', 'n3 leads epoch 5, margin 1480', 'n1 leads epoch 1, margin 1040']],
   ['leader-cut-off', 'the others elect one of them', ['n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480']],
   ['bound-249-250', 'one millisecond is between peace and churn', ['n1 leads epoch 1, margin 2', 'n1 leads epoch 5, margin 500', 'n1 leads epoch 1, margin 2', 'n1 leads epoch 3, margin 500']],
   ['below-the-bound', 'what is below the bound is stable, what is at it is not', ['n1 leads epoch 1, margin 80', 'n2 leads epoch 2, margin 500']],
@@ -76,6 +79,16 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
 
 test.each(lessons)('%s: %s', (id, _, expected) => expect(outcomes(of(id))).toEqual(expected))
 
+// biome-ignore format: a case is one line.
+const lessonsWithRecords = [
+  ['fetch-timeout-and-records', 'a timeout below the time between two records expires', [true, false]],
+  ['idle-log-or-records', 'the record makes 1000 ms enough for distant controllers', [true, false]],
+]
+
+test.each(lessonsWithRecords)('%s: %s', (id, _, holdsElections) =>
+  expect(burnt(presetScenario(id)).map((epoch) => epoch > 1)).toEqual(holdsElections),
+)
+
 describe('the key events of each preset', () => {
   test('G03: with pre-vote a lost first Fetch costs two round trips, and no epoch', () =>
     expect(roleChanges(traceOf(of('kip-1236-pre-vote'), 3))).toEqual([
@@ -86,8 +99,8 @@ describe('the key events of each preset', () => {
 
   test('G11, G12: the leader steps down when the voter returns', () => {
     const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roleChanges(trace))
-    expect(old?.filter((line) => line.includes('n1'))[0]).toBe('9530 n1 Unattached 6')
-    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('9060 n1 Unattached 5')
+    expect(old?.filter((line) => line.includes('n1'))[0]).toBe('8015 n1 Unattached 4')
+    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('8015 n1 Unattached 4')
     expect(preVote?.some((line) => line.includes('n1'))).toBe(false)
   })
 
@@ -194,7 +207,7 @@ describe('what the hints of the presets promise', () => {
     expect(burnt(inAll(of('begin-quorum-epoch-lost-first'), REQUEST, 600))).toEqual([1, 1, 1, 1]))
 
   test('return-of-a-node: pre-vote alone is enough', () =>
-    expect(burnt(setSwitch(of('return-of-a-node'), 1, 'preVote', 'asked'))).toEqual([6, 1, 1]))
+    expect(burnt(setSwitch(of('return-of-a-node'), 1, 'preVote', 'asked'))).toEqual([5, 1, 1]))
 
   test('below-the-bound: 501 ms and no latency is the least that works', () => {
     const least = edit.setSetting(setWorldOverrides(of('below-the-bound'), 0, { latency: 0 }), 0, FETCH, 501)

@@ -16,7 +16,8 @@ import {
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
-import { presetScenario, run, runInputOf } from '../../support/run.ts'
+import { idlePreset } from '../../support/quorum/idleLog.ts'
+import { run, runInputOf } from '../../support/run.ts'
 import { withTimeouts } from './timeouts.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
@@ -26,7 +27,7 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 const ELECTION = 'controller.quorum.election.timeout.ms'
 
-const start = presetScenario('one-lost-answer')
+const start = idlePreset('one-lost-answer')
 
 const lossOf = (more: Any) => ({ at: 0, kind: 'lose message', node: 0, peer: 1, on: true, ...more })
 
@@ -36,8 +37,8 @@ describe('timeout advice', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
-    ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to reach the leader, 500 ms of waiting there, and 249 ms for the way back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
-    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms for the way back. The fetch timeout of 1000 ms expires first'],
+    ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: the leader waits 500 ms, and the round trip takes 498 ms. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
+    ['G10: 250 ms leave nothing', 3, 1000, 250, false, 'the round trip takes 500 ms. The fetch timeout of 1000 ms can expire first'],
     ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
     const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'idleFetch')
@@ -48,11 +49,11 @@ describe('timeout advice', () => {
   test('followers that are as far away are named together', () => {
     const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'idleFetch')
     expect(apart.map(({ about }) => about)).toEqual([
-      'A Fetch from n2 completes in time, even without new records',
-      'A Fetch from n3 completes in time, even without new records',
+      'A Fetch from n2 completes in time',
+      'A Fetch from n3 completes in time',
     ])
     expect(advice(start, 0, 'idleFetch').map(({ about }) => about)).toEqual([
-      'A Fetch from n2 and n3 completes in time, even without new records',
+      'A Fetch from n2 and n3 completes in time',
     ])
   })
 
@@ -84,7 +85,7 @@ describe('timeout advice', () => {
     const [found] = advice(far, 1, 'lostMessage')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.description).toBe(
-      'The request timeout of 600 ms is too short, because a Fetch without new records takes 900 ms. The follower can give up on every such Fetch, even if it is not lost.',
+      'The request timeout of 600 ms is too short, because a Fetch can take 900 ms. The follower gives up on such a Fetch, even if it is not lost.',
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>

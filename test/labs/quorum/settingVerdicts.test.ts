@@ -67,7 +67,7 @@ test.each(controllerReleases.map(({ id, settingsRelease }) => [id, settingsRelea
 )
 
 describe('each offered release gives its recorded verdict', () => {
-  test('there are cases', () => expect(cases.length).toBe(53))
+  test('there are cases', () => expect(cases.length).toBe(56))
 
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {
     for (const { id, settingsRelease } of controllerReleases) {

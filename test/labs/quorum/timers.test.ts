@@ -3,6 +3,7 @@ import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
 import { listLeaderlessGaps } from '../../../src/labs/quorum/results/workingLeader.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { expectTimerLaws, timerCases } from '../../support/timerLaws.ts'
 
 test.each(timerCases('quorum'))('the periods and the roles of %s agree with its results', (_, scenario) => {
@@ -25,11 +26,11 @@ test.each(timerCases('quorum'))('the periods and the roles of %s agree with its 
 
 test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is no fetch timeout', () => {
   const world = { nodes: 3, latency: 40, faults: [{ kind: 'cut link', node: 0, at: 3000, until: 7000 }] }
-  const variants = [{ kafka: '4.3', config: { 'controller.quorum.fetch.timeout.ms': 300 } }]
+  const variants = [{ kafka: '4.3', config: { 'controller.quorum.fetch.timeout.ms': 300, ...IDLE_LOG } }]
   const [{ periods }] = expectTimerLaws(parse({ lab: 'quorum', until: 8000, world, variants })).groups
-  expect(
-    periods.filter(({ node, endedAt, end }) => node === 'n1' && endedAt === 7611 && end === 'expired'),
-  ).toMatchObject([{ timer: 'successor-backoff', armedAt: 7111 }])
+  expect(periods.filter(({ node, deadline }) => node === 'n1' && deadline === 7611)).toMatchObject([
+    { timer: 'successor-backoff', armedAt: 7111 },
+  ])
 })
 
 test('a follower waits after a repair until it has a response', () => {

@@ -8,6 +8,7 @@ import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts
 import type { QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
 import { simulateQuorum } from '../../../src/simulation/quorum/quorum.ts'
 import { run, runInputsOf } from '../run.ts'
+import { withIdleLog } from './idleLog.ts'
 
 /** A scenario and the traces of its variants. */
 export type PresetRun = { readonly id: string; readonly scenario: Scenario; readonly traces: readonly Trace[] }
@@ -18,7 +19,7 @@ export type VariantRun = { readonly trace: Trace; readonly world: QuorumWorld }
 export function runPreset(link: string, edit: (scenario: Scenario) => Scenario = (scenario) => scenario): PresetRun {
   const preset = presetOfLink(link, 1)
   if (!preset) throw new Error(`no preset ${link}`)
-  const scenario = edit(preset.scenario)
+  const scenario = withIdleLog(edit(preset.scenario))
   return { id: preset.id, scenario, traces: runInputsOf(scenario).map((input) => run(input).trace) }
 }
 

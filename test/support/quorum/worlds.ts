@@ -44,8 +44,16 @@ export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {
     ...change,
   })
 
-/** Quorum settings by their one-letter abbreviations. Omitted settings have Kafka's defaults. */
-export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: number; B?: number; linger?: number }) => ({
+/** Quorum settings by their one-letter abbreviations. Omitted settings have Kafka's defaults, but the log is idle. */
+export const configOf = (letters: {
+  F?: number
+  E?: number
+  X?: number
+  Q?: number
+  B?: number
+  linger?: number
+  idle?: number
+}) => ({
   fetchTimeout: ms(letters.F ?? 2_000),
   electionTimeout: ms(letters.E ?? 1_000),
   electionBackoffMax: ms(letters.X ?? 1_000),
@@ -53,6 +61,7 @@ export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: numb
   retryBackoff: ms(letters.B ?? 20),
   appendLinger: ms(letters.linger ?? 25),
   maxFetchWait: ms(500),
+  idleInterval: ms(letters.idle ?? 0),
 })
 
 /** Drops messages from `from` to `to`. */
@@ -128,7 +137,15 @@ export const anyQuorumWorld = fc
     era: fc.constantFrom(...eras),
     voters: fc.integer({ min: 1, max: 4 }),
     observers: fc.integer({ min: 0, max: 1 }),
-    letters: fc.record({ F: span(1_000), E: span(500), X: span(500), Q: span(1_000), B: span(20), linger: span(25) }),
+    letters: fc.record({
+      F: span(1_000),
+      E: span(500),
+      X: span(500),
+      Q: span(1_000),
+      B: span(20),
+      linger: span(25),
+      idle: fc.constantFrom(0, 100, 500),
+    }),
     latency: fc.nat({ max: 300 }),
     links: fc.array(fc.record({ from: nodes, to: nodes, at: time, latency: fc.nat({ max: 800 }) }), { maxLength: 4 }),
     cuts: fc.array(fc.record({ from: nodes, to: nodes, at: time, lasts: fc.nat({ max: 6_000 }) }), { maxLength: 4 }),

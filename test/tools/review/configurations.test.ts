@@ -111,9 +111,13 @@ test('each other setting is open, or is named as harmless', () => {
   const { system, notes } = configure(
     `# broker\n${broker}\n# consumer\nfetch.min.bytes=9\nfetch.max.bytes=9\nauto.offset.reset=earliest\nmax.partition.fetch.bytes=9\n# producer\ncompression.type=lz4\ntransactional.id=a`,
   )
-  expect(system.unsimulated).toHaveLength(9)
+  expect(system.unsimulated).toHaveLength(8)
   expect(system.unsimulated).toContain('transactional.id')
-  expect(notes.join()).toMatch(/do not affect the results.*auto.leader.rebalance.enable/)
+  expect(notes.join()).toMatch(/do not affect the results.*auto.offset.reset/)
+  expect(system.variants[0].config.cluster).toMatchObject({
+    'num.replica.fetchers': 4,
+    'auto.leader.rebalance.enable': 'false',
+  })
 })
 
 test('a rejected value does not keep the others from being used', () => {

@@ -16,7 +16,7 @@ function explainCall(world) {
 
 test('a producer gives up on a missing topic after max.block.ms', () => {
   expect(explainCall({ faults: noTopic })).toMatchObject({
-    text: 'The topic does not exist, so the brokers have no metadata for it. partitionsFor() gives up after max.block.ms=300.',
+    text: 'The topic does not exist, and the brokers do not create it (auto.create.topics.enable=false). partitionsFor() gives up after max.block.ms=300.',
     timers: ['max-block'],
   })
 })

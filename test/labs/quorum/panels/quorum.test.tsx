@@ -125,7 +125,9 @@ function Rows() {
 test('groups the timeout checks of equal variants', () => {
   render(<AdvicePanel />)
   const advice = screen.getByText('Timeout checks').closest('details')
-  expect(advice).toHaveTextContent(/Without new records, a Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
+  expect(advice).toHaveTextContent(
+    /a Fetch takes up to 500 ms.*After an election, it takes up to 520 ms.*2000 ms leaves a margin of 1480 ms/,
+  )
   expect(advice).toHaveTextContent(
     /A follower tolerates one lost Fetch or response: failed\. The follower n2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
   )

@@ -12,6 +12,7 @@ import { lab } from '../../../../src/labs/quorum/lab.ts'
 import { setVoters } from '../../../../src/labs/quorum/scenario/edit.ts'
 import { FETCH } from '../../../../src/simulation/quorum/input/settingKeys.ts'
 import { anyQuorumScenario } from '../../../support/quorum/anyScenario.ts'
+import { idlePreset, withIdleLog } from '../../../support/quorum/idleLog.ts'
 import { runPreset } from '../../../support/quorum/run.ts'
 import { expectCompleteTexts, headlineLine } from '../../../support/results.ts'
 import { presetScenario, runOf } from '../../../support/run.ts'
@@ -29,17 +30,17 @@ test('each band has an outcome and a figure', () => {
 })
 
 const example = presetScenario('kip-1236-readings')
-const stable = lab.blank
+const stable = withIdleLog(lab.blank)
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, Compared, string]>([
-  ['one variant', stable, [0], 'The quorum is stable, and its fetch timeout has a margin of 1498 ms | A running follower waits at most 502 ms for a response, because the leader holds a Fetch for up to 500 ms and the network adds the rest. What is left of the fetch timeout of 2 s is the margin. The result depends on controller.quorum.fetch.timeout.ms=2000.'],
+  ['one variant', stable, [0], 'The quorum is stable, and its fetch timeout has a margin of 1498 ms | A running follower waits at most 502 ms for a response, because the leader holds a Fetch until it has something new, for up to 500 ms. What is left of the fetch timeout of 2 s is the margin. The result depends on controller.quorum.fetch.timeout.ms=2000.'],
   ['one voter', setVoters(stable, 1), [0], 'The quorum always has a leader | A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'],
   ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum always has a leader | A follower waits at most 502 ms for a response from the leader, within the fetch timeout of 2 s. So the followers do not ask for an election.'],
   ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | n1 is killed at 5.9 s. The followers notice that the leader n1 was killed only after their fetch timeout of 2 s. Nobody wins the first election, so they vote again after an election timeout. The result depends on controller.quorum.fetch.timeout.ms=2000. This happens only in a longer run.'],
-  ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In all 3 variants, a follower’s fetch timeout expires 9 times within 8 s | When the leader has no new records, it waits 500 ms before it answers a Fetch. The network adds 200 ms. A follower with a fetch timeout of 700 ms gives up before the response arrives. The result depends on controller.quorum.fetch.timeout.ms=700.'],
-  ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: With Kafka 3.9.1 and with Kafka 4.4, the quorum never has a leader again | n3 is cut off. The same happens to n4 and n5. A leader needs 3 of the 5 voters (controllers), but none can reach that many. So n1 resigns when its check-quorum timer expires, and nobody can replace it.'],
-  ['a failed pre-vote round and an election', presetScenario('churn-with-pre-vote'), [0, 1], 'Within 10 s, the quorum holds 11 unnecessary elections with Kafka 3.9.1, and 7 with Kafka 4.0 | Kafka 3.9.1: A Fetch without new records takes 700 ms, but it must take less than the fetch timeout of 700 ms. At each timeout, a follower starts an election without asking the others first (no pre-vote). The result depends on controller.quorum.fetch.timeout.ms=700. Kafka 4.0: A Fetch without new records takes 700 ms, but it must take less than the fetch timeout of 700 ms. The followers time out together, so they agree to each other’s requests for an election (pre-vote). The result depends on controller.quorum.fetch.timeout.ms=700. An election starts only if a majority agrees first (KIP-996).'],
+  ['equal results', idlePreset('one-slow-follower'), [1, 2], 'In all 3 variants, a follower’s fetch timeout expires 9 times within 8 s | When the leader has no new records, it waits 500 ms before it answers a Fetch. The network adds 200 ms. A follower with a fetch timeout of 700 ms gives up before the response arrives. The result depends on controller.quorum.fetch.timeout.ms=700.'],
+  ['no leader in either variant', idlePreset('five-voters'), [0, 2], '3 voters cut off: With Kafka 3.9.1 and with Kafka 4.4, the quorum never has a leader again | n3 is cut off. The same happens to n4 and n5. A leader needs 3 of the 5 voters (controllers), but none can reach that many. So n1 resigns when its check-quorum timer expires, and nobody can replace it.'],
+  ['a failed pre-vote round and an election', idlePreset('churn-with-pre-vote'), [0, 1], 'Within 10 s, the quorum holds 11 unnecessary elections with Kafka 3.9.1, and 7 with Kafka 4.0 | Kafka 3.9.1: A Fetch without new records takes 700 ms, but it must take less than the fetch timeout of 700 ms. At each timeout, a follower starts an election without asking the others first (no pre-vote). The result depends on controller.quorum.fetch.timeout.ms=700. Kafka 4.0: A Fetch without new records takes 700 ms, but it must take less than the fetch timeout of 700 ms. The followers time out together, so they agree to each other’s requests for an election (pre-vote). The result depends on controller.quorum.fetch.timeout.ms=700. An election starts only if a majority agrees first (KIP-996).'],
   ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'No fault: The quorum is stable, and its fetch timeout has a margin of 300 ms with a 1 s fetch timeout, and of 1 ms with a 701 ms fetch timeout | No fault (1 s fetch timeout): A follower waits at most 700 ms for a response from the leader, within the fetch timeout of 1 s. So the followers do not ask for an election. No fault (701 ms fetch timeout): A follower waits at most 700 ms for a response from the leader, within the fetch timeout of 701 ms. So the followers do not ask for an election. controller.quorum.fetch.timeout.ms causes the difference between the variants. No fault, 701 ms fetch timeout: Near miss: controller.quorum.fetch.timeout.ms (701 ms) is only just enough. If it is 1 ms lower, the quorum holds an election in the worst run.'],
 ])('the headline for %s', (_, scenario, compared, expected) => expect(headlineLine(scenario, compared)).toBe(expected))
 
@@ -57,6 +58,4 @@ test('every pair of any scenario has a complete headline and a first event', () 
 })
 
 test('a wait that never ends is counted until the end of the run', () =>
-  expect(transcript(runScenario(presetScenario('five-voters')))).toContain(
-    'Time without a leader, until the run ends: ',
-  ))
+  expect(transcript(runScenario(idlePreset('five-voters')))).toContain('Time without a leader, until the run ends: '))

@@ -32,7 +32,7 @@ test.each([
   ['answer', 'B 0-2370: n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['beacon', 'B 0-2370: n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['first', 'B 0-2764: n2 becomes a candidate in epoch 2 after an election timeout of 1519 ms.'],
-  ['return', 'B: n1 steps down because n3’s BeginQuorumEpoch response is from a newer election (epoch 5)'],
+  ['return', 'B 0-8704: n3 becomes a candidate in epoch 4 after a backoff of 300 ms.'],
   ['cutoff', 'D 0-3981: n2 has not had a successful Fetch for 2000 ms and becomes Prospective in epoch 1.'],
   ['edge', 'B 0-2295: n2 has not had a successful Fetch for 1000 ms and becomes a candidate in epoch 2.'],
   ['below', 'B 945-3805: n1 resigns because it has not had Fetch requests from a majority for 1500 ms (check-quorum).'],

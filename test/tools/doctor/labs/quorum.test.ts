@@ -1,6 +1,7 @@
 import { ELECTION, FETCH, REQUEST } from '../../../../src/simulation/quorum/input/settingKeys.ts'
 import { testCheck } from '../../../support/checkCases.ts'
 import { configOf } from '../../../support/doctor.ts'
+import { IDLE_LOG } from '../../../support/quorum/idleLog.ts'
 
 const KRAFT = { 'process.roles': 'controller' }
 
@@ -22,11 +23,24 @@ testCheck('M8', [
   ['a margin of 1 ms', controller('4.4', { [FETCH]: 511 }), 'risky', 'pause of the leader for 500 ms', `${FETCH}=2000`],
   ['just below the proposed minimum', controller('3.7', { [FETCH]: 999 }), 'risky', 'pause', `${FETCH}=2000`],
   ['a margin of 500 ms', controller('4.4', { [FETCH]: 1010 }), 'fine'],
-  ['a high latency', controller('4.4', { [FETCH]: 1000 }, 250), 'broken', 'latency of 250 ms', `${FETCH}=2000`],
-  ['a short request timeout', controller('3.8', { [REQUEST]: 400 }), 'broken', `${REQUEST}=400`, `${REQUEST}=1000`],
+  ['a high latency', controller('4.4', { [FETCH]: 1000 }, 250), 'fine'],
+  [
+    'a high latency and an idle log',
+    controller('4.4', { [FETCH]: 1000, ...IDLE_LOG }, 250),
+    'broken',
+    'latency of 250 ms',
+    `${FETCH}=2000`,
+  ],
+  [
+    'a short request timeout',
+    controller('3.8', { [REQUEST]: 400, ...IDLE_LOG }),
+    'broken',
+    `${REQUEST}=400`,
+    `${REQUEST}=1000`,
+  ],
   [
     '3.7 closes the connection too',
-    controller('3.7', { [REQUEST]: 400 }),
+    controller('3.7', { [REQUEST]: 400, ...IDLE_LOG }),
     'broken',
     `${REQUEST}=400`,
     `${REQUEST}=1000`,
@@ -61,12 +75,12 @@ testCheck('M9', [
 const ROOM_FOR_A_RETRY = `${REQUEST}=1000 ${FETCH}=3000`
 
 testCheck('M10', [
-  ['the default of 3.9 causes an election', controller('3.9', KRAFT), 'notable', '1 election', ROOM_FOR_A_RETRY],
+  ['the default of 3.9 causes elections', controller('3.9', KRAFT), 'notable', '6 elections', ROOM_FOR_A_RETRY],
   ['pre-vote prevents it', controller('4.4'), 'fine', 'refuse to start an election (pre-vote)'],
   ['two request timeouts and the retry fit', controller('3.8', { [REQUEST]: 700 }), 'fine'],
   [
     'two request timeouts and the retry do not fit',
-    controller('3.8', { [REQUEST]: 720 }),
+    controller('3.8', { [REQUEST]: 720, ...IDLE_LOG }),
     'notable',
     '',
     ROOM_FOR_A_RETRY,
@@ -74,7 +88,7 @@ testCheck('M10', [
   ['a high latency', controller('3.9', { [FETCH]: 1000 }, 100), 'notable', '', `${REQUEST}=1600 ${FETCH}=5000`],
   ['3.7 retries in time', controller('3.7', { [REQUEST]: 1000, [FETCH]: 3000 }), 'fine'],
   ['one request timeout fits, but two do not', controller('3.7', { [REQUEST]: 1000 }), 'notable', '', `${FETCH}=3000`],
-  ['the defaults of 3.7', controller('3.7', KRAFT), 'notable', '1 election', ROOM_FOR_A_RETRY],
+  ['the defaults of 3.7', controller('3.7', KRAFT), 'notable', '6 elections', ROOM_FOR_A_RETRY],
   ['ZooKeeper needs no quorum', controller('3.9', { 'zookeeper.connect': 'host:2181' })],
   ['a fragment for 3.2 is taken for ZooKeeper', controller('3.2')],
   ['a fragment for 3.9 may have no quorum', controller('3.9')],
