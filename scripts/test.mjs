@@ -158,19 +158,20 @@ rmSync(join(root, results), { recursive: true, force: true })
 mkdirSync(join(root, results), { recursive: true })
 const colors = process.stdout.isTTY ? '' : ' --colors=off'
 
-// Each unit test worker loads and compiles all of the source. So it is faster to give each runner half of the cores
-// than to run one after the other.
-const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
+// Each unit test worker loads and compiles all of the source. So in a short run, it is faster to give each runner half of
+// the cores. In a long one, they take turns, because more workers than cores cost processor time.
+const sharingRunners = isQuick || isSample ? 2 : 1
+const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / sharingRunners), MAX_WORKERS))
 
 /** `selection` is the arguments that choose the tests, and `file` the name of their report. */
-function checkUnits(name, selection, file, unitWorkers = workers) {
+function checkUnits(name, selection, file) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=minimal --reporter=./scripts/testProgress.mjs --reporter=json --outputFile.json=${results}/${file}`
   return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
     count: () => vitestCounts(file),
-    also: { VITEST_MAX_WORKERS: String(unitWorkers) },
+    also: { VITEST_MAX_WORKERS: String(workers) },
   })
 }
 
@@ -215,9 +216,8 @@ if (isQuick)
 else if (isSample)
   await Promise.all([checkSource(), checkUnits('unit tests', SAMPLE_TESTS.join(' '), 'sample.json'), checkPage()])
 else {
-  // The unit tests take twice as long as the browser tests, so they get a worker for each core.
-  const units = checkUnits('unit tests', selectedPaths.join(' '), 'units.json', 2 * workers)
-  await Promise.all(selectedPaths.length > 0 ? [units] : [units, checkSource().then(checkPage)])
+  await checkUnits('unit tests', selectedPaths.join(' '), 'units.json')
+  if (selectedPaths.length === 0) await Promise.all([checkSource(), checkPage()])
   checkEachFileRanOnce()
 }
 
