@@ -23,6 +23,7 @@ test('the claims of a KIP are 2 clicks from the first screen, and each shows its
     'Holds in part',
     'Holds in part',
     'Holds',
+    'Holds',
   ])
   await expect(headline(page)).toContainText('3 unnecessary elections')
   await expect(page).toHaveURL(/#kip-1236$/)
@@ -31,7 +32,7 @@ test('the claims of a KIP are 2 clicks from the first screen, and each shows its
   await page.getByRole('link', { name: /must be twice/ }).click()
   await expect(headline(page)).toContainText('at least twice')
   await expect(page.locator('.answer-sentence')).toContainText(
-    'This holds only if you add the round trip to the 500 ms.',
+    'This holds only if the log is idle, and you add the round trip to the 500 ms.',
   )
   await page.goBack()
   await expect(headline(page)).toContainText('3 unnecessary elections')

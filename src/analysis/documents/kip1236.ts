@@ -280,7 +280,7 @@ export const kip1236: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.timeouts > 0', 'v2.timeouts = 0', `v2.${FETCH} = 1000 ms`],
-          text: 'With a latency of {v1.latency}, the followers time out on an idle log, but have a margin of {v2.margin} with the record. Since Kafka 4.1, the minimum is enough below a latency of 500 ms. Earlier releases still hold the first Fetch after an election, so their limit stays 250 ms.',
+          text: 'With a latency of {v1.latency}, the followers time out on an idle log, but have a margin of {v2.margin} with the record. So the minimum is enough up to a latency of almost 500 ms. Releases before 4.1 still hold the first Fetch after an election, so their limit stays 250 ms.',
         },
         {
           verdict: 'holds only if',
