@@ -11,7 +11,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
     .getByRole('listitem', { name: /Fetch timeout/ })
     .getByRole('button', { name: 'Compare' })
     .click()
-  await expect(headline(page)).toContainText(/1\sunnecessary election.*no elections with /)
+  await expect(headline(page)).toContainText(/5\selections.*no elections with /)
   await outcomes(page)
   await expect(
     page

@@ -22,9 +22,12 @@ test('an all-clear is followed by new harm, whose row draws it', async ({ page }
   await expect(headline(page)).toHaveText(/^In both variants, the quorum never has a leader again/)
 })
 
+const RETURN_ON_IDLE_LOG =
+  'c1.e.return.2&v1.metadata.max.idle.interval.ms=0&v2.metadata.max.idle.interval.ms=0&v3.metadata.max.idle.interval.ms=0.c78d1113'
+
 for (const width of [1440, 1024, 390])
   test(`nothing moves at ${width} px when other seeds disagree, and the note draws such a run`, async ({ page }) => {
-    await openLab(page, 'c1.return.2')
+    await openLab(page, RETURN_ON_IDLE_LOG)
     await setValue(page, 'Fetch timeout', '10 s')
     await page.setViewportSize({ width, height: 900 })
     await expect(headline(page).locator('.tone-good')).toHaveText(/no\selections/)

@@ -101,7 +101,7 @@ for (const viewport of [
     test('a result has its earlier figure after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.result-button').first()).toContainText('Elections 1 → 5')
+      await expect(page.locator('.result-button').first()).toContainText('Elections 5 → 8')
       await expectBandsFit(page)
     })
 

@@ -83,7 +83,7 @@ test('the playhead moves from row to row, and playback leaves the later rows pal
   await expect(playhead).toHaveAttribute('aria-valuenow', '300')
   await playhead.press('ArrowDown')
   await expect(playhead).toHaveAttribute('aria-valuenow', '400')
-  const expiry = diagram(page).locator('text', { hasText: 'expires' })
+  const expiry = diagram(page).getByText('expires', { exact: true })
   await expect(expiry).toHaveAttribute('opacity', '1')
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(expiry).toHaveAttribute('opacity', '0.35')

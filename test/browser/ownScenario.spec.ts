@@ -54,7 +54,7 @@ test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 1
   await expect(headline(page)).toHaveText(/^The quorum keeps its leader, which is unavailable for 800\sms/)
   await expect(page.locator('.answer-sentence')).toContainText(/n1 is back before the fetch timeout/)
   await page.getByRole('button', { name: 'Other measures' }).click()
-  await expect((await outcomes(page)).getByRole('row', { name: /margin/i })).toContainText(/6\d\d\sms/)
+  await expect((await outcomes(page)).getByRole('row', { name: /margin/i })).toContainText(/10\d\d\sms/)
   await expect(page.locator('.run-note')).toHaveCount(0)
 })
 

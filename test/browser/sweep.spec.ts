@@ -89,23 +89,23 @@ test('a limit gives the safe range, a point opens its worst run, and Back return
   await chooseMeasure(page, 'elections')
   await setLimit(page, '= 0')
   await finished(page)
-  await expect(headline(page)).toHaveText(/Keep the fetch timeout at 1.4\ss or more/)
-  await expect(page.locator('.reason')).toHaveText(/margin of 619\sms/)
+  await expect(headline(page)).toHaveText(/Keep the fetch timeout at 1.35\ss or more/)
+  await expect(page.locator('.reason')).toHaveText(/margin of 699\sms/)
   await expectAccessible(page)
 
   await page.getByRole('button', { name: 'Review card' }).click()
   const card = await copiedBy(page, () => page.getByRole('button', { name: 'Copy as Markdown' }).click())
-  expect(card).toMatch(/1381 ms.*Assumptions.*xychart/s)
+  expect(card).toMatch(/1301 ms.*Assumptions.*xychart/s)
 
   await page.getByRole('button', { name: 'Show as a table' }).click()
   await page
-    .getByRole('row', { name: /^1380 ms/ })
+    .getByRole('row', { name: /^1300 ms/ })
     .getByRole('button')
     .click()
-  await expect(headline(page)).toContainText(/1\s(unnecessary )?election/)
+  await expect(headline(page)).toContainText(/\d\s(unnecessary )?election/)
   await tested(page)
   await page.goBack()
-  await expect(headline(page)).toHaveText(/1.4\ss or more/)
+  await expect(headline(page)).toHaveText(/1.35\ss or more/)
 })
 
 test('the button beside a number sweeps it, and a link holds the edited question', async ({ page }) => {
@@ -124,21 +124,21 @@ test('the button beside a number sweeps it, and a link holds the edited question
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
   await setLimit(page, '0')
   await finished(page)
-  await expect(headline(page)).toHaveText(/^Keep the latency at 240\sms or less/)
+  await expect(headline(page)).toHaveText(/^Keep the latency at 490\sms or less/)
 
   const values = page.getByRole('textbox', { name: 'Values of input 1' })
   await values.fill('300 to 200')
   await values.press('Enter')
   await expect(page.getByRole('alert')).toContainText('is reversed')
   await expect(values).toHaveValue('300 to 200')
-  await values.fill('100 to 300')
+  await values.fill('100 to 600')
   await values.press('Enter')
-  await expect(page.locator('.reason')).toHaveText(/Values from 100\sms to 300\sms were tested/)
+  await expect(page.locator('.reason')).toHaveText(/Values from 100\sms to 600\sms were tested/)
 
   await openLab(page, (await copyFromShare(page, 'Copy link')).split('#')[1])
   await finished(page)
   await expect(page.locator('.reason')).toHaveText(
-    /margin of 99\sms to the limit of 249\sms \(rounded to 240\sms\). Values from 100\sms/,
+    /margin of 34\d\sms to the limit of 49\d\sms \(rounded to 490\sms\). Values from 100\sms/,
   )
 })
 

@@ -34,7 +34,7 @@ test.each([
   ['3.9.1', 0],
   ['3.9.1', 10],
 ])('a quorum from New with Kafka %s and %i ms of added latency has the real median within 5%', (kafka, latency) => {
-  const { workload } = labOf({ lab: 'quorum' }).blank.world
+  const { workload } = labOf({ lab: 'quorum' }).ownSystem
   const times = Array.from({ length: 50 }, (_, seed) => {
     const world = { latency: Math.max(1, latency), workload, faults: [{ kind: 'stop', node: 0, at: 4000 + 10 * seed }] }
     return run({ lab: 'quorum', seed, until: 12_000, world, variants: [{ kafka }] }).variants[0].measures.leaderless

@@ -7,6 +7,7 @@ import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { Cases } from '../../../src/analysis/trials/cases.ts'
 import { withOnlyVariant, worldOf } from '../../../src/base/scenario/variantWorld.ts'
 import { fromLink, parse, run, sweep, verify } from '../../../src/entry/library/index.ts'
+import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { withTable } from '../../support/results.ts'
 import { modelOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -88,17 +89,28 @@ const quorums = fc.record({
   seed: fc.nat(1000),
 })
 
-test('on a fast network, the range has a single election and a split vote, and no odds for them', () =>
+test('on a fast network with an idle log, the range has a single election and a split vote, and no odds for them', () =>
   fc.assert(
     fc.property(quorums, ({ kafka, latency, at, seed }) => {
       const world = { latency, faults: [{ kind: 'stop', node: 0, at }] }
-      const { scenario: _, ...answer } = answerTo({ lab: 'quorum', seed, until: '20 s', world, variants: [{ kafka }] })
+      const variants = [{ kafka, config: IDLE_LOG }]
+      const { scenario: _, ...answer } = answerTo({ lab: 'quorum', seed, until: '20 s', world, variants })
       const { elections, leaderless } = answer.variants[0].measures
       expect([elections.range.min, elections.range.max > 1, leaderless.range.min < 2200]).toEqual([1, true, true])
       expect(JSON.stringify(answer)).not.toMatch(/\d+ of \d+ runs/)
     }),
     { numRuns: sampledRuns(12) },
   ))
+
+// In test/golden/elections.real, no kill of a 3.9.1 leader ends with a single election, and some of 4.4.0 do.
+test.each([
+  ['3.9', 2],
+  ['4.4', 1],
+])('with the records that %s writes by default, the range starts at %i elections', (kafka, fewest) => {
+  const world = { latency: 1, faults: [{ kind: 'stop', node: 0, at: 3000 }] }
+  const [{ measures }] = answerTo({ lab: 'quorum', until: '20 s', world, variants: [{ kafka }] }).variants
+  expect(measures.elections.range.min).toBe(fewest)
+})
 
 test('followers that are apart leave a healthy quorum its margin', () =>
   fc.assert(

@@ -142,3 +142,10 @@ test.each([
   const { scenario } = withTyped(scenarioOfScene(scene), { acks, 'min.insync.replicas': minIsr })
   expect(perform(judge(modelOf(scenario), scenario, task)).checks.map(({ holds }) => holds)).toEqual(expected)
 })
+
+test('the lesson on KIP-19 says which producer had no timeout, and what ends close() today', () => {
+  const { steps } = lessons.find(({ id }) => id === 'request-timeout')
+  const [withLimit] = steps.find(({ prediction }) => prediction).prediction.choices
+  expect(withLimit.why).toContain('the Java producer of Kafka 0.8.2 has none')
+  expect(steps.at(-1).summary.at(-1)).toMatch(/delivery\.timeout\.ms.*close\(\)/)
+})

@@ -22,7 +22,7 @@ const failover = (timeout, { kafka = '4.4', latency = 1, ...workload } = {}) =>
   })
 const system = smallSystem(['broker-crashes'], { variants: [{ kafka: '4.4', config: { [FETCH]: 400 } }] })
 
-test('a failover is untested exactly if its quorum holds elections in the quorum lab', () => {
+test('a failover is untested if its quorum holds elections in the quorum lab, and is tested above the bound after an election', () => {
   const clusters = fc.record({
     kafka: fc.constantFrom(...controllerReleases.map(({ id }) => id)),
     latency: fc.oneof(fc.nat(20), fc.nat(900)),
@@ -33,7 +33,14 @@ test('a failover is untested exactly if its quorum holds elections in the quorum
     fc.property(clusters, margins, (cluster, margin) => {
       const scenario = failover(Math.max(500, 2 * cluster.latency) + margin, cluster)
       const { elections } = run({ ...convert(scenario), until: 20_000 }).variants[0].measures
-      expect(model.unmetPremise(scenario, 0) !== undefined).toBe(elections.value > 0)
+      const isUntested = model.unmetPremise(scenario, 0) !== undefined
+      if (elections.value > 0) expect(isUntested).toBe(true)
+
+      const roundTrip = 2 * cluster.latency
+      const idleBound = 500 + roundTrip
+      const bound = cluster.kafka >= '4.1' ? Math.max(roundTrip, Math.min(525, idleBound)) : idleBound
+      const shortestTimeout = Math.min(scenario.variants[0].config.cluster[FETCH], 2000)
+      expect(isUntested).toBe(cluster.controllers > 1 && shortestTimeout <= bound)
     }),
     { numRuns: sampledRuns(200) },
   )

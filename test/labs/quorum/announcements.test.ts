@@ -155,7 +155,7 @@ test('dense periods share a label that counts them', () => {
 })
 
 test('the example of KIP-1236 opens on the Timeline, and an old link keeps Messages', () => {
-  expect(['#c1.short-fetch.1', '#c1.short-fetch.4'].map((link) => fromLink(link).view.tab)).toEqual([
+  expect(['#c1.short-fetch.1', '#c1.records.1'].map((link) => fromLink(link).view?.tab)).toEqual([
     'messages',
     undefined,
   ])

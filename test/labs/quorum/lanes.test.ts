@@ -53,9 +53,9 @@ describe('one lost response at the defaults of 3.9.0', () => {
     expect(lines.slice(0, 2)).toEqual(Array(2).fill('10-510 waits up to 500 ms'))
   })
 
-  test('shows a waiting Fetch that fails because the leader steps down', () => {
+  test('ends a waiting Fetch when the leader steps down', () => {
     const [first] = drawn(asked('clean-resign', '3.9.0')).holds
-    expect(first).toMatchObject({ from: 10, to: 100, label: 'failed' })
+    expect(first).toMatchObject({ from: 10, to: 100, label: 'waits up to 500 ms' })
   })
 
   test('has one lost message', () => {
