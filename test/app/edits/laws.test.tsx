@@ -1,5 +1,5 @@
 // Makes every first edit of the gallery's examples. The files in texts/ have what the page then says about the
-// examples of the four documents.
+// examples of the four documents. The files in sentences/ have each sentence of a lab's explanations once.
 // After a change of any wording, write them again with `npx vitest run test/app/edits -u`, and read what differs.
 
 import { describe, expect, test } from 'vitest'
@@ -19,12 +19,21 @@ const lacksLine = ({ run, explanations, compared }): boolean =>
     explanations.every(({ variant }) => variant && variant.index !== index),
   )
 
+/** Returns the sentences of an explanation with # for each number, so that those of other times and nodes are equal. */
+const sentencesOf = ({ text }): string[] =>
+  text
+    .replace(/\s/g, ' ')
+    .replace(/\d[\d.,]*\d|\d/g, '#')
+    .replace(/# (ms|s|min|h)\b( # (s|min)\b)?/g, '#')
+    .split(/(?<=\.) /)
+
 function summarize(name, before, after) {
   return {
     name,
     text: formatScreen(name, after),
     problems: brokenLawsOf(before, after).map((problem) => `${name}: ${problem}`),
     lacksLine: lacksLine(after),
+    sentences: after.explanations.flatMap(sentencesOf),
   }
 }
 
@@ -57,6 +66,18 @@ describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => 
       const allowed = isOfDocument ? 0 : Math.floor(summaries.length / 20)
       expect(unexplained.slice(allowed), id).toEqual([])
     }
+  })
+
+  test('each sentence of an explanation is a known one, and first occurs in the same example', async () => {
+    const lines: string[] = []
+    const seen = new Set<string>()
+    for (const id of ids) {
+      const sentences = new Set<string>((await firstEditsOf(id)).flatMap((summary) => summary.sentences))
+      const unseen = [...sentences].filter((sentence) => !seen.has(sentence))
+      for (const sentence of unseen) seen.add(sentence)
+      lines.push(`## ${id}`, ...unseen, '')
+    }
+    await expect(lines.join('\n')).toMatchFileSnapshot(`sentences/${lab}.txt`)
   })
 })
 
