@@ -48,7 +48,8 @@ test('the timer behind a second election gets a lane', () => {
   const faults = [{ ...scenario.world.faults[0], until: 8600 }]
   const { run, groups } = pictureFor({ ...scenario, world: { ...scenario.world, faults } })
   expect(run.readings[0].elections.value).toBe(2)
-  expect(extraTimerOf({ ...run, question: example('far-apart').question }, groups, [0])).toBe('election')
+  const question = { measure: 'elections', timers: ['fetch'] }
+  expect(extraTimerOf({ ...run, question }, groups, [0])).toBe('election')
 })
 
 test('a backoff has the name of its slider', () => {
