@@ -176,6 +176,7 @@ export default defineConfig({
         test: {
           name: 'ui',
           ...pageTests,
+          setupFiles: [...pageTests.setupFiles, 'test/support/settleImports.ts'],
           include: [PAGE_TESTS, 'test/**/*.test.tsx'],
           exclude: ['test/browser/**', ...MOCKING_TESTS],
         },

@@ -7,7 +7,7 @@ import { loadAll } from '../../src/base/scenario/labs.ts'
 import { provideToolsToPage } from '../../src/tools/forPage.ts'
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
-import { afterAll, afterEach, vi } from 'vitest'
+import { afterEach } from 'vitest'
 import { cacheComputedStyles } from './computedStyle.ts'
 
 provideToolsToPage()
@@ -20,8 +20,6 @@ Error.stackTraceLimit = 15
 configure({ asyncUtilTimeout: 15_000 })
 
 afterEach(cleanup)
-// Test files share loaded modules. One that is still loading when its file ends would fail in the next file too.
-afterAll(() => vi.dynamicImportSettled())
 
 // jsdom has the dialog element, but not the methods that open it.
 HTMLDialogElement.prototype.showModal = function () {
