@@ -2,6 +2,7 @@
 
 import { builderAtOnce } from '../../base/core/lanes/laneBuilder.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
+import { nextTick } from '../../simulation/cluster/input/phases.ts'
 import type { FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { simulateFailover } from '../../simulation/cluster/simulation.ts'
 import { engineWithGroup } from './consumers/engine.ts'
@@ -32,5 +33,8 @@ export const engine: LabEngine = {
     outage: withRaceMarked(failoverRun(trace, input), readings.outage),
   }),
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
+  // The controller gives partitions back to their preferred leaders. Its first check comes no sooner than this.
+  nextRoutineAt: ({ config: { leaderCheck } }: FailoverInput, after) =>
+    leaderCheck ? nextTick(after, 0, leaderCheck.interval) : Infinity,
   lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
 }

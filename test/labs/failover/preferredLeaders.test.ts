@@ -61,3 +61,23 @@ test('after any fault that ends, the preferred leader returns, and acks=all lose
   })
   fc.assert(law, { numRuns: sampledRuns(100) })
 })
+
+test('an automatic run that recovers long before the check has the same result as without the check', () => {
+  const cases = fc.record({
+    kafka: fc.constantFrom('2.8', '3.9', '4.4'),
+    fault: fc.constantFrom({ kind: 'restart', node: 0 }, { kind: 'rolling restart' }),
+    at: fc.integer({ min: 1000, max: 120_000 }),
+    consumers: fc.nat({ max: 3 }),
+    deliveryMs: fc.constantFrom(120_000, 300_000),
+  })
+  const law = fc.property(cases, ({ kafka, fault, at, consumers, deliveryMs }) => {
+    const [withCheck, withoutCheck] = [true, false].map((isEnabled) => {
+      const config = { 'delivery.timeout.ms': deliveryMs, 'auto.leader.rebalance.enable': isEnabled }
+      const { traces, readings } = runOf(parse(fileOf({ kafka, config }, [{ ...fault, at }], 'auto', { consumers })))
+      return [traces[0].until, readings]
+    })
+    expect(withCheck).toEqual(withoutCheck)
+  })
+  const restartWithConsumers = { kafka: '4.4', fault: { kind: 'restart', node: 0 }, at: 50_000, consumers: 3 }
+  fc.assert(law, { numRuns: sampledRuns(100), examples: [[{ ...restartWithConsumers, deliveryMs: 120_000 }]] })
+})
