@@ -81,3 +81,13 @@ test('an automatic run that recovers long before the check has the same result a
   const restartWithConsumers = { kafka: '4.4', fault: { kind: 'restart', node: 0 }, at: 50_000, consumers: 3 }
   fc.assert(law, { numRuns: sampledRuns(100), examples: [[{ ...restartWithConsumers, deliveryMs: 120_000 }]] })
 })
+
+test.each([150_000, 160_000, 170_000, 180_000])(
+  'a run that never recovers does not end during the return of a leader, with a delivery timeout of %d ms',
+  (deliveryMs) => {
+    const faults = [RESTART, { kind: 'kill', node: 2, at: 110_000 }]
+    const config = { 'min.insync.replicas': 3, 'delivery.timeout.ms': deliveryMs }
+    const { outage, leaderless } = run(fileOf({ config }, faults, 'auto')).variants[0].measures
+    expect([Boolean(outage.atLeast), Boolean(leaderless.atLeast)]).toEqual([true, false])
+  },
+)

@@ -14,6 +14,7 @@ import {
   type EventIndex,
   eventsOfKind,
   fieldOf,
+  hasRule,
   kindOf,
   NO_EVENT,
   subjectOf,
@@ -25,6 +26,7 @@ import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
 import { type FailoverInput, requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
+import { PREFERRED_ELECTION } from '../../../simulation/cluster/trace/rules.ts'
 import { finiteTimeout, longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { isSessionExpiry } from '../trace/queries.ts'
@@ -214,7 +216,11 @@ export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
 
   return {
     ongoing: describeOngoing(run, lastChangeAt),
-    tryUntil: Math.max(estimateLatestRecoveryAt(run, faultsEndAt), findEndOfFirstBlock(run)),
+    tryUntil: Math.max(
+      estimateLatestRecoveryAt(run, faultsEndAt),
+      findEndOfFirstBlock(run),
+      findEndOfLastReturn(trace),
+    ),
     // No run longer than `tryUntil` is tried, and a wait is only called endless if the run outlasts `longestTimer`.
     longestTimer: Math.max(longestTimerOf(input.world), SHUTDOWN_TIMEOUT_MS),
   }
@@ -225,6 +231,15 @@ function findEndOfFirstBlock({ blocked, counts, input }: FailoverRun): number {
   const isStillBlocked = blocked?.record.returned === NO_EVENT
   if (!isStillBlocked || counts.failed > 0) return 0
   return blocked.from + finiteTimeout(input.producer.config.maxBlock) + TAIL_MS
+}
+
+/**
+ * Returns an instant shortly after the last return of a partition to its preferred leader, or 0 without one. A run that
+ * ended during that election would take the missing leader for a lasting problem.
+ */
+function findEndOfLastReturn(trace: Trace): number {
+  const event = eventsOfKind(trace, PARTITION).findLast((change) => hasRule(trace, change, PREFERRED_ELECTION))
+  return event === undefined ? 0 : timeOf(trace, event) + TAIL_MS
 }
 
 /** Returns whether the simulation has reported at its end that the cluster is still changing. */
