@@ -15,8 +15,9 @@ test('a serious cost reaches the top, and its situation opens with the same figu
   await openLab(page, SHORT_DELIVERY)
   const line = page.locator('.answer-details')
   await expect(page.locator('.answer')).toContainText('Testing what the change costs in other situations')
-  await expect(headline(page)).toHaveAttribute('data-provisional')
+  await expect(headline(page)).toHaveAccessibleName(/in one run$/)
   await outcomes(page)
+  await expect(headline(page)).not.toHaveAccessibleName(/in one run$/)
   await expect(line).toContainText(/^This change has a cost\. If all brokers are down for 45\ss/)
   const before = await headline(page).textContent()
 
