@@ -107,7 +107,9 @@ test.each(sampledSlowInputs(questions))(
     const ends = variant.safe.flatMap(({ from, to }) => [from, to])
     for (const tested of withTenfoldRate(unused))
       for (const value of new Set([suggestion.at, ...ends])) {
-        const chosen = input.set(tested, [0], value)
+        const isLowerEnd = variant.safe.some(({ from }) => from === value)
+        const hasLongerQueue = tested !== unused && isLowerEnd && sweep.question.sides.timer.id === 'delivery'
+        const chosen = input.set(tested, [0], hasLongerQueue ? value + longestQueueMsOf(tested) : value)
         const question = readVerifyQuestion(modelOf(chosen), chosen)
         const { status } = verifyReportOf(perform(sweepOf(question)))
         if (ends.includes(value) && status === 'fails')
@@ -124,6 +126,12 @@ function withTenfoldRate(system) {
   const busier = rate.set(system, [0], 10 * recordRateOf(system.world.workload))
   return isSampled ? [busier] : [system, busier]
 }
+
+/**
+ * A busier producer can have five requests in flight and a batch behind them, each for one round trip. That time counts
+ * against the delivery timeout, so the answer names the rate for which its lower end holds.
+ */
+const longestQueueMsOf = ({ world }) => 6 * 2 * world.latency
 
 /** The runs of `verify` crowd around the worst one, so the share is that of independent runs. */
 function failedShareOf({ model, scenario, requirements }) {
