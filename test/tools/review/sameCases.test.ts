@@ -63,7 +63,7 @@ const anySystem = fc.record({
   seed: fc.nat(99),
 })
 
-test('no drawn run is worse than its failure’s worst, and neither is the other side’s worst case', () => {
+test('no drawn run is worse than its failure’s worst, unless the review warns of that run', () => {
   const law = fc.property(anySystem, ({ id, config, entry, consumers, seed }) => {
     const review = perform(
       reviewOf(smallQuestion([id], config, { seed, workload: { consumers }, ...proposing(entry) })),
@@ -77,14 +77,17 @@ test('no drawn run is worse than its failure’s worst, and neither is the other
     for (const [where] of groupBy(cases, keyOfCase).values())
       for (const { name, failure } of failures) {
         const [readings] = runBand(bandOf(name, failure, where)).run.readings
-        for (const measure of review.columns)
-          expect(readings[measure].value, `${name}: ${measure}`).toBeLessThanOrEqual(
-            failure.outcomes[measure].reading.value,
-          )
+        // Today’s figures leave out a run that only the test of the proposal has found. A warning then tells of it.
+        const warnedRun = failure.warning && failure.sharedRuns.find((run) => keyOfCase(run.where) === keyOfCase(where))
+        for (const measure of review.columns) {
+          const worst = warnedRun?.readings?.[measure] ?? failure.outcomes[measure].reading
+          expect(readings[measure].value, `${name}: ${measure}`).toBeLessThanOrEqual(worst.value)
+        }
       }
   })
   const examples = [
     [{ id: 'follower-stalls', config: SHORT_TIMEOUTS, entry: 'delivery.timeout.ms=60000', consumers: 1, seed: 1 }],
+    [{ id: 'broker-drops-packets', config: {}, entry: 'delivery.timeout.ms=60000', consumers: 0, seed: 1 }],
   ]
   fc.assert(law, { numRuns: examples.length + sampledRuns(15), examples, endOnFailure: true })
 })
