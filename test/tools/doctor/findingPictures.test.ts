@@ -111,7 +111,7 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
       if (!about.startsWith('line ')) continue
       const written = entries
         .filter(({ line }) => `line ${line}` === about)
-        .map(({ key, value }) => [idOf(key), Number(value)])
+        .map(({ key, value }) => [idOf(key), Number.parseFloat(value)])
       expect(written, message).toContainEqual([timer.input, band.values[timer.input]])
     }
 }
