@@ -1,10 +1,11 @@
 // npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`), the
 // frames per second while the cluster view plays, and the times of an answer and of a sweep.
 // It also measures the time from a pointer move to its picture while a slider or a timer is dragged.
-// `-- answers`, `-- sweep` and `-- drags` measure only those.
+// `-- answers`, `-- sweep`, `-- drags` and `-- stops` measure only those.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { benchCurves } from './benchCurve.mjs'
+import { benchStops } from './benchStop.mjs'
 import { withBuiltPage } from './builtPage.mjs'
 
 const EDITS = 100
@@ -206,6 +207,7 @@ async function percentilesIn(page) {
 
 await withBuiltPage(async (open) => {
   if (process.argv.includes('drags')) return benchDrags(open)
+  if (process.argv.includes('stops')) return benchStops(open)
   if (!process.argv.includes('sweep')) await benchAnswers(open)
   if (process.argv.includes('answers')) return
   await benchCurves(open)
@@ -239,4 +241,5 @@ await withBuiltPage(async (open) => {
     }
   console.table(rows)
   await benchDrags(open)
+  await benchStops(open)
 })

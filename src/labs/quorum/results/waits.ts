@@ -14,6 +14,7 @@
 
 import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT, LATENCY, NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
@@ -39,7 +40,7 @@ import {
 } from '../../../simulation/quorum/trace/rules.ts'
 import { findShorteningEndEpoch, nodeOf } from '../trace/queries.ts'
 import { electionsOf } from './elections.ts'
-import { outageAt, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
+import { outageAt, type QuorumHistory, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
 import {
   countReachableVoters,
   listLeaderlessGaps,
@@ -112,6 +113,31 @@ export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { runn
   return { running: runningVoters.length, exists: runningVoters.some(reachesMajority) }
 }
 
+/**
+ * Returns whether there is a majority without the voters that are shutting down. Those still vote, but they leave as soon
+ * as they know a leader, so that leader cannot commit.
+ */
+function keepsMajorityAt(trace: Trace, world: QuorumWorld, at: number): boolean {
+  const history = quorumHistory(trace)
+  const voters = world.voters.filter(
+    (voter) => outageAt(history, voter, at) === undefined && !isShuttingDownAt(history, world, voter, at),
+  )
+  return voters.some(
+    (voter) => 2 * countReachableVoters(history, { ...world, voters }, voter, at) > world.voters.length,
+  )
+}
+
+/** Returns whether a running voter has been asked to shut down, and has not stopped since. */
+function isShuttingDownAt(history: QuorumHistory, world: QuorumWorld, voter: number, at: number): boolean {
+  const requests = shutdownsOf(world).filter((event) => event.node === voter && event.at <= at)
+  const lastStop = history.of(voter).outages.findLast((outage) => outage.what === 'stopped' && outage.at <= at)
+  // A voter that is paused or stopped ignores the request.
+  const accepted = requests.filter((request) => outageAt(history, voter, request.at) === undefined)
+  return accepted.some((request) => request.at > (lastStop?.at ?? -1))
+}
+
+const shutdownsOf = memoize((world: QuorumWorld) => world.events.filter(({ what }) => what === 'shutdown'))
+
 /** Returns the events at which a part can end, in order: the expiries of timers, and the changes of the majority. */
 function listPossibleEnds(trace: Trace, world: QuorumWorld): EventIndex[] {
   const electionTriggers = electionsOf(trace, world).map(({ trigger }) => trigger.event)
@@ -124,7 +150,7 @@ function listPossibleEnds(trace: Trace, world: QuorumWorld): EventIndex[] {
   )
   const majorityChanges = eventsOfKind(trace, FAULT, HEALED, HAPPENED).filter((event) => {
     const at = timeOf(trace, event)
-    return majorityAt(trace, world, at - 1).exists !== majorityAt(trace, world, at).exists
+    return keepsMajorityAt(trace, world, at - 1) !== keepsMajorityAt(trace, world, at)
   })
   return [...electionTriggers, ...timeoutsBeforeBackoffs, ...timeouts, ...majorityChanges].sort((a, b) => a - b)
 }
@@ -241,7 +267,7 @@ function addPart(context: GapContext, to: number, event: EventIndex, awaited: Aw
   const from = findNextStart(context)
   if (to <= from) return
   // Without a majority, no timer and no message can help.
-  const reason = majorityAt(trace, world, from).exists ? awaited : MAJORITY
+  const reason = keepsMajorityAt(trace, world, from) ? awaited : MAJORITY
 
   // Neighbors with the same rule object become one part. But a rule with a setting is not merged, so that two election
   // timeouts in a row stay two parts.
