@@ -93,11 +93,12 @@ test('no remedy leads to a quorum below the bound', () => {
       fc.constantFrom(1, 3),
       (timeout, latency, controllers) => {
         const scenario = failover(timeout, { latency, controllers })
+        // A single controller has no followers, and so no bound, until a remedy adds more.
         for (const values of [scenario, convert(scenario)].flatMap(proposedFor))
-          if (FETCH in values || 'controllers' in values)
+          if ((FETCH in values && controllers > 1) || 'controllers' in values)
             expect(values[FETCH] ?? timeout).toBeGreaterThan(Math.max(525, 2 * latency))
       },
     ),
-    { numRuns: sampledRuns(20) },
+    { numRuns: 1 + sampledRuns(200), examples: [[400, 750, 1]] },
   )
 })
