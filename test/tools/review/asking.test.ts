@@ -59,7 +59,18 @@ test('an assumption gives the same review at the start as at the end, where it r
       [],
     )
   })
-  const examples = [[{ failures: ['broker-crashes'], config: SHORT_TIMEOUTS, unsimulated: OF_CONTROLLERS }]]
+  const examples = [
+    [{ failures: ['broker-crashes'], config: SHORT_TIMEOUTS, unsimulated: OF_CONTROLLERS }],
+    [
+      {
+        failures: ['broker-drops-packets'],
+        config: {},
+        unsimulated: OF_CONTROLLERS,
+        requirements: ['lost = 0', 'failed = 0'],
+        seed: 93,
+      },
+    ],
+  ]
   fc.assert(law, { numRuns: examples.length + sampledRuns(10), examples, endOnFailure: true })
 })
 
