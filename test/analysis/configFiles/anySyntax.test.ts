@@ -75,7 +75,8 @@ describe.each(syntaxes)('any text as %s', (syntax) => {
           expect(lines[line - 1]).toContain(written)
       },
     )
-    fc.assert(property, { numRuns: sampledRuns(200) })
+    const afterMistake = '  "linger.ms" => 5,\ndef f():\n    return Producer({\n  "linger.ms" -> "5",\n'
+    fc.assert(property, { numRuns: 1 + sampledRuns(200), examples: [[afterMistake]] })
   })
 })
 

@@ -78,14 +78,13 @@ export function parseLeaves(writtenText: string, note: AddNote): Leaf[][] {
   const textWithoutTokens = replaceBuildTokens(writtenText)
   const text = removeTemplateActions(textWithoutTokens, note)
   const isTemplate = text !== textWithoutTokens
-  const lineCounter = new LineCounter()
+  const lineCounter = countLines(text)
   const walk: Walk = { text, lineCounter, note, nodesLeft: MAX_NODES, leaves: [], nodesByAnchor: new Map() }
   try {
     const documents = parseAllDocuments(text, {
       schema: 'failsafe',
       uniqueKeys: false,
       prettyErrors: false,
-      lineCounter,
     })
     return documents.map((document) => {
       noteFirstError(document, text, lineCounter, isTemplate, note)
@@ -98,6 +97,14 @@ export function parseLeaves(writtenText: string, note: AddNote): Leaf[][] {
     note(1, 'The file is nested too deeply to be read.', 'unread')
     return []
   }
+}
+
+/** The parser can fill such a counter too, but it misses the line breaks in text that it skips after a mistake. */
+function countLines(text: string): LineCounter {
+  const lineCounter = new LineCounter()
+  lineCounter.addNewLine(0)
+  for (const { index } of text.matchAll(/\n/g)) lineCounter.addNewLine(index + 1)
+  return lineCounter
 }
 
 function flattenDocument(walk: Walk, root: unknown): Leaf[] {
