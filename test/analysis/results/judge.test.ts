@@ -7,7 +7,7 @@ import { pairCases } from '../../../src/analysis/results/outcomes/beyondChance.t
 import { isMark, judge } from '../../../src/analysis/results/outcomes/judge.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
-import { parse } from '../../../src/entry/library/index.ts'
+import { analyze, parse } from '../../../src/entry/library/index.ts'
 import { madeUpCount, madeUpWait } from '../../support/madeUpRuns.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -97,4 +97,17 @@ describe('two equal variants with different seeds', () => {
     expect(judgments.length).toBeGreaterThan(12)
     expect(judgments.filter(isMark).length).toBeLessThanOrEqual(Math.ceil(0.02 * judgments.length))
   })
+})
+
+test('a wait that is the same in both variants has no mark, even if it makes a call fail in only one', () => {
+  const { outcomes } = analyze({
+    lab: 'client',
+    until: 'auto',
+    world: { nodes: 1, faults: [{ kind: 'pause', node: 0, at: 0, until: 48_000 }] },
+    variants: [9000, 120_000].map((ms) => ({ config: { 'max.block.ms': ms } })),
+  })
+  expect(outcomes.rows.map(({ measure, cells }) => [measure, cells[1].effect])).toEqual([
+    ['metadata', undefined],
+    ['blocked', 'better'],
+  ])
 })
