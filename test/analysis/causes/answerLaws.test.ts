@@ -6,6 +6,7 @@ import { inputOf, releaseInput } from '../../../src/base/scenario/inputs/inputs.
 import { analyze, run } from '../../../src/entry/library/index.ts'
 import { inputIdOf } from '../../../src/tools/doctor/librdkafka/inputIds.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
+import { runOf } from '../../support/run.ts'
 
 const isWait = ({ unit, value, atLeast }) => unit === 'ms' && value >= 1000 && !atLeast
 
@@ -55,8 +56,12 @@ function checkVariant(scenario, { measure: id, variants }, variant, applies) {
   const harmsRecords = ['failed', 'lost', 'unwritten'].some((each) => measures[each]?.range?.max > 0)
   if (id === 'margin' || !isWait(main) || harmsRecords || changes.length === 0) return
   applies('first change')
-  const after = run(withChange(scenario, variant, changes[0])).variants[variant].measures
+  const changed = withChange(scenario, variant, changes[0])
+  const after = run(changed).variants[variant].measures
   if (after[id].value <= 1.25 * main.range.max) return
+  // A call that now succeeds may take longer than its failure did.
+  const [failedBefore, failsAfter] = [scenario, changed].map((each) => runOf(each).readings[variant][id].fails)
+  if (failedBefore && !failsAfter) return
   const avoided = ['removals', 'elections', 'rebalances', 'expired'].filter(
     (each) => after[each]?.value < measures[each]?.value,
   )
