@@ -10,8 +10,8 @@ import { runCurrentScenario } from '../../src/app/state/run.ts'
 import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
 import { applyNamedInput } from '../../src/app/state/typing.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
+import { pictureLanes } from '../../src/app/state/view/mainLanes.ts'
 import { applyView, linkOf } from '../../src/app/state/view/storedView.ts'
-import { visibleLaneGroups } from '../../src/app/state/view/visibleLanes.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { decode, withChecksum } from '../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -78,7 +78,7 @@ test.each(ordinaryCases(sampledRuns(15)).map(([name, scenario], n) => [name, sce
     changeView(details[n % details.length])
     const text = await expectSameImage()
     expect(text).toContain(' → ')
-    for (const { lanes } of visibleLaneGroups(appState())) for (const { name } of lanes) expect(text).toContain(name)
+    for (const { lanes } of pictureLanes(appState()).groups) for (const { name } of lanes) expect(text).toContain(name)
   },
 )
 

@@ -10,7 +10,7 @@ import { comparedOf } from '../results/mainMeasure.ts'
 import { questionOnOpening } from '../results/picture/comparisonQuestion.ts'
 import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
-import { chooseLeftOutLanes, withoutLanes } from '../results/picture/laneNeeds.ts'
+import { chooseLeftOutLanes, keepUnneeded, withoutLanes } from '../results/picture/laneNeeds.ts'
 import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
 import { withRealRuns } from '../results/picture/realRun.ts'
 import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
@@ -34,7 +34,7 @@ import type { Snapshot } from './snapshot.ts'
  */
 export function snapshotOf(
   givenRun: ShownRun,
-  { was: baselineRun, ...urlAndDate }: Pick<Snapshot, 'url' | 'date'> & Partial<Pick<Snapshot, 'was'>>,
+  { was: baselineRun, ...urlAndDate }: Pick<Snapshot, 'url' | 'date'> & { readonly was?: ShownRun | undefined },
 ): Snapshot {
   const run = givenRun.question ? givenRun : withViewQuestion(givenRun)
   const { view = {} } = run.scenario
@@ -97,22 +97,27 @@ function chooseLanes(
   run: ShownRun,
   compared: Compared,
   storedEvent: EventRef | undefined,
-  baselineRun: Snapshot['was'],
+  baselineRun: ShownRun | undefined,
 ): Pick<Snapshot, 'groups' | 'shown' | 'faults' | 'drawn'> {
   const { view = {} } = run.scenario
   const groups = run.variants.map(({ group }) => group)
   const drawn = drawnVariants(run.traces.length, compared, storedEvent?.variant, view.allVariants)
   // These timers decide the result, so they are drawn although the question lacks them.
   const extraTimers = extraTimersOf(run, compared)
-  const timeline = timelineLanesOf(run, groups, {
-    open: drawn,
-    ...readUnfoldedLanes(view),
-    was: baselineRun,
-    extraTimers,
-  })
+  const choice = { open: drawn, ...readUnfoldedLanes(view), extraTimers }
+  const timeline = timelineLanesOf(run, groups, { ...choice, was: baselineRun })
   // A real run is a recording of the same scenario on real Kafka.
   const allLanes = showsRealRun(run.scenario) ? withRealRuns(timeline.groups, run, baselineRun) : timeline.groups
-  const leftOut = view.moreLanes || view.allTimers ? [] : [...chooseLeftOutLanes(run, allLanes).keys()]
+
+  // The page chooses the lanes for the run before the edits, because an edit must not remove a lane.
+  function listLeftOutLanes(): string[] {
+    if (!baselineRun) return [...chooseLeftOutLanes(run, allLanes).keys()]
+    const before = { ...baselineRun, question: run.question }
+    const groupsBefore = before.variants.map(({ group }) => group)
+    const leftOutBefore = chooseLeftOutLanes(before, timelineLanesOf(before, groupsBefore, choice).groups)
+    return [...keepUnneeded(leftOutBefore, run, allLanes).keys()]
+  }
+  const leftOut = view.moreLanes || view.allTimers ? [] : listLeftOutLanes()
   return { groups, shown: withoutLanes(allLanes, leftOut), faults: timeline.faults, drawn }
 }
 

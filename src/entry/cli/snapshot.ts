@@ -35,7 +35,7 @@ export function takeSnapshot(run: Run, pageAddress: string | undefined): Snapsho
   // The link has a short code for the result, so that whoever opens it can tell whether they get the same.
   const url = shareableUrlOf(checkedLink(ownRunOf(run)), pageAddress)
   const drawnRun = fillToAxisEnd(addLanes(run))
-  return snapshotOf(drawnRun, { url, date: today(), was: baselineRun })
+  return snapshotOf(drawnRun, { url, date: today(), was: baselineRun && addLanes(baselineRun) })
 }
 
 /** Returns the run of the scenario before the user's edits, or undefined if the view names none that differs. */

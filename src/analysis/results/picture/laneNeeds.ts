@@ -38,6 +38,14 @@ export function chooseLeftOutLanes(run: Run, groups: readonly LaneGroup[]): Lane
   return leftOut
 }
 
+/** Returns those of the lanes that were left out before an edit which the edited run has not made important. */
+export function keepUnneeded(leftOut: LaneNeeds, run: Run, groups: readonly LaneGroup[]): LaneNeeds {
+  const needs = laneNeedsOf(run, groups)
+  const isUnneeded = ([key, needBefore]: [string, number]): boolean =>
+    (needs.get(key) ?? needBefore) <= Math.max(needBefore, NEED.doesNotExpire)
+  return new Map([...leftOut].filter(isUnneeded))
+}
+
 /** Returns the groups without the lanes that have these keys. */
 export const withoutLanes = (groups: readonly LaneGroup[], keys: readonly string[]): LaneGroup[] =>
   groups.map((group, variant) => ({

@@ -5,9 +5,8 @@
 
 import {
   chooseLeftOutLanes,
+  keepUnneeded,
   type LaneNeeds,
-  laneNeedsOf,
-  NEED,
   withoutLanes,
 } from '../../../analysis/results/picture/laneNeeds.ts'
 import type { TimelineLanes } from '../../../analysis/results/picture/timelineLanes.ts'
@@ -40,17 +39,9 @@ export function listLeftOutLanes(state: AppState): string[] {
   const lanes = visibleLanes(state)
   // A lane that came back during a gesture would move the picture under the pointer.
   if (!gesture && omission.checked !== lanes) {
-    omission = { picture, leftOut: keepUnneeded(omission.leftOut, run, lanes), checked: lanes }
+    omission = { picture, leftOut: keepUnneeded(omission.leftOut, run, lanes.groups), checked: lanes }
   }
   return [...omission.leftOut.keys()]
-}
-
-/** Returns those of the left-out lanes that the user's edits have not made important. */
-function keepUnneeded(leftOut: LaneNeeds, run: StoredRun, { groups }: TimelineLanes): LaneNeeds {
-  const needs = laneNeedsOf(run, groups)
-  const isUnneeded = ([key, needBefore]: [string, number]): boolean =>
-    (needs.get(key) ?? needBefore) <= Math.max(needBefore, NEED.doesNotExpire)
-  return new Map([...leftOut].filter(isUnneeded))
 }
 
 const filteredLanes = memoize((_: TimelineLanes) => new Map<string, TimelineLanes>())
