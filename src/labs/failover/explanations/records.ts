@@ -162,6 +162,17 @@ export function retryWritesAgain(facts: Facts): WrittenExplanation | undefined {
   }
 }
 
+export function lateRequestIsStored(facts: Facts): WrittenExplanation | undefined {
+  const { reordered, input, setting, timersOf } = facts
+  if (reordered.length === 0 || input.producer.config.retries > 0) return undefined
+  if (expiredRequestsOf(facts).length === 0) return undefined
+  return {
+    text: `The producer gives up on its requests after ${setting(REQUEST_KEY)}, and sends newer records on a new connection. The leader stores those first, and then reads a request that still waits on the old connection.`,
+    timers: timersOf(REQUEST_KEY),
+    suspects: [REQUEST_KEY, 'max.in.flight.requests.per.connection'],
+  }
+}
+
 export function retryOvertakes({ reordered, setting }: Facts): WrittenExplanation | undefined {
   if (reordered.length === 0) return undefined
   return {

@@ -45,6 +45,7 @@ import {
 import { harmlessEntries, isolatedLeaderAcknowledgesAlone, nothingFails, onlyConsumersFail } from './harmless.ts'
 import { producerLeavesSooner } from './producer.ts'
 import {
+  lateRequestIsStored,
   leaderRecognizesRetry,
   lossReasonsOf,
   oldLeaderCannotAcknowledge,
@@ -99,7 +100,10 @@ const byMeasure: { readonly [measure in keyof typeof failoverMeasures]: MeasureE
     failedButWritten: ofFailures,
     duplicates: { present: retryWritesAgain, absent: firstOf(nothingFails, leaderRecognizesRetry, noRetryIsWritten) },
     firstError: ofFailures,
-    reordered: { present: retryOvertakes, absent: firstOf(nothingFails, noBatchOvertakes) },
+    reordered: {
+      present: firstOf(lateRequestIsStored, retryOvertakes),
+      absent: firstOf(nothingFails, noBatchOvertakes),
+    },
     fenced: {
       present: firstOf(sessionIsShorterThanHeartbeat, healthyBrokerIsFenced, sessionExpires),
       absent: firstOf(nothingFails, noBrokerComesBackFenced),
@@ -214,7 +218,7 @@ function listReasons(facts: DrawnFacts): Reasons {
     case 'duplicates':
       return [retryWritesAgain(facts)]
     case 'reordered':
-      return [retryOvertakes(facts)]
+      return [lateRequestIsStored(facts) ?? retryOvertakes(facts)]
     case 'blocked':
       return [sendBlocks(facts)]
     case 'expired':
