@@ -40,8 +40,8 @@ const textsOf = memoize((pair: Scenario): RunText[] => [
   // A row of a Markdown table states a value too.
   ...textsOfRun(withTable(runOf(variantAlone(pair, 0)))).map((each) => ({
     ...each,
-    // A link keeps the Java client's values for the user's return to that client.
-    text: each.text.replace(/^\| `([a-z.]+)` \| /, '$1=').replace(/&v\d\.parked\.[^&]+/g, ''),
+    // A link keeps the Java client's values for the user's return to that client, and has the stored key of the ack timeout.
+    text: each.text.replace(/^\| `([a-z.]+)` \| /, '$1=').replace(/&v\d\.(parked|topic)\.[^&]+/g, ''),
   })),
 ])
 
