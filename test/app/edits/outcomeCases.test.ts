@@ -90,7 +90,7 @@ test('a lucky run of today does not hide the gain of a proposal', async () =>
     ),
   ).toMatchInlineSnapshot(`
     "Writes stop for 60 s today, and for 10 s with the proposal, in 2 of 6 partitions (up to 7.6 s in 4 more)
-    Typical result and range in 13 runs:
+    Typical result and range in 15 runs:
     Outcome | Today | Proposal
     Writes stop | 60 s (33 to 61 s) | 10 s, better (10 to 11 s)
     No record is lost, no send fails, no record is duplicated, and the records stay in order."
