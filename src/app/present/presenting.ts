@@ -28,10 +28,16 @@ export function usePresenting(): boolean {
       document.removeEventListener('fullscreenchange', onFullscreenChange)
       // The component can also go away while the presentation goes on.
       const hasEnded = !isPresenting()
-      if (hasEnded && document.fullscreenElement) void document.exitFullscreen()
+      if (hasEnded && document.fullscreenElement) leaveFullscreen()
     }
   }, [isOn])
   return isOn
+}
+
+/** That takes a while, and its event must not end a presentation that the user has entered with Forward meanwhile. */
+function leaveFullscreen(): void {
+  document.addEventListener('fullscreenchange', (event) => event.stopImmediatePropagation(), { once: true })
+  void document.exitFullscreen()
 }
 
 /** Lets the keyboard go to the next step and back, unless a dialog or a menu is open. */
