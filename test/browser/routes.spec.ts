@@ -21,13 +21,15 @@ const screenOf = (page) =>
   page.evaluate(() => {
     const texts = (selector) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent)
     const hasSlowHeading = document.querySelector('main.review, .sides-band, main.overview')
+    // After an edit, only the presenter keeps the last slide, with the verdicts on the unedited example.
+    const withoutTotal = (text) => (location.hash.includes('&was=') ? text.replace(/ of \d+/, '') : text)
     return {
       kind: document.querySelector('main')?.className.replace(/ stale/, ''),
       destination: texts('.destinations > [aria-current=page], .destinations [aria-current=page]'),
       heading: hasSlowHeading ? [] : texts('h1'),
       picture: texts('.timelines-toolbar [aria-selected=true], .present-views > [aria-pressed=true]'),
       lanes: texts('main:not(.review, .lesson, .overview) li.timeline-name > span'),
-      slide: texts('.present .step-buttons > span:not([role])'),
+      slide: texts('.present .step-buttons > span:not([role])').map(withoutTotal),
       step: document.querySelector('.lesson progress')?.ariaLabel,
       values: [...document.querySelectorAll('.lab .sliders input[type=text]')].map(({ value }) => value),
     }
@@ -71,7 +73,8 @@ async function settle(page) {
         const now = { screen: await screenOf(page), url: page.url() }
         const isSame = JSON.stringify(now) === JSON.stringify(last)
         last = now
-        return isSame && !(await page.locator('.stale, html[data-typing]').count())
+        const isLoaded = (await page.locator('h1').count()) > 0
+        return isSame && isLoaded && !(await page.locator('.stale, html[data-typing]').count())
       },
       { intervals: [700] },
     )
@@ -137,7 +140,12 @@ test('the link of a slide has the presenter’s values, and that of a claim has 
 
   await openLab(page, 'kip-601/3')
   await page.getByRole('tab', { name: 'Messages' }).click()
-  expect(await copyFromShare(page, 'Copy link')).toMatch(/tab=messages.*\/kip-601\/3$/)
+  const claim = await headline(page).textContent()
+  const link = await copyFromShare(page, 'Copy link')
+  expect(link).toMatch(/tab=messages.*\/kip-601\/3$/)
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(headline(page)).toHaveText(claim)
 })
 
 test('an open claim leads its talk and its note, with its verdict', async ({ page }) => {

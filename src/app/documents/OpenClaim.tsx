@@ -40,15 +40,19 @@ type ShownRun = {
   readonly preset: string | undefined
   readonly isEdited: boolean | undefined
   readonly compared: Compared | undefined
+  readonly variantCount: number | undefined
 }
 
 /** Undefined if the address names no claim, or if the page has gone on to another preset. */
-export function openClaimOf(address: DocumentAddress, { preset, isEdited, compared }: ShownRun): OpenClaim | undefined {
+export function openClaimOf(address: DocumentAddress, shown: ShownRun): OpenClaim | undefined {
+  const { preset, isEdited, compared, variantCount = 0 } = shown
   const listed = claimAt(address)
   if (!listed || listed.claim.preset !== preset) return undefined
   const { inputs, picture } = listed.claim
+  // Two variants are always both drawn, so a link does not store which are compared.
+  const drawsSameVariants = variantCount <= 2 || isEqual(compared, picture.compared)
   return {
-    heading: !isEdited && isEqual(compared, picture.compared) ? headingOf(listed) : undefined,
+    heading: !isEdited && drawsSameVariants ? headingOf(listed) : undefined,
     inputs,
     evidence: picture.showsNodeChoices && (
       <AfterDrag>

@@ -23,10 +23,11 @@ export function useOpenClaim(): OpenClaim | undefined {
   const preset = useAppState(({ draft }) => opened && sourcePresetOf(draft.scenario)?.id)
   const isEdited = useAppState(({ draft }) => opened && isEditedExample(draft.scenario))
   const compared = useAppState(({ view }) => opened && view.chosen.compared)
+  const variantCount = useAppState(({ draft }) => opened && draft.scenario.variants.length)
   const module = useOnDemand(openClaims, opened !== undefined) ?? openClaims.loaded
   return useMemo(
-    () => opened && module?.openClaimOf(opened, { preset, isEdited, compared }),
-    [module, opened, preset, isEdited, compared],
+    () => opened && module?.openClaimOf(opened, { preset, isEdited, compared, variantCount }),
+    [module, opened, preset, isEdited, compared, variantCount],
   )
 }
 
@@ -38,6 +39,7 @@ export function findLeadingClaim(): LeadingClaim | undefined {
     preset: sourcePresetOf(draft.scenario)?.id,
     isEdited: isEditedExample(draft.scenario),
     compared: view.chosen.compared,
+    variantCount: draft.scenario.variants.length,
   }
   return claim && openClaims.loaded?.openClaimOf(claim, shown)?.heading?.lead
 }
