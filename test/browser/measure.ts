@@ -52,8 +52,8 @@ export const overlappingTextsOf = (page: Page): Promise<string[]> =>
         })
       },
     )
-    // Lanes scroll behind the opaque bars at the bottom of the window.
-    const barOf = ({ node }) => node.parentElement.closest('.timelines-footer, .phone-bar')
+    // Lanes scroll behind the opaque bars at the bottom of the window, and steps behind the opaque names of their rows.
+    const barOf = ({ node }) => node.parentElement.closest('.timelines-footer, .phone-bar, .steps-names, .steps-name')
     // The box of a line is higher than its letters. A text that ends in an ellipsis has 2 boxes.
     const overlap = (a, b) =>
       a.node !== b.node &&
