@@ -24,6 +24,8 @@ type Stage = { readonly events: number; readonly least: number; readonly most: n
 const SCREENING: Stage = { events: 12_000, least: 2, most: 12 }
 const USUAL: Stage = { events: 0, least: 8, most: 8 }
 const CLOSE_CALL: Stage = { events: 60_000, least: 8, most: 48 }
+/** A failure in more than this share of the first cases counts as the typical result. */
+const CLEAR_MAJORITY = 2 / 3
 
 /** Returns the ids of the measures that are compared in a situation. */
 export function listJudgedMeasures(scenario: Scenario, { measure, endsInError }: Situation): string[] {
@@ -67,12 +69,15 @@ export function* runPairedCases(model: LabModel, scenario: Scenario, situation: 
   return paired
 }
 
-/** Returns whether a measure differs in some cases, although the judge does not find that in the typical one. */
+/** Returns whether a measure differs in some cases, but not clearly in the typical one. */
 function isCloseCall(scenario: Scenario, id: string, cases: readonly CasePair[]): boolean {
   const judgment = judge(scenario, id, cases)
-  if (isMark(judgment)) return judgment.isOfSomeRuns
   const measure = labOf(scenario).measures[id]
-  return cases.some(([before, after]) => findLargeChange(measure, before[id], after[id]))
+  const differing = cases.filter(([before, after]) => findLargeChange(measure, before[id], after[id]))
+  if (!isMark(judgment)) return differing.length > 0
+  // A failure in a third of all runs can be the typical one of a few, and its line would then leave out the share.
+  const hasSeriousHarm = differing.some((pair) => pair.some((readings) => isSeriousHarm(measure, readings[id])))
+  return judgment.isOfSomeRuns || (hasSeriousHarm && differing.length <= CLEAR_MAJORITY * cases.length)
 }
 
 /** Returns whether only one system has a serious harm in a case, and has it from a rare race that both can lose. */
