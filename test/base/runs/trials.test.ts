@@ -30,7 +30,7 @@ test('a trace is not kept', () =>
   expect([1, 2].map(() => tried({ seed: 9003, withTrace: true }).ran)).toEqual([true, true]))
 
 test('the oldest results are dropped when the limit is reached', () => {
-  const tryLarge = (seed) => tried({ seed, scenario: { ...scenario, title: 'x'.repeat(3_000_000) } }).ran
+  const tryLarge = (seed) => tried({ seed, scenario: { ...scenario, note: 'x'.repeat(3_000_000) } }).ran
   for (const seed of [9004, 9005, 9006, 9007]) tryLarge(seed)
   expect([9007, 9004].map(tryLarge)).toEqual([false, true])
 })
@@ -41,4 +41,9 @@ test('a limit that moves with the end of the run leads to few attempts', () => {
   const [{ measured }] = finish(runTrials({ ...engineFor(trial.plan.inputs[0]), progress }, [trial]))
   expect(measured.until).toBe(86_400_000)
   expect(progress.mock.calls.length).toBeLessThan(12)
+})
+
+test('a trial with another title does not run again', () => {
+  const tryTitled = (title) => tried({ seed: 9009, scenario: { ...scenario, title } }).ran
+  expect(['No failure', 'A broker goes offline'].map(tryTitled)).toEqual([true, false])
 })
