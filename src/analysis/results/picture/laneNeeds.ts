@@ -13,7 +13,7 @@ import { chooseQuestionAbout, questionOf, timersBehind } from './pictureQuestion
 import { findPresetQuestion } from './presetQuestion.ts'
 
 /** From the least needed. */
-export const NEED = { playsNoPart: 0, doesNotExpire: 1, expires: 2, stays: 3 } as const
+const NEED = { playsNoPart: 0, doesNotExpire: 1, expires: 2, stays: 3 } as const
 
 /** The need of each timer's lane, by `laneKeyOf`. */
 export type LaneNeeds = ReadonlyMap<string, number>
@@ -54,7 +54,7 @@ export const withoutLanes = (groups: readonly LaneGroup[], keys: readonly string
   }))
 
 /** Returns the needs of the timers in `groups`, which has one group for each variant of the run. */
-export function laneNeedsOf(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
+function laneNeedsOf(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
   const { measure } = questionOf(run, groups)
   const namedIds = listNamedTimers(run, groups)
   const needs = new Map<string, number>()
