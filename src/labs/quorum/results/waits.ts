@@ -42,6 +42,7 @@ import { findShorteningEndEpoch, nodeOf } from '../trace/queries.ts'
 import { electionsOf } from './elections.ts'
 import { outageAt, type QuorumHistory, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
 import {
+  areLinked,
   countReachableVoters,
   listLeaderlessGaps,
   type UnavailableLeader,
@@ -122,9 +123,8 @@ function keepsMajorityAt(trace: Trace, world: QuorumWorld, at: number): boolean 
   const voters = world.voters.filter(
     (voter) => outageAt(history, voter, at) === undefined && !isShuttingDownAt(history, world, voter, at),
   )
-  return voters.some(
-    (voter) => 2 * countReachableVoters(history, { ...world, voters }, voter, at) > world.voters.length,
-  )
+  const countLinked = (voter: number): number => voters.filter((other) => areLinked(world, voter, other, at)).length
+  return voters.some((voter) => 2 * countLinked(voter) > world.voters.length)
 }
 
 /** Returns whether a running voter has been asked to shut down, and has not stopped since. */
