@@ -40,12 +40,12 @@ type ShownRun = {
   readonly preset: string | undefined
   readonly isEdited: boolean | undefined
   readonly compared: Compared | undefined
-  readonly variantCount: number | undefined
+  readonly variantCount: number
 }
 
 /** Undefined if the address names no claim, or if the page has gone on to another preset. */
 export function openClaimOf(address: DocumentAddress, shown: ShownRun): OpenClaim | undefined {
-  const { preset, isEdited, compared, variantCount = 0 } = shown
+  const { preset, isEdited, compared, variantCount } = shown
   const listed = claimAt(address)
   if (!listed || listed.claim.preset !== preset) return undefined
   const { inputs, picture } = listed.claim

@@ -23,7 +23,7 @@ export function useOpenClaim(): OpenClaim | undefined {
   const preset = useAppState(({ draft }) => opened && sourcePresetOf(draft.scenario)?.id)
   const isEdited = useAppState(({ draft }) => opened && isEditedExample(draft.scenario))
   const compared = useAppState(({ view }) => opened && view.chosen.compared)
-  const variantCount = useAppState(({ draft }) => opened && draft.scenario.variants.length)
+  const variantCount = useAppState(({ draft }) => draft.scenario.variants.length)
   const module = useOnDemand(openClaims, opened !== undefined) ?? openClaims.loaded
   return useMemo(
     () => opened && module?.openClaimOf(opened, { preset, isEdited, compared, variantCount }),
