@@ -34,7 +34,10 @@ export function usePresenting(): boolean {
   return isOn
 }
 
-/** That takes a while, and its event must not end a presentation that the user has entered with Forward meanwhile. */
+/**
+ * Leaves the full screen, and hides the event of that exit. The event comes late, and would otherwise end a presentation
+ * that the user has entered with Forward meanwhile.
+ */
 function leaveFullscreen(): void {
   document.addEventListener('fullscreenchange', (event) => event.stopImmediatePropagation(), { once: true })
   void document.exitFullscreen()

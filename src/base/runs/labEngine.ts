@@ -29,8 +29,8 @@ export type LabEngine = {
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
   progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
   /**
-   * Returns the earliest instant after `after`, in ms, at which the system may disturb itself although it has recovered
-   * from its faults. An automatic run tries to end before that.
+   * Returns when the next periodic work is expected that can interrupt a recovered system, such as a change of its
+   * leaders. Times are in ms. An automatic run tries to end before that.
    */
   nextRoutineAt?(input: RunInput, after: number): number
   /** Starts building the lanes of a finished run. `opens` is what to show first. */

@@ -33,7 +33,8 @@ export const engine: LabEngine = {
     outage: withRaceMarked(failoverRun(trace, input), readings.outage),
   }),
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
-  // The controller gives partitions back to their preferred leaders. Its first check comes no sooner than this.
+  // The controller gives partitions back to their preferred leaders (QuorumController.registerElectPreferred). Its first
+  // check comes no sooner than this. Later checks can come at other times, up to Kafka 3.9 or after a new controller.
   nextRoutineAt: ({ config: { leaderCheck } }: FailoverInput, after) =>
     leaderCheck ? nextTick(after, 0, leaderCheck.interval) : Infinity,
   lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
