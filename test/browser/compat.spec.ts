@@ -89,6 +89,18 @@ test('1.9.0: each address opens its comparison, run, slide, claims or lesson', a
   }
 })
 
+test('2.0.0: each address opens its claim, slide or run', async ({ page }) => {
+  const { surface } = packagedReleases.find(({ name }) => name.startsWith('2.0.0'))
+  await holdTrials({ page })
+  for (const address of surface.page.addresses) {
+    await openLab(page, address.slice(1))
+    const [, slide] = /\/slide\/(\d+)$/.exec(address) ?? []
+    if (slide) await expect(page.locator('.step-buttons')).toContainText(`${slide} of `)
+    else if (address.endsWith('/kip-601/3')) await expect(page.getByRole('link', { name: 'Next claim' })).toBeVisible()
+    else await expect(page.locator('.timeline').first()).toBeVisible()
+  }
+})
+
 for (const { name, folder, surface } of packagedReleases) {
   for (const call of surface.calls.filter(needsBuiltPage))
     test(`${name}: ${call.args.join(' ')}`, async () => {

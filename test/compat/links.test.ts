@@ -19,7 +19,7 @@ const expectedFormOf = (scenario) =>
 
 test('the corpora are complete', () =>
   expect([firstRelease, ...packagedReleases].map(({ entries }) => entries.length)).toEqual([
-    552, 353, 254, 95, 56, 36, 16, 16, 12, 9, 11, 33,
+    552, 353, 254, 95, 56, 36, 16, 16, 12, 9, 11, 33, 36,
   ]))
 
 // A scenario may get a shorter link when a preset is added, and a compressed link follows the order in which

@@ -2,12 +2,10 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { IDLE_INTERVAL_KEY } from '../../src/base/kafka/fetchBound.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { fromLink, presets } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
 import { packagedReleases, readStored } from '../support/corpus.ts'
-import { withIdleLog } from '../support/quorum/idleLog.ts'
 
 const released = JSON.parse(readStored(`${packagedReleases.at(-1).folder}presets.json.gz`).toString())
 
@@ -22,11 +20,8 @@ const runOf = ({ lab, seed, until, world, variants }) => ({
 
 test('each released preset keeps its place and its run', () => {
   expect(idsOf(presets.slice(0, released.length))).toEqual(idsOf(released))
-  for (const [n, { id, scenario }] of released.entries()) {
-    // Each quorum had an idle log. A preset that is about that log keeps its run by stating it.
-    const statesIdleLog = presets[n].scenario.variants[0].config.controller?.[IDLE_INTERVAL_KEY] === 0
-    expect(runOf(presets[n].scenario), id).toEqual(runOf(statesIdleLog ? withIdleLog(scenario) : scenario))
-  }
+  for (const [n, { id, scenario }] of released.entries())
+    expect(runOf(presets[n].scenario), id).toEqual(runOf(scenario))
 })
 
 test('the library and the command list all presets, in the same order', async () => {

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-const RELEASES = ['1.8.0-7ac30e29', '1.9.0-adbedea1']
+const RELEASES = ['1.8.0-7ac30e29', '1.9.0-adbedea1', '2.0.0-146f067c']
 const TYPES =
   'DiagnosisReport DoctorReport Preset Problem Result ReviewReport Scenario ScenarioFile SweepReport VerifyReport'
 

@@ -39,6 +39,7 @@ export const packagedReleases = [
   '1.7.0-f280ff20',
   '1.8.0-7ac30e29',
   '1.9.0-adbedea1',
+  '2.0.0-146f067c',
 ]
   .map(releaseOf)
   .map((release) => ({
