@@ -5,15 +5,20 @@ import { expect, test } from 'vitest'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { analyzedPreset } from '../support/presetRuns.ts'
+import { testedPreset } from '../support/presetRuns.ts'
 import { sampled } from '../support/sample.ts'
+import { verifyPinnedAdvice } from './pinnedAdvice.ts'
 import { storyOf } from './story.ts'
 
-const textOf = (scenario: Scenario): string => storyOf(analyzedPreset(scenario))
+async function expectStory(scenario: Scenario, name: string) {
+  const run = testedPreset(scenario)
+  const advice = verifyPinnedAdvice(run, new URL(`./${name}.txt`, import.meta.url))
+  await expect(storyOf(run, advice)).toMatchFileSnapshot(`./${name}.txt`)
+}
 
-test.each(sampled(allPresets()).map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
-  await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)
-})
+test.each(sampled(allPresets()).map((preset) => [preset.id, preset.scenario] as const))('%s', (id, scenario) =>
+  expectStory(scenario, id),
+)
 
 const stories: readonly (readonly [name: string, file: string, scenario: Scenario])[] = [
   [
@@ -51,6 +56,4 @@ const stories: readonly (readonly [name: string, file: string, scenario: Scenari
   ],
 ]
 
-test.each(stories)('%s', async (name, file, scenario) => {
-  await expect(textOf({ ...scenario, title: name })).toMatchFileSnapshot(`./${file}.txt`)
-})
+test.each(stories)('%s', (title, file, scenario) => expectStory({ ...scenario, title }, file))

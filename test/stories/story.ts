@@ -21,13 +21,15 @@ import { words } from '../../src/base/core/trace/words.ts'
 const MAX_EVENTS = 40
 const EVENTS_AFTER_RESULT = 2
 
-export function storyOf(run: Run): string {
+/** `advice` has the lines about each variant's advice. */
+export function storyOf(run: Run, advice: string[][]): string {
   const compared = comparedOf(run).map((variant) => variant + 1)
   const variants = run.traces.flatMap((trace, variant) => [
     '',
     `== variant ${variant + 1}: Kafka ${run.scenario.variants[variant].kafka}, digest ${trace.digest}`,
     ...resultLines(run, variant),
     ...analysisLines(run, variant),
+    ...advice[variant],
     ...eventLines(
       trace,
       run.readings[variant][chooseMainMeasure(run)]?.event ?? -1,
@@ -56,17 +58,12 @@ function resultLines({ model, scenario, traces, readings }: Run, variant: number
 
 function analysisLines(run: Run, variant: number): string[] {
   const { explanations, spreads } = run.analysis.answers[variant]
-  const [spread, changes] = [spreads[chooseMainMeasure(run)], run.analysis.advice[variant]]
-  const describeChange = ({ settings, measure, verified, costs }) => {
-    const worse = [...new Set(costs.flatMap(({ measures }) => measures))].map((id) => `, costs ${id}`).join('')
-    return `set       ${settings.map(({ id, to }) => `${id}=${to}`).join(' ')}: ${verified ? 'avoids' : 'reduces'} ${measure}${worse}`
-  }
+  const spread = spreads[chooseMainMeasure(run)]
   return [
     ...Object.entries(explanations).map(
       ([id, { cause }]) => `cause     ${id}: ${[cause.kind, ...cause.inputs].join(' ')}`,
     ),
     ...(spread ? [`spread    ${spread.min} to ${spread.max}, median ${spread.median}, ${spread.runs} runs`] : []),
-    ...changes.map(describeChange),
   ]
 }
 

@@ -16,7 +16,7 @@ import { inputOf, inputsOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { analyzedPreset } from '../../support/presetRuns.ts'
+import { testedPreset } from '../../support/presetRuns.ts'
 import { headlineTextsOf, withTable } from '../../support/results.ts'
 import { latestScenario, runOf } from '../../support/run.ts'
 import { sampled } from '../../support/sample.ts'
@@ -71,7 +71,7 @@ describe('a headline', () => {
 })
 
 test.each(sampled(allPresets()).map(({ id }) => id))('trials only add other seeds to the headline of %s', (id) => {
-  const run = analyzedPreset(latestScenario(id))
+  const run = testedPreset(latestScenario(id))
   const { sentence, linkedWords } = headlineOf(run, comparedOf(run))
   const odds = linkedWords?.find(({ action }) => action.kind === 'case')
   const withoutOdds = odds ? sentence.slice(0, odds.from - 1) : sentence

@@ -10,7 +10,7 @@ import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { declarationOf, ruleOf } from '../../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { labs } from '../../support/labs.ts'
-import { analyzedPreset } from '../../support/presetRuns.ts'
+import { testedPreset } from '../../support/presetRuns.ts'
 import { transcript } from '../../support/transcript.ts'
 
 const presetsOf = (lab: string) => allPresets().filter(({ scenario }) => scenario.lab === lab)
@@ -19,7 +19,7 @@ const expectLines = (lines: string[], file: string) =>
 
 test.each(labs)('the headlines and tables of $name', async ({ name }) => {
   const lines = presetsOf(name).flatMap(({ id, scenario }) => {
-    const run = analyzedPreset(scenario)
+    const run = testedPreset(scenario)
     expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
     for (const { sentence, decidingInputs } of run.analysis.answers.flatMap(({ explanations }) =>
       Object.values(explanations),
@@ -38,7 +38,7 @@ test.each(labs)('the headlines and tables of $name', async ({ name }) => {
 
 test.each(labs)('a sentence for each kind of event and rule of $name', async ({ name }) => {
   const lines = new Map<string, string>()
-  for (const { model, traces } of presetsOf(name).map(({ scenario }) => analyzedPreset(scenario)))
+  for (const { model, traces } of presetsOf(name).map(({ scenario }) => testedPreset(scenario)))
     for (const trace of traces)
       for (const event of notableEvents(trace)) {
         const key = `${declarationOf(trace, event).name} (${ruleOf(trace, event).id})`

@@ -16,7 +16,7 @@ import { decode, linkOfPreset } from '../../../src/base/scenario/link/link.ts'
 import type { Preset } from '../../../src/base/scenario/preset.ts'
 import { cardIds, galleryIds as ids } from '../../support/examples.ts'
 import { labs } from '../../support/labs.ts'
-import { analyzedPreset } from '../../support/presetRuns.ts'
+import { testedPreset } from '../../support/presetRuns.ts'
 import { sampled } from '../../support/sample.ts'
 
 test('the cards have the results of their runs', () => {
@@ -90,6 +90,6 @@ test.each(cardIds)('%s compares 2 variants that differ in one thing', (id) => {
 })
 
 test.each(sampled(ids))('%s opens without a warning', (id) => {
-  const run = analyzedPreset(presetOf(id).scenario)
+  const run = testedPreset(presetOf(id).scenario)
   expect(notesOf(run, comparedOf(run)).filter(({ level }) => level === 'warning')).toEqual([])
 })
