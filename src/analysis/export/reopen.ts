@@ -39,13 +39,14 @@ export function readFileStart(start: Uint8Array, size: number): ExportRead {
 /** Reads a whole file. Without a run length of its own, its scenario runs until the outcome is known. */
 function readForPage(text: string): ExportRead {
   const read = readFileText(text)
-  if (!('scenario' in read) || !leavesLengthOpen(text, read.scenario)) return read
-  return { ...read, scenario: setUntil(read.scenario, 'auto') }
+  return 'scenario' in read ? { ...read, scenario: withOpenLength(text, read.scenario) } : read
 }
 
-/** Whether a file that has this scenario was written without `until`. An export always has its run length. */
-export const leavesLengthOpen = (text: string, scenario: Scenario): boolean =>
-  readExport(text) === undefined && omitsRunLength(text, scenario)
+/** Returns the scenario of a file, with the length `auto` if the file has no `until`. An export always has its length. */
+export function withOpenLength(text: string, scenario: Scenario): Scenario {
+  const isLengthOpen = readExport(text) === undefined && omitsRunLength(text, scenario)
+  return isLengthOpen ? setUntil(scenario, 'auto') : scenario
+}
 
 /** Reads an export or a scenario file. */
 export const readFileText = (text: string): ExportRead => readExport(text) ?? fromFile(text)

@@ -29,8 +29,6 @@ export type OutputOptions = {
   readonly theme: 'light' | 'dark'
   readonly width: number
   readonly base: string | undefined
-  /** The run of the default length, if a longer one is shown in its place. */
-  readonly defaultRun?: Run | undefined
 }
 
 export type Format = {
@@ -40,8 +38,8 @@ export type Format = {
   readonly eventLimit: number
   /** It shows a run as the page does, with the question and the changes of its view. */
   readonly showsPage?: true
-  /** For a file without a run length, it shows the run that lasts until the outcome is known. */
-  readonly showsOutcome?: true
+  /** It is about the row of the table that the user has chosen in the page, if there is one. */
+  readonly followsChosenRow?: true
   /** Returns the text in parts, because the events of a long run do not fit in one string. */
   write(run: Run, settings: OutputOptions, screen: TerminalScreen): Iterable<string> | Promise<Iterable<string>>
 }
@@ -58,8 +56,8 @@ const ofSnapshot = (
   write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
 
-const toText = (run: Run, { events, base, defaultRun }: OutputOptions, screen: TerminalScreen): Iterable<string> =>
-  transcriptLines(run, { events, screen, defaultRun, referral: referralLinkOf(run, base) })
+const toText = (run: Run, { events, base }: OutputOptions, screen: TerminalScreen): Iterable<string> =>
+  transcriptLines(run, { events, screen, referral: referralLinkOf(run, base) })
 
 /** The link to the scenario in the lab that simulates what this one leaves out, if there is one. */
 function referralLinkOf(run: Run, base: string | undefined): LabeledLink | undefined {
@@ -76,7 +74,7 @@ export async function toHtml(run: Run, { base }: Pick<OutputOptions, 'base'>): P
 }
 
 export const runFormats: ReadonlyMap<string, Format> = new Map([
-  ['text', { ...ofTraces(toText), options: ['events', 'base'], showsOutcome: true }],
+  ['text', { ...ofTraces(toText), options: ['events', 'base'], followsChosenRow: true }],
   ['json', ofTraces(toJson)],
   ['csv', ofTraces(toCsv)],
   ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],

@@ -8,7 +8,7 @@
 
 import { createReadStream, existsSync } from 'node:fs'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
-import { readExport, readFileText } from '../../analysis/export/reopen.ts'
+import { readExport, readFileText, withOpenLength } from '../../analysis/export/reopen.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { similarWord } from '../../base/core/text/spelling.ts'
 import { allPresets } from '../../base/scenario/findPreset.ts'
@@ -47,6 +47,12 @@ export type Opened = {
   readonly source?: CheckSource
   /** The text of a file that a person wrote. */
   readonly text?: string
+}
+
+/** Returns the scenario as the page opens it: a file without `until` runs until its outcome is known. */
+export function runningToOutcome(opened: Opened): Opened {
+  if (opened.text === undefined) return opened
+  return { ...opened, scenario: withOpenLength(opened.text, opened.scenario) }
 }
 
 /** Reads the only argument. Throws a UsageError if there is not exactly one. */

@@ -1,16 +1,12 @@
-// The text of `run` gives the real outcome of a file without `until`. What scripts read stays as it was in 1.6.0.
+// `run` takes a file without `until` to its outcome, in every format.
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 
 const file = (name: string): string => readFileSync(new URL(`withoutUntil/${name}.json`, import.meta.url), 'utf8')
 const asOneLine = (text: string): string => text.replace(/\s+/g, ' ')
-const measuresIn = (text: string) => text.match(/^ {2}Measures: .*/gm)
-
-/** Returns the text without what is about the default run. */
-const answerIn = (text: string): string =>
-  text.replace(/^The file has no "until"[^=]*/m, '').replace(/^ {2}Measures: .*/gm, '')
 
 // biome-ignore format: a case is one line.
 test.each([
@@ -20,17 +16,14 @@ test.each([
   ['port-probe', 60_000, /402 records/, 'lost=0; outage=at least 27,267 ms; failed=at least 0'],
   ['no-majority', 60_000, /1817 records/, 'lost=0; outage=at least 30,000 ms; failed=at least 0'],
   ['idle-nat', 10_000, /delivered after 12 ms/, 'failed=0; unwritten=0; pending=0; duplicated=0; slowest=12 ms'],
-])('the text of %s is about the longer run, and says so', async (name, until, headline, measures) => {
-  const run = (options: string) => command(`run - --quick ${options}`.trim(), file(name))
-  const [text, longer, short] = [await run(''), await run('--until auto'), await run(`--until ${until}`)]
-  expect(text.code).toBe(0)
-  expect(text.stdout.split('\n')[2]).toMatch(headline)
-  expect(answerIn(text.stdout)).toBe(answerIn(longer.stdout))
-  expect(asOneLine(text.stdout)).toMatch(/The file has no "until", .* this answer is about a run of \d+ (s|min)\./)
-  expect(measuresIn(text.stdout)).toEqual(measuresIn(short.stdout))
-  expect(text.stdout).toContain(`Measures: ${measures}`)
-  expect(short.stdout).not.toContain('The file has no "until"')
-  expect(JSON.parse((await run('--format json')).stdout).scenario.until).toBe(until)
+])('%s runs to its outcome, and --until gives the default length back', async (name, until, headline, measures) => {
+  const run = async (options: string) => (await command(`run - --quick ${options}`.trim(), file(name))).stdout
+  expect((await run('')).split('\n')[2]).toMatch(headline)
+  for (const format of ['text', 'json', 'csv', 'md', 'mermaid', 'svg'])
+    expect(await run(`--format ${format}`), format).toBe(await run(`--format ${format} --until auto`))
+  expect(await run(`--until ${until}`)).toContain(`Measures: ${measures}`)
+  expect(JSON.parse((await command('scenario -', file(name))).stdout).until).toBe(until)
+  expect(parse(file(name)).until).toBe(until)
 })
 
 test('a run length in the file or in --set is kept', async () => {

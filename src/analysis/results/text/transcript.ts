@@ -63,13 +63,11 @@ type TranscriptOptions = {
   readonly screen: TerminalScreen
   /** The same scenario in the lab that a warning names. */
   readonly referral?: LabeledLink | undefined
-  /** For a file without `until`: its run of the default length, which ends too early. Scripts read its measures. */
-  readonly defaultRun?: Run | undefined
 }
 
 /** The lines of a transcript, each with its newline. */
 export function* transcriptLines(run: Run, options: TranscriptOptions): Iterable<string> {
-  const { events, screen, referral, defaultRun } = options
+  const { events, screen, referral } = options
   const ownRun = ownRunOf(run)
   const { scenario } = ownRun
   const { traces } = run
@@ -95,20 +93,13 @@ export function* transcriptLines(run: Run, options: TranscriptOptions): Iterable
     )
 
   yield* terminated(answerLines(run, notes, screen, referral))
-  if (defaultRun) yield* terminated(['', ...wrapIndented(describeLongerRun(run, defaultRun), screen.columns)])
   const toldTexts = listToldExplanations(run, comparedOf(run))
-  yield* section('Results', [...wrapped(introduction), ...resultLines(run, screen, defaultRun ?? ownRun, toldTexts)])
+  yield* section('Results', [...wrapped(introduction), ...resultLines(run, screen, ownRun, toldTexts)])
   yield* section('Differences', wrapped(differenceLines(run)))
   yield* section('How this was tested', wrapped(textsOf(notes.filter(isMethod))))
   yield* section('Scenario', wrapped(setup))
   if (events)
     for (const [index, trace] of traces.entries()) yield* section(variants[index], eventLines(run.model.events, trace))
-}
-
-/** Returns the sentences that tell the reader which run the answer is about. */
-function describeLongerRun(run: Run, defaultRun: Run): string {
-  const [longer, usual] = [run, defaultRun].map(({ until }) => formatRunLength(until))
-  return `The file has no "until", and the default run of ${usual} ends too early, so this answer is about a run of ${longer}. Only the line "Measures" is about the first ${usual}. Add "until": "auto" to the file to use the longer run everywhere.`
 }
 
 function* terminated(lines: readonly string[]): Iterable<string> {

@@ -11,9 +11,8 @@ import { DEFAULT_PORT } from '../../../base/scenario/link/address.ts'
 import { describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
 import { builtPage } from '../builtPage.ts'
 import { type Command, EXIT, type Terminal, UsageError } from '../command.ts'
-import { isLengthOpen } from '../openLength.ts'
 import { addressFromEnvironment } from '../pageAddress.ts'
-import { type Opened, readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { type Opened, readOnlyScenario, runningToOutcome, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { addressesOf, serve } from '../server.ts'
 import { fragmentOf } from './link.ts'
@@ -71,9 +70,7 @@ async function buildFragment(
 
   // Options without a scenario change the first preset.
   const opened: Opened = hasScenarioArgument ? await readOnlyScenario(positionals, terminal) : allPresets()[0]
-  // A file without a run length gets `auto`, as it does when it is dropped on the page.
-  const valuesWithLength = isLengthOpen(opened, values) ? { ...values, until: 'auto' } : values
-  const edited = applyOptions(opened, valuesWithLength, terminal)
+  const edited = applyOptions(runningToOutcome(opened), values, terminal)
   return `#${fragmentOf(edited, terminal)}`
 }
 

@@ -5,10 +5,9 @@ import { describeUntestedSides } from '../../../analysis/sweep/question.ts'
 import { readLinkedBaseline } from '../../../base/scenario/link/was.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
-import { isLengthOpen, runToOutcome } from '../openLength.ts'
 import type { Format } from '../output.ts'
 import { outputOf, outputOptions, runFormats } from '../output.ts'
-import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { readOnlyScenario, runningToOutcome, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress, simulate } from '../simulate.ts'
 import { asEditOf, drawAsPage, withPageQuestion } from '../snapshot.ts'
@@ -32,24 +31,20 @@ export const run: Command = {
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, runFormats, terminal.warn)
-    const opened = await readOnlyScenario(positionals, terminal)
+    const opened = runningToOutcome(await readOnlyScenario(positionals, terminal))
     const { scenario, check, source } = applyOptions(opened, values, terminal)
     const result = simulate(
       format.showsPage ? asEditOf(opened.scenario, scenario) : scenario,
       format.eventLimit,
       terminal,
     )
-    const longer = format.showsOutcome && isLengthOpen(opened, values) ? runToOutcome(result, terminal) : undefined
-    const shown = chooseShownRun(longer ?? result, format)
+    const shown = chooseShownRun(result, format)
     const baseline = readLinkedBaseline(asEditOf(opened.scenario, scenario))
     const draw = (run: Run): Run => drawAsPage(run, baseline, format.showsPage)
     const drawn = values.quick
       ? draw(shown)
       : await performWithProgress(analyzeRun(shown, draw, baseline), 'Testing the cause', terminal)
-    await writeParts(
-      await format.write(drawn, { ...settings, defaultRun: longer && result }, terminal.screen),
-      terminal,
-    )
+    await writeParts(await format.write(drawn, settings, terminal.screen), terminal)
     const untestedSides = describeUntestedSides(scenario, 'run')
     if (untestedSides) terminal.warn(untestedSides)
     if (check !== undefined) {
@@ -61,8 +56,8 @@ export const run: Command = {
 }
 
 /** A picture has the page's question. The text has it only if the user has chosen its row in the page. */
-function chooseShownRun(run: Run, { showsPage, showsOutcome }: Pick<Format, 'showsPage' | 'showsOutcome'>): Run {
-  const hasChosenRow = showsOutcome && run.scenario.view?.pinned
+function chooseShownRun(run: Run, { showsPage, followsChosenRow }: Format): Run {
+  const hasChosenRow = followsChosenRow && run.scenario.view?.pinned
   return showsPage || hasChosenRow ? withPageQuestion(run) : run
 }
 
