@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { COMPARED_CASES } from '../../src/analysis/causes/advice/confirm.ts'
+import { keyInForce } from '../../src/analysis/causes/changes.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { Baseline } from '../../src/analysis/trials/compare.ts'
 import { inputsOf, releaseInput } from '../../src/base/scenario/inputs/inputs.ts'
