@@ -6,7 +6,7 @@
 // than such runs spread anyway, which is the threshold. For variants side by side, 90,006 ms and 90,000 ms are a tie, but
 // 12 ms and 6 ms are not.
 
-import type { Measure, Reading } from '../../base/core/measure.ts'
+import { keepsGrowing, type Measure, type Reading } from '../../base/core/measure.ts'
 
 /** The larger amount must exceed `factor` times the smaller one. A time must also be longer by at least `ms`. */
 export type Threshold = { readonly factor: number; readonly ms: number }
@@ -32,12 +32,14 @@ export const thresholds = {
   otherCase: { factor: 1.5, ms: 3000 },
   /** For the median of all runs and the run of an example, which was chosen to show something. */
   lucky: { factor: 2, ms: 100 },
+  /** For the gap between two groups of runs, which the interval of a heartbeat cannot explain. */
+  otherGroup: { factor: 2, ms: 3000 },
   /** For a wait that is so much longer in other runs that it must have another cause. */
   otherCause: { factor: 10, ms: 5000 },
 } as const satisfies { readonly [purpose: string]: Threshold }
 
 /** `fails` says that a wait ends in an error. `atLeast` says that the run ended first, so `value` is a lower bound. */
-type Amount = Pick<Reading, 'value' | 'fails' | 'atLeast'>
+type Amount = Pick<Reading, 'value' | 'fails' | 'atLeast' | 'isEndless' | 'countedUntil'>
 
 /** The ways in which a wait can end, from best to worst. */
 const SUCCEEDS = 0
@@ -53,8 +55,11 @@ export function compareReadings(
 ): 'better' | 'same' | 'worse' {
   if (rankEnding(reading) < rankEnding(reference)) return 'better'
   if (rankEnding(reading) > rankEnding(reference)) return 'worse'
-  // The amounts of two waits that do not end are only the lengths of their runs.
-  if (reference.atLeast) return 'same'
+  // The amounts of two waits that do not end are only the lengths of their runs, and so are those of two such counts.
+  if (rankEnding(reference) === DOES_NOT_END) return 'same'
+  // A count that still grows may reach the other one. That is only ruled out if both were counted for the same time.
+  const smaller = reading.value < reference.value ? reading : reference
+  if (smaller.countedUntil !== undefined && reading.countedUntil !== reference.countedUntil) return 'same'
   if (!amountsDiffer(threshold, reference.value, reading.value, unit)) return 'same'
 
   const isSmaller = reading.value < reference.value
@@ -71,7 +76,7 @@ export function amountsDiffer(threshold: Threshold, a: number, b: number, unit: 
 
 /** Returns how a wait ends, as a number that is higher for a worse end. */
 export function rankEnding(reading: Amount | undefined): number {
-  if (reading?.atLeast) return DOES_NOT_END
+  if (reading?.atLeast || keepsGrowing(reading)) return DOES_NOT_END
   return reading?.fails ? FAILS : SUCCEEDS
 }
 

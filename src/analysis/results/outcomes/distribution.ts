@@ -55,6 +55,9 @@ export function distributionOf(run: Run, id: string, variant: number): Distribut
   return { runs, typical, harmed, unlucky, hasOdds: areOddsKnown }
 }
 
+/** A harm is rare if at most this share of the runs has it. Unless it is marked, the typical run is then the answer. */
+export const RARE_SHARE = 0.1
+
 const BLINK_MS = 100
 
 /** Returns whether a stop is so short that its run is a lucky one, although its lab calls each stop a problem. */
@@ -66,6 +69,9 @@ export function isBlink(measure: Measure, reading: Reading | undefined): boolean
  * Returns the runs above the gap that divides harmless ones from harmful ones. The limit from which a wait is a problem can
  * cut through a group. For example, writes stop for up to 0.3 s in half of the runs, and for 1 s to 1.1 s in the others.
  * Only a few of those count as a problem, but all of them are unlucky.
+ *
+ * A wide gap further up comes first, unless few runs are above it. If reading stops for 2 s in most runs and for 45 s in the
+ * others, all are harmed, but only the 45 s are bad luck.
  */
 function findUnluckyRuns(measure: Measure, runs: readonly MeasuredRun[]): readonly MeasuredRun[] {
   if (measure.better === 'more') return []
@@ -75,6 +81,14 @@ function findUnluckyRuns(measure: Measure, runs: readonly MeasuredRun[]): readon
     measure.unit === 'ms' && isWorse(runs[0], each, thresholds.otherCase)
   const isHarmed = ({ reading }: MeasuredRun): boolean => isHarm(measure, reading) && !isBlink(measure, reading)
   const firstHarmed = runs.findIndex((each) => isHarmed(each) || isLongWait(each))
+  if (firstHarmed < 0) return []
+
+  const isAboveWideGap = (each: MeasuredRun, index: number): boolean =>
+    index > firstHarmed &&
+    runs.length - index > RARE_SHARE * runs.length &&
+    isWorse(runs[index - 1], each, measure.unit === 'ms' ? thresholds.otherGroup : thresholds.otherCause)
+  const firstAboveGap = runs.findLastIndex(isAboveWideGap)
+  if (firstAboveGap > 0) return runs.slice(firstAboveGap)
 
   for (let index = firstHarmed; index > 0; index--) {
     if (isWorse(runs[index - 1], runs[index], thresholds.lucky)) return runs.slice(index)

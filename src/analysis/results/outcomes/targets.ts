@@ -12,7 +12,7 @@ import type { Results } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { findMiddle } from './amount.ts'
 import type { Distribution, MeasuredRun } from './distribution.ts'
-import { distributionOf } from './distribution.ts'
+import { distributionOf, RARE_SHARE } from './distribution.ts'
 import { findLargeChange, isSeriousHarm } from './judge.ts'
 import { markOf } from './marks.ts'
 
@@ -24,8 +24,6 @@ export type OutcomeTarget = {
   readonly share?: { readonly count?: number; readonly total?: number } | undefined
 }
 
-/** A harm is rare if at most this share of the runs has it. Unless it is marked, the typical run is then the answer. */
-const RARE_SHARE = 0.1
 /** Above this share, it is the usual result. */
 const USUAL_SHARE = 0.6
 /** The median of fewer runs is too much a matter of chance itself. */
@@ -38,9 +36,7 @@ export function targetsOf(run: Run, id: string, variants: readonly number[]): Ou
     if (!distribution || distribution.runs.length < FEWEST_RUNS) return { reading: run.readings[variant][id] }
     const { runs, typical, hasOdds } = distribution
     const harmedRuns =
-      findWorstRuns(run, id, variants, distribution) ??
-      findEquallyUnluckyRuns(run, id, variants, variant) ??
-      findUnluckyRuns(run, id, variants, distribution)
+      findWorstRuns(run, id, variants, distribution) ?? findUnluckyRuns(run, id, variants, distribution)
     if (!harmedRuns?.length) return { reading: typical.reading ?? run.readings[variant][id], run: typical.run }
 
     const example = findMiddle(harmedRuns)
@@ -74,30 +70,6 @@ function findWorstRuns(
   const worstRuns = listFromWorst(listFromWorst(runs).slice(0, count))
   const isWorseVariant = isWorse(betterRuns[0], worstRuns[0])
   return isWorseVariant || isWorse(typical, findMiddle(worstRuns)) ? worstRuns : []
-}
-
-/**
- * Returns the runs of a variant that are as bad as the unlucky ones of the other variant, if it has no such group of its
- * own. For example, reading stops for 45 s in 21 of 50 runs of both. In the other runs, it stops for 2 s today, and not at
- * all with the proposal. To compare those 2 s with the proposal's 45 s would reverse the result.
- */
-function findEquallyUnluckyRuns(
-  run: Run,
-  id: string,
-  variants: readonly number[],
-  variant: number,
-): readonly MeasuredRun[] | undefined {
-  const otherVariant = variants.find((each) => each !== variant)
-  if (otherVariant === undefined) return undefined
-  const [own, other] = [variant, otherVariant].map((each) => distributionOf(run, id, each))
-  if (!own?.hasOdds || !other || own.unlucky.length > 0) return undefined
-  const mildest = findUnluckyRuns(run, id, variants, other)?.at(0)
-  if (!mildest) return undefined
-
-  const measure = labOf(run.scenario).measures[id]
-  const asBad = own.runs.filter(({ reading }) => findLargeChange(measure, mildest.reading, reading) !== 'better')
-  const isMinority = !asBad.includes(own.typical)
-  return isMinority && asBad.length > RARE_SHARE * own.runs.length ? asBad : undefined
 }
 
 /** Returns the runs that go clearly worse than the others, unless they are the usual ones or too rare to lead with. */
