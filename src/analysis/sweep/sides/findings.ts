@@ -2,6 +2,8 @@
 
 import type { Timer } from '../../../base/core/timers.ts'
 import { type Experiment, together } from '../../../base/runs/trial.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, runJobs } from '../../trials/check.ts'
@@ -12,7 +14,7 @@ import type { SweepQuestion } from '../question.ts'
 import { type Conflict, findConflict } from './conflict.ts'
 import { findEarlierLimit } from './earlierLimit.ts'
 import { type DelayBound, findDelayBound } from './longestDelay.ts'
-import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
+import { DELAY, FAILURE, inDelay, inRelatedFailure, tradeOffIn } from './sides.ts'
 import type { EarlierLimit, Sides } from './tradeOff.ts'
 
 /** What one value of the timeout does on both sides. */
@@ -36,14 +38,17 @@ export type SidesFindings = {
   readonly rareRace: { readonly at: number; readonly run: TestedRun } | undefined
   /** A similar failure that misses the limit with the suggested value, and the timer that decides it. */
   readonly relatedFailure: { readonly timer: Timer; readonly run: TestedRun } | undefined
+  /** For the delivery timeout: the tested records per second, a higher rate, and whether the suggested value outlasts the delay with that. */
+  readonly busier: { readonly rate: number; readonly higherRate: number; readonly holds: boolean } | undefined
   /** Another timeout that keeps the suggested value, or else the user's, from outlasting a longer delay. */
   readonly earlierLimit: EarlierLimit | undefined
   /** If each value that outlasts the delay misses the limit: where the time goes, and what else helps. */
   readonly conflict: Conflict | undefined
 }
 
-/** A related failure is run in up to this many cases, within these events. It only backs a remark. */
-const RELATED_SAMPLE = [20, 60_000] as const
+/** What only backs a remark is run in up to this many cases, within these events. */
+const REMARK_SAMPLE = [20, 60_000] as const
+const BUSIER_FACTOR = 10
 
 /**
  * `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. `compromiseMs` is
@@ -85,6 +90,7 @@ export function* findSides(
     isFailureEndless,
     rareRace: rareRaceOf(line),
     relatedFailure: meetsLimit ? yield* findRelatedFailure(question, sides, systemWith(suggested.at)) : undefined,
+    busier: suggested && (yield* tryBusierProducer(question, sides, systemWith(suggested.at))),
     earlierLimit: yield* explainHarm(suggested ?? own),
     conflict: compromiseMs === undefined ? undefined : yield* findConflict(question, sides, line, compromiseMs),
   }
@@ -115,8 +121,28 @@ function* findRelatedFailure(
     isVerdict: false,
   })
   yield* runJobs(check.first())
-  yield* runJobs(check.sample(...RELATED_SAMPLE))
+  yield* runJobs(check.sample(...REMARK_SAMPLE))
   const tally = check.tallyOf(0)
   const missesLimit = statusOfTally(tally) === 'fails' && !tally.worst.reading?.atLeast
   return missesLimit ? { timer, run: tally.worst } : undefined
+}
+
+/**
+ * A busy producer has a queue of requests, so its oldest record has used up more of the delivery timeout when an outage
+ * begins. Its buffer also fills sooner. Undefined for another timeout, or if the system has no record rate.
+ */
+function* tryBusierProducer(
+  { model, requirements }: SweepQuestion,
+  sides: Sides,
+  system: Scenario,
+): Experiment<SidesFindings['busier']> {
+  const rateInput = inputOf(system, 'rate')
+  if (sides.timer.id !== 'delivery' || !rateInput || sides.length === 0) return undefined
+  const rate = Number(rateInput.get(system, 0))
+  const higherRate = Math.min(BUSIER_FACTOR * rate, limits.recordsPerSecond)
+  const busier = inDelay(rateInput.set(system, [0], higherRate), sides)
+  const check = new CaseCheck(new Cases(model, busier), [requirements[DELAY]], { isVerdict: false })
+  yield* runJobs(check.first())
+  yield* runJobs(check.sample(...REMARK_SAMPLE))
+  return { rate, higherRate, holds: check.tallyOf(0).failed === 0 }
 }

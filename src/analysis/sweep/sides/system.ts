@@ -7,7 +7,6 @@
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
-import { formatDecimal } from '../../../base/core/text/number.ts'
 import { type ClientRole, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { PROTOCOL_KEY } from '../../../base/kafka/settings/groupProtocol.ts'
@@ -36,7 +35,6 @@ export function describeTestedSystem(system: Scenario, sides: Sides): string {
   const clients = isAboutConsumers ? nameConsumerGroup(system) : nameClient(system)
 
   const conditions = nameUnusualConditions(system)
-  if (sides.timer.id === 'delivery') conditions.push(...nameRateOnSlowLink(system))
   const commitsManually = isAboutConsumers && readValue(system, AUTO_COMMIT_KEY) === 'false'
   if (commitsManually) conditions.unshift(nameManualCommit(system))
 
@@ -105,17 +103,6 @@ function nameUnusualConditions(system: Scenario): string[] {
     conditions.push(`${zones} zones that are ${readableDuration(Number(zoneLatencyMs))} apart`)
   if (followerOffsetMs > 0) conditions.push(`followers that fetch ${readableDuration(followerOffsetMs)} apart`)
   return conditions
-}
-
-/**
- * Returns the record rate, if the system has one and a higher latency than usual. A busy producer then has a queue of
- * requests, so its oldest record has used up more of the delivery timeout when an outage begins.
- */
-function nameRateOnSlowLink(system: Scenario): string[] {
-  const rate = readValue(system, 'rate')
-  const latencyMs = Number(readValue(system, 'latency') ?? USUAL_LATENCY_MS)
-  if (rate === undefined || latencyMs <= USUAL_LATENCY_MS) return []
-  return [`${formatDecimal(Number(rate))} ${rate === 1 ? 'record' : 'records'} per second`]
 }
 
 /** Returns a `key=value` for each setting that differs from its default, except for the timeout and `keysAlreadyNamed`. */

@@ -7,6 +7,7 @@
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../../base/core/text/grammar.ts'
+import { formatDecimal } from '../../../../base/core/text/number.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { statedCostsOf } from '../../../causes/statedCosts.ts'
 import { applyValueChanges, settingsOf } from '../../../results/applied.ts'
@@ -42,6 +43,7 @@ export function writeGoodToKnow(context: AnswerContext): Remark[] {
     explainFurtherSettings(context),
     describeOtherRanges(context),
     describeUntestedValues(context),
+    describeTestedRate(context),
     explainStartOfRange(context),
     explainLongWait(context),
     describeSideEffect(context),
@@ -177,6 +179,18 @@ function describeUntestedValues(context: AnswerContext): string | undefined {
   if (!reachesEndOfAxis) return undefined
   if (hasOnlyLowerBound(context)) return `Values above ${formatTestedTime(axis.to)} were not tested.`
   return `Values above ${formatTestedTime(axis.to)} were not tested. They may be safe too.`
+}
+
+/** Says up to which record rate the range holds, and what the suggested value does with a busier producer. */
+function describeTestedRate({ variant }: AnswerContext): string | undefined {
+  const busier = variant.sidesFindings?.busier
+  if (!busier) return undefined
+  const [rate, higherRate] = [busier.rate, busier.higherRate].map(
+    (perSecond) => `${formatDecimal(perSecond)} records/s`,
+  )
+  return busier.holds
+    ? `This range holds for up to ${rate}. A busier producer can need more than its lower end, but the suggested value also held with ${higherRate}.`
+    : `This range holds for up to ${rate}. With ${higherRate}, records fail even with the suggested value, so enter your peak rate.`
 }
 
 /** Explains why the range starts well above the delay, for example at 13 s for a pause of 10 s, or where rejections end. */
