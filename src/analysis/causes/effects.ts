@@ -1,6 +1,7 @@
 // The effects and the measured costs of a change, each as a before and an after from the same case.
 
 import type { Reading } from '../../base/core/measure.ts'
+import { keepsGrowing } from '../../base/core/measure.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -62,7 +63,8 @@ export function describeMove(
   const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
   const [amountBefore, amountAfter] = [0, 1].map((side) => formatMeasureAmount(results, id, side))
   const isTime = labOf(scenario).measures[id].unit === 'ms'
-  const endsAlike = wordingIdOf(was) === wordingIdOf(is) && was.value > 0 && is.value > 0
+  const endsAlike =
+    wordingIdOf(was) === wordingIdOf(is) && [was, is].every((reading) => reading.value > 0 && !keepsGrowing(reading))
   if (isTime && endsAlike && hasAmount(scenario, is))
     return stateReading(scenario, is, `${amountAfter} instead of ${amountBefore}`)
   // A count that stays above 0 needs no second clause: `the group processes 4 records twice (3 today)`.

@@ -6,6 +6,7 @@
 
 import type { Readings } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
+import { lengthOfCases } from '../../base/runs/caseLength.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -14,15 +15,15 @@ import type { ForcedChoice } from '../results/labModel.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import type { Case } from '../trials/cases.ts'
-import { Cases, seedsFor } from '../trials/cases.ts'
+import { Cases, MAX_RUN_EVENTS, seedsFor } from '../trials/cases.ts'
 import { listSharedCases } from '../trials/sharedCases.ts'
-import { Tester } from '../trials/tester.ts'
+import { Tester, trialOf } from '../trials/tester.ts'
 import { detectRace, joinRace } from './race.ts'
 import { findRareHarms } from './rareHarms.ts'
 import type { PlannedSample, Sample } from './samples.ts'
-import { addSamples } from './samples.ts'
+import { addSamples, toTrialInSample, withMeasurement } from './samples.ts'
 import type { BaseRun } from './subject.ts'
-import { prepareBaseRun, shownLengthOf } from './subject.ts'
+import { prepareBaseRun } from './subject.ts'
 
 /** The events that the samples of two variants may take together, and those that the search for a race may take in one. */
 const BUDGET = { samples: 600_000, race: 50_000 }
@@ -56,7 +57,8 @@ export function* sampleRun(run: Run, onTable?: (tableRuns: TableRuns) => void): 
     return yield* forced ? sampler.sampleWithout(forced) : sampler.complete()
   }
   const samplesByVariant = yield* together(samplers.map(sampleForTable))
-  const variants = keepCommonCases(samplesByVariant).map((samples, variant) =>
+  const commonSamples = yield* withSameLengths(run, samplers, keepCommonCases(samplesByVariant))
+  const variants = commonSamples.map((samples, variant) =>
     samples.map((sample) => withKnownEnds(sample, run.readings[variant])),
   )
   const rareHarms = forced ? [] : yield* findRareHarms(samplers, variants)
@@ -83,6 +85,30 @@ function withKnownEnds(sample: Sample, ownReadings: Readings): Sample {
   return { ...sample, readings }
 }
 
+/** Repeats each sample that has ended before its case does (caseLength.ts), unless that would change nothing. */
+function* withSameLengths(
+  run: Run,
+  samplers: readonly (SampledVariant | undefined)[],
+  samplesByVariant: readonly (readonly Sample[])[],
+): Experiment<readonly Sample[][]> {
+  function* lengthen(sample: Sample, variant: number, position: number): Experiment<Sample> {
+    const sampler = samplers[variant]
+    const ends = samplesByVariant.map((samples) => samples[position]?.end?.until ?? 0)
+    const until = Math.max(run.until + sample.delay, ...ends)
+    if (!sampler || !sample.end || sample.end.until === until) return sample
+    const { isSettled, routineAt = Infinity } = sample.end
+    if (isSettled && routineAt > until) return { ...sample, end: { ...sample.end, until } }
+    const request = { ...toTrialInSample(sample, sampler.cases.scenario), delay: 0 }
+    const [{ measured }] = yield [trialOf(run.model, request, { until, extend: false }, MAX_RUN_EVENTS)]
+    return measured ? withMeasurement(sample, measured) : sample
+  }
+  return yield* together(
+    samplesByVariant.map((samples, variant) =>
+      together(samples.map((sample, position) => lengthen(sample, variant, position))),
+    ),
+  )
+}
+
 /** A large variant has fewer samples than a small one, and a sample that reaches a limit is missing. */
 function keepCommonCases(samplesByVariant: readonly (readonly Sample[])[]): Sample[][] {
   const sampledVariants = samplesByVariant.filter((samples) => samples.length > 0)
@@ -103,12 +129,8 @@ class Sampler implements SampledVariant {
     readonly baseRun: BaseRun,
     private readonly sharedCases: readonly Case[],
   ) {
-    const { index, scenario, base, cost } = baseRun
-    // Other cases get the length that the user would see with them.
-    const length = {
-      until: shownLengthOf(run, index),
-      extend: run.scenario.until === 'auto' && base.isSettled && !run.longer,
-    }
+    const { index, scenario, cost } = baseRun
+    const length = lengthOfCases(run, run.scenario.until === 'auto', index)
     const budget = run.traces.length > 1 ? BUDGET.samples / 2 : BUDGET.samples
     this.tester = new Tester(run.model, length, cost, Math.max(budget, LEAST_RUNS.samples * cost))
     this.cases = new Cases(run.model, { ...scenario, seed: run.scenario.seed })

@@ -1,7 +1,7 @@
 // Repeats a variant in other cases, to show what is chance.
 
 import type { Measure, Measures, Reading } from '../../base/core/measure.ts'
-import type { Experiment } from '../../base/runs/trial.ts'
+import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { RepeatedRun, Spread, VariantAnswer } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
@@ -44,7 +44,7 @@ export function* addSamples(
     .map((each, index) => ({
       ...each,
       index,
-      hasHostTiming: cases.hostTimingIn(each) !== undefined,
+      hasHostTiming: cases.hasAssumedTiming(each),
       hasAssumedOdds: cases.hasAssumedOdds,
       addsJitter: cases.addsJitter,
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
@@ -54,11 +54,16 @@ export function* addSamples(
   const results = yield* tester.measure(added.map((each) => toTrialInSample(each, cases.scenario)))
   const samples = [...known]
   for (const [n, result] of results.entries()) {
-    if (!result) continue
-    const { readings, until, isSettled } = result
-    samples.push({ ...added[n], readings, end: { until, isSettled } })
+    if (result) samples.push(withMeasurement(added[n], result))
   }
   return samples
+}
+
+export function withMeasurement(
+  planned: PlannedSample,
+  { readings, until, isSettled, routineAt }: Measurement,
+): Sample {
+  return { ...planned, readings, end: { until, isSettled, routineAt } }
 }
 
 export function spreadOf(samples: readonly Sample[], id: string): Spread | undefined {

@@ -10,7 +10,8 @@
 
 import type { Reading } from '../../base/core/measure.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import type { Experiment, Measurement } from '../../base/runs/trial.ts'
+import { shownLengthOf } from '../../base/runs/caseLength.ts'
+import type { Experiment, Length, Measurement } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
@@ -24,7 +25,7 @@ import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { holds, requirableMeasuresOf } from '../trials/requirement.ts'
-import { type Length, trialOf } from '../trials/tester.ts'
+import { trialOf } from '../trials/tester.ts'
 
 /** The result whose cause is searched for: one measure of one variant, with the run that trials are compared with. */
 export type CauseSubject = {
@@ -57,9 +58,6 @@ export type BaseRun = Pick<CauseSubject, 'index' | 'scenario' | 'base' | 'length
   readonly isExtended: boolean
 }
 
-/** From this many events on, trials leave out the time after a run has settled. They last 10% longer than it takes to settle. */
-const LARGE_RUN_EVENTS = 60_000
-const SETTLING_MARGIN = 1.1
 /** A longer run that never settles is used if it has at most this many events. */
 const SMALL_LONGER_RUN_EVENTS = 10_000
 /** Next to a wait that is this many times as long, a wait is noise. */
@@ -161,14 +159,6 @@ export function* subjectInCase(
 /** Returns the subject for the result of a trial. That has no shown run which it could be longer than. */
 export function subjectOfTrial(trial: Omit<CauseSubject, 'isTime' | 'isLonger' | 'repeats'>): CauseSubject {
   return { ...trial, isTime: isTimeMeasure(trial.scenario, trial.measure), isLonger: false, repeats: false }
-}
-
-/** Returns the length in ms of a trial that shows what the run shows. */
-export function shownLengthOf(run: Run, index: number): number {
-  const progress = run.progress[index]
-  const isLarge = run.events[index] > LARGE_RUN_EVENTS
-  if (!isLarge || !('settledAt' in progress)) return run.until
-  return Math.min(run.until, Math.ceil(SETTLING_MARGIN * progress.settledAt))
 }
 
 /** Returns the length of a variant's trials. `run.longer` is the longer run that was made if the shown one did not settle. */

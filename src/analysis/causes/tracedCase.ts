@@ -10,7 +10,7 @@ import { type CauseSubject, subjectOfTrial } from './subject.ts'
 
 /** Runs one case of a failure with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
 export function* traceFailureCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
-  const trial = { ...cases.trialOf(where), withTrace: true }
+  const trial = { ...cases.trialOf(where), withTrace: true, isFollowed: true }
   const [{ events, measured }] = yield [trial]
   if (!measured?.trace) return undefined
   const { trace, isSettled } = measured

@@ -145,8 +145,8 @@ export type RepeatedRun = {
   readonly index: number
   readonly readings: Readings
   /** How its run ends. The shown run lacks this, because all of its variants end together. */
-  readonly end?: Pick<Measurement, 'until' | 'isSettled'>
-  /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
+  readonly end?: Pick<Measurement, 'until' | 'isSettled' | 'routineAt'>
+  /** Whether it differs from the scenario in a way whose odds we do not know, such as the timing of the hosts. */
   readonly hasHostTiming?: boolean
   /** Whether it is one of the runs that differ in the delay of `select()`, because two deadlines race (race.ts). */
   readonly isOfRace?: boolean

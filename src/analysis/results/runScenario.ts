@@ -1,5 +1,6 @@
 // Runs a scenario or an experiment in this thread, for the command and the library.
 
+import { asCaseOf } from '../../base/runs/caseLength.ts'
 import { finish, type Steps } from '../../base/runs/outcome.ts'
 import { compilePlan } from '../../base/runs/plan.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
@@ -16,6 +17,13 @@ export function* stepsOf(scenario: Scenario, options?: Parameters<typeof compile
 }
 
 export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))
+
+/** Runs another case of a run's table for as long as its trials. Its faults start `delay` ms later. */
+export function runCase(ownRun: Run, scenario: Scenario, delay: number): Run {
+  const { model } = ownRun
+  const plan = asCaseOf(ownRun, compilePlan(model, scenario), delay)
+  return { model, scenario, ...finish(runPlan(partOf(scenario.lab, 'engine'), plan)) }
+}
 
 export const runTrialsHere = (trials: readonly Trial[]): TrialResult[] =>
   trials.length > 0 ? finish(runTrials(partOf(trials[0].plan.lab, 'engine'), trials)) : []

@@ -10,7 +10,6 @@ import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withRunHeld } from '../results/analysis.ts'
 import { stateReading } from '../results/headline/readingWords.ts'
-import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { formatRequirement, requirableMeasuresOf } from '../trials/requirement.ts'
 import { statusOfTally, type Tally, type TestedRun } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
@@ -31,7 +30,9 @@ export function describeReading(
 ): string {
   const { value, atLeast, noun = '' } = reading
   const amount = requirableMeasuresOf(scenario)[id].unit === 'ms' ? formatTime(value) : formatCount(value, noun).trim()
-  return stateReading(scenario, reading, atLeast ? `at least ${amount}` : amount)
+  const clause = stateReading(scenario, reading, atLeast ? `at least ${amount}` : amount)
+  const isGrowingTime = reading.isEndless && !reading.endlessWording && reading.noun === undefined
+  return isGrowingTime ? `${clause}, and that time keeps growing` : clause
 }
 
 /** A requirement on the wrong measure passes next to a failure. */
@@ -69,7 +70,7 @@ export function reasonsUntested(
   if (!worst.reachesLimit && !worst.reading)
     return [`The measure ${question.requirements[requirement].id} does not apply to this scenario. Choose another.`]
   return [
-    `A run needs more than ${formatNumber(MAX_RUN_EVENTS)} events to reach its outcome. Use fewer records or nodes, or start the faults earlier.`,
+    `A run would need too many events to reach its outcome. Use fewer records or nodes, or start the faults earlier.`,
   ]
 }
 

@@ -220,6 +220,8 @@ function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
   const { hasSeeds, hostTiming } = checks[0].cases
   if (hasSeeds && hostTiming)
     sentences.push(`In some runs, ${hostTiming.label} is up to ${formatMillis(Math.max(...hostTiming.values))}.`)
+  const pastTexts = checks.map(({ cases }) => (cases.hasSeeds ? cases.pasts?.text : undefined))
+  sentences.push(...new Set(pastTexts.filter((text) => text !== undefined)))
   // An arrangement is another state of the cluster, such as another leader.
   const arrangements = new Set(checks.flatMap(({ cases }) => cases.arrangements.map(({ label }) => label)))
   if (arrangements.size > 0) sentences.push(`The runs were also repeated ${formatList([...arrangements])}.`)

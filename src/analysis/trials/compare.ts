@@ -124,7 +124,8 @@ function pairReadings(
     const neitherSettles = !baselineRun.isSettled && !changedRun.isSettled
     const dependsOnLength = neitherSettles && (baselineRun.until !== changedRun.until || was.atLeast)
     const occursInBoth = was.value > 0 && is.value > 0
-    const amountLoss = dependsOnLength && occursInBoth ? 0 : signOfLoss(measure) * (is.value - was.value)
+    const isTie = compareReadings(measure, was, is, thresholds.any) === 'same'
+    const amountLoss = isTie || (dependsOnLength && occursInBoth) ? 0 : signOfLoss(measure) * (is.value - was.value)
 
     const endingLoss = rankEnding(is) - rankEnding(was)
     const isStillCounting = measure.unit === 'count' && !changedRun.isSettled

@@ -5,8 +5,8 @@ import { withWorstVariant } from '../results/headline/worstVariant.ts'
 import { chooseMainMeasure, comparedOf } from '../results/mainMeasure.ts'
 import { chooseFromTable } from '../results/outcomes/drawnCase.ts'
 import type { Run } from '../results/run.ts'
-import { runScenario } from '../results/runScenario.ts'
-import { scenarioOfCase, withViewOfCase } from './sharedCases.ts'
+import { runCase } from '../results/runScenario.ts'
+import { delayOfCase, scenarioOfCase, withViewOfCase } from './sharedCases.ts'
 
 type DrawOptions = {
   /** The index of a case that the user has chosen. It takes the place of the table's choice. By default, the view has it. */
@@ -30,7 +30,9 @@ export function drawChoice(ownRun: Run, options: DrawOptions = {}): Run {
   const keepsMeasure = measure === chooseMainMeasure(ownRun)
   if (!caseScenario && keepsMeasure) return { ...ownRun, isClicked }
 
-  const drawn = caseScenario ? runScenario(withViewOfCase(caseScenario, scenario.view)) : ownRun
+  const drawn = caseScenario
+    ? runCase(ownRun, withViewOfCase(caseScenario, scenario.view), delayOfCase(model, scenario, index))
+    : ownRun
   const question = keepsMeasure && ownRun.question ? ownRun.question : ask(drawn, measure)
   // Another measure or another case could have another default pair.
   const askedRun = { ...ownRun, question, chosenPair: pair }

@@ -37,13 +37,20 @@ export function holds(requirement: Requirement, reading: Reading | undefined): b
   if (reading.fails && requirement.mustSucceed) return false
 
   // If the run ends during a wait (`atLeast`), its value is only a lower bound. That cannot show that it stays below a
-  // limit.
+  // limit. What never stops growing exceeds any limit.
   const asksForMinimum = requirement.operator.startsWith('>')
-  if (reading.atLeast && !asksForMinimum) return false
+  if ((reading.atLeast || reading.isEndless) && !asksForMinimum) return false
 
   const excess = excessOf(requirement, reading.value)
   const allowsLimitItself = requirement.operator.endsWith('=')
   return allowsLimitItself ? excess <= 0 : excess < 0
+}
+
+/** Returns whether a reading misses a requirement however its run goes on. */
+export function isBroken(requirement: Requirement, reading: Reading | undefined): boolean {
+  const canReachLimit = requirement.operator.startsWith('>') && requirement.measure.unit === 'count'
+  if (!reading || canReachLimit) return false
+  return !holds(requirement, { ...reading, atLeast: false })
 }
 
 /** Returns how far a value is on the wrong side of the limit: 2000 for 9 s and `<= 7 s`, and -2000 for 5 s. */

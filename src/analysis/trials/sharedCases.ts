@@ -15,7 +15,16 @@ import { Cases } from './cases.ts'
 
 /** Returns the first cases of a scenario. The very first is the scenario as it is. */
 export function listSharedCases(model: LabModel, scenario: Scenario, count: number): Case[] {
-  return findWidestCases(listCasesByVariant(model, scenario)).first(count).slice(0, count)
+  return shareCases(listCasesByVariant(model, scenario), count)
+}
+
+/** If one variant needs another past in a case, all get it, because they share their world. */
+function shareCases(casesByVariant: readonly Cases[], count: number): Case[] {
+  const cases = findWidestCases(casesByVariant).first(count).slice(0, count)
+  return cases.map((testCase) => {
+    const past = casesByVariant.map((each) => each.pastOf(testCase)).find(Boolean)
+    return past ? { past, ...testCase } : testCase
+  })
 }
 
 /**
@@ -25,7 +34,7 @@ export function listSharedCases(model: LabModel, scenario: Scenario, count: numb
 export function scenarioOfCase(model: LabModel, scenario: Scenario, index: number): Scenario | undefined {
   const casesByVariant = listCasesByVariant(model, scenario)
   const cases = findWidestCases(casesByVariant)
-  const testCase = cases.first(index + 1).at(index)
+  const testCase = shareCases(casesByVariant, index + 1).at(index)
   if (!testCase) return undefined
 
   const released = model.forcedChoiceIn?.(scenario)?.release(scenario) ?? scenario
@@ -33,6 +42,10 @@ export function scenarioOfCase(model: LabModel, scenario: Scenario, index: numbe
   const arrange = (each: Scenario): Scenario => cases.arranged(testCase, each, movableFaults)
   return withSourcePreset(scenario, inCase(released, { ...testCase, arrange }))
 }
+
+/** Returns how many ms later the faults start in a case of the table. */
+export const delayOfCase = (model: LabModel, scenario: Scenario, index: number): number =>
+  listSharedCases(model, scenario, index + 1).at(index)?.delay ?? 0
 
 /** A variant with a seed of its own gets the same other seeds as the rest. */
 function listCasesByVariant(model: LabModel, scenario: Scenario): Cases[] {

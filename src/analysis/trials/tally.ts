@@ -6,7 +6,7 @@ import type { Arrangement } from '../results/labModel.ts'
 import { statusOf, type TestedStatus } from '../results/notes/untested.ts'
 import type { Doubt, Requirement } from '../results/requirementTypes.ts'
 import type { Case } from './cases.ts'
-import { asksForEnd, excessOf, holds } from './requirement.ts'
+import { asksForEnd, excessOf, holds, isBroken } from './requirement.ts'
 
 export type TestedRun = Case & {
   /** Undefined if the run reached a limit, or if the measure does not apply to it. */
@@ -47,8 +47,7 @@ function statusIn(requirement: Requirement, run: TestedRun): TestedStatus {
   if (!reading) return asksForEnd(requirement) && !reachesLimit ? 'holds' : 'not tested'
   if (doubts.length > 0) return doubts.some(({ effect }) => effect === 'fails') ? 'fails' : 'not tested'
   if (!isCutShort && !outlook) return holds(requirement, reading) ? 'holds' : 'fails'
-  const canReachLimit = requirement.operator.startsWith('>') && requirement.measure.unit === 'count'
-  return statusOf({ fails: !canReachLimit && !holds(requirement, { ...reading, atLeast: false }), isTested: false })
+  return statusOf({ fails: isBroken(requirement, reading), isTested: false })
 }
 
 export const statusOfTally = ({ failed, untested }: Tally): TestedStatus =>

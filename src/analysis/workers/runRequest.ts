@@ -8,6 +8,7 @@
 import type { Simulation } from '../../base/core/engine/simulation.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { type EventIndex, kindOf, NO_EVENT, type Trace, timeOf } from '../../base/core/trace/trace.ts'
+import { asCaseOf } from '../../base/runs/caseLength.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { ENTRIES_PER_STEP, reachesLimit } from '../../base/runs/outcome.ts'
 import { inputOfTrace, type Plan } from '../../base/runs/plan.ts'
@@ -31,7 +32,7 @@ export function* runRequest(engine: LabEngine, request: WorkerRequest): Work<Wor
   const drawnRun = yield* extendStateLanes(engine, mainRun, toAxisEnd)
   let response: WorkerResponse & RunOutput = { kind: 'ran', id, ...drawnRun }
   if (otherCase) {
-    const caseRun = yield* runWithLanes(engine, otherCase.plan)
+    const caseRun = yield* runWithLanes(engine, asCaseOf(mainRun.outcome, otherCase.plan, otherCase.delay))
     response = { ...response, otherCase: yield* extendStateLanes(engine, caseRun, otherCase.toAxisEnd) }
   }
   if (!baselinePlan) return response

@@ -6,9 +6,10 @@
 // is the one with 20 s. It decides what the picture keeps, such as its measure and its time axis.
 
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
-import { scenarioOfCase } from '../../analysis/trials/sharedCases.ts'
+import { delayOfCase, scenarioOfCase } from '../../analysis/trials/sharedCases.ts'
 import { createWorkerClient, type WorkerPort, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
+import { asCaseOf } from '../../base/runs/caseLength.ts'
 import { compilePlan, type Plan, planToTime } from '../../base/runs/plan.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
@@ -160,7 +161,10 @@ function send(reason: RunReason, restored?: ViewState): void {
     kind: 'run',
     id,
     ...planRun(scenario, run),
-    otherCase: otherCase && planRun(otherCase.scenario, drawnRun),
+    otherCase: otherCase && {
+      delay: delayOfCase(page.model, scenario, otherCase.index),
+      ...planRun(otherCase.scenario, drawnRun),
+    },
     was: isNewBaseline(baselineScenario) ? compilePlan(page.model, baselineScenario) : undefined,
   }
   tracker.client?.send(request, slowLabRun.begin())
@@ -201,7 +205,8 @@ export function redraw(wanted: Redraw): boolean {
   const plan = compilePlan(model, scenario)
   const axisEndMs = Math.max(keptAxisEnd(view), view.chosen.range?.to ?? 0)
   const toAxisEnd = planToTime(model, scenario, plan, Math.ceil(axisEndMs))
-  tracker.client?.send({ kind: 'run', id, plan, toAxisEnd }, slowLabRun.begin())
+  const casePlan = asCaseOf(ownRun, plan, delayOfCase(model, ownRun.scenario, wanted.index))
+  tracker.client?.send({ kind: 'run', id, plan: casePlan, toAxisEnd }, slowLabRun.begin())
   return true
 }
 

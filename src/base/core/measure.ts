@@ -118,6 +118,11 @@ export type Reading<WordingId extends string = string> = {
   readonly isCutOff?: boolean
   /** It still goes on after all timers of the lab have had their time. */
   readonly isEndless?: true
+  /**
+   * For a count that was still growing when its trial ended: the length of that trial in ms. The trial has chosen that
+   * length itself, so the value says little without it.
+   */
+  readonly countedUntil?: number
   /** Replaces `wording` in that case. A wait without it is never called endless. */
   readonly endlessWording?: WordingId | undefined
   /** The event that shows it, or -1. */
@@ -163,7 +168,13 @@ export type Readings<Declared = Measures, WordingId extends string = string> = {
 }
 
 /** Whether the outcome of a run is known when it ends. Times are in ms. */
-export type Progress =
+export type Progress = {
+  /**
+   * The earliest time of the next periodic work that can interrupt a recovered system, such as a change of its leaders.
+   * An automatic run tries to end before that.
+   */
+  readonly routineAt?: number
+} & (
   | {
       /** A run of this length is enough. */
       readonly settledAt: number
@@ -180,6 +191,11 @@ export type Progress =
       /** The longest timer that could still end a wait after that. "Never" needs a run that outlasts it. */
       readonly longestTimer?: number
     }
+)
+
+/** Returns whether a trial has shown that a count grows for as long as a run lasts. */
+export const keepsGrowing = (reading: Pick<Reading, 'isEndless' | 'countedUntil'> | undefined): boolean =>
+  reading?.isEndless === true && reading.countedUntil !== undefined
 
 /** The reading of events that should not occur. */
 export const countReading = <const WordingId extends string>(

@@ -43,6 +43,8 @@ export type Wording = {
   readonly clause: Clause
   /** Replaces `clause` if the value is 0. */
   readonly clauseIfZero?: Clause
+  /** Replaces `clause` for a count that keeps growing. By default, its amount is `more and more`. */
+  readonly clauseIfGrowing?: string
   /** A few words that stand alone, in a lane or a card: `3.4 s without a leader`. The default is the amount. */
   readonly figure?: Clause
   /** About two variants that both have this wording. */

@@ -28,11 +28,6 @@ export type LabEngine = {
   measureExtras?(trace: Trace, readings: Readings, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
   progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
-  /**
-   * Returns when the next periodic work is expected that can interrupt a recovered system, such as a change of its
-   * leaders. Times are in ms. An automatic run tries to end before that.
-   */
-  nextRoutineAt?(input: RunInput, after: number): number
   /** Starts building the lanes of a finished run. `opens` is what to show first. */
   lanes(trace: Trace, input: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
 }

@@ -79,7 +79,7 @@ function goesOn(reading: Reading, laterReading: Reading, addedMs: number): boole
 }
 
 /** Changes each reading. A measure that does not apply to the run stays undefined. */
-function mapReadings(readings: Readings, change: (reading: Reading, measureId: string) => Reading): Readings {
+export function mapReadings(readings: Readings, change: (reading: Reading, measureId: string) => Reading): Readings {
   const entries = Object.entries(readings).map(([id, reading]) => [id, reading && change(reading, id)])
   return Object.fromEntries(entries)
 }

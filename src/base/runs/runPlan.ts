@@ -10,13 +10,12 @@
 // variants, and the longer of these two is called the longest run. The separate run has only one variant, and is not
 // kept.
 
-import { limits } from '../scenario/limits.ts'
+import { planForCase } from './caseLength.ts'
 import type { LabEngine } from './labEngine.ts'
+import { chooseFollowedLength, outlastsTimers } from './lastTimers.ts'
 import { type Measured, withLaterOutcome } from './laterOutcome.ts'
 import {
-  GROWTH_FACTOR,
   isReduced,
-  LARGE_ATTEMPT_EVENTS,
   MARGIN_FACTOR,
   type Outcome,
   Runner,
@@ -37,7 +36,7 @@ type WaitCheck = {
 
 /** Returns the run to show, in which only the waits that have passed the check are marked as endless. */
 export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
-  const outcome = yield* runToOutcome(engine, plan)
+  const outcome = yield* runToOutcome(engine, yield* planForCase(engine, plan))
 
   const checks: WaitCheck[] = []
   for (const [variant, waits] of findSeeminglyEndlessWaits(outcome).entries()) {
@@ -77,25 +76,15 @@ function* checkWaits(
   waits: readonly string[],
 ): Steps<WaitCheck> {
   const longestRun = outcome.longer ?? outcome
-  const progress = longestRun.progress[variant]
-  // `tryUntil` is the greatest length that the lab finds worth trying, and `longestTimer` is the longest timer that
-  // could still end a wait after that.
-  const timersEndAt = 'tryUntil' in progress ? progress.tryUntil + (progress.longestTimer ?? 0) : 0
-  // This is the answer if no separate run is made. A wait is then endless only if the longest run has outlasted the
-  // timers.
-  const withoutSeparateRun: WaitCheck = { mayEnd: timersEndAt > longestRun.until ? waits : [] }
-
-  // Chance can end a wait too, such as one of repeated elections. So a small run is followed beyond its timers.
-  const cheapMs = Math.min(GROWTH_FACTOR * outcome.until, estimateLength(longestRun, variant, LARGE_ATTEMPT_EVENTS))
-  const wantedMs = Math.max(timersEndAt, cheapMs)
-  const affordableMs = Math.min(limits.untilMs, estimateLength(longestRun, variant, plan.maxEvents ?? limits.events))
+  // Without a separate run, a wait is endless only if the longest run has outlasted the timers.
+  const withoutSeparateRun: WaitCheck = { mayEnd: outlastsTimers(longestRun, variant) ? [] : waits }
   const inputsWithoutEnd = plan.until === 'auto' ? plan.inputs : plan.openInputs
   const input = inputsWithoutEnd?.[variant]
-  // A separate run is pointless if it would be no longer, or if it could not outlast the timers within the limits.
-  if (!input || wantedMs <= longestRun.until || timersEndAt > affordableMs) return withoutSeparateRun
+  const followedMs = chooseFollowedLength(plan, longestRun, variant, outcome.until)
+  if (!input || followedMs === undefined) return withoutSeparateRun
 
   const runner = new Runner(engine, plan, [input], { isOnlyMeasured: true })
-  const separateRun = yield* runner.runFor(roundUpLength(wantedMs))
+  const separateRun = yield* runner.runFor(followedMs)
   if (reachesLimit(separateRun)) return withoutSeparateRun
 
   const endedWaits = waits.filter((id) => hasWaitEnded(id, separateRun, outcome))
@@ -104,11 +93,6 @@ function* checkWaits(
   if (!('settledAt' in lastProgress)) return { mayEnd: endedWaits, endsBy: separateRun.until }
   const enoughMs = MARGIN_FACTOR * Math.max(lastProgress.settledAt, longestRun.until)
   return { mayEnd: endedWaits, endsBy: roundUpLength(enoughMs) }
-}
-
-/** Returns about how many ms a variant can run with this number of events, at the rate of an earlier run. */
-function estimateLength(run: Measured, variant: number, events: number): number {
-  return (run.until * events) / run.events[variant]
 }
 
 /** Returns whether a wait that was still going on at the end of the shown run has ended in the separate run. */

@@ -2,13 +2,13 @@
 
 import { builderAtOnce } from '../../base/core/lanes/laneBuilder.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
-import { nextTick } from '../../simulation/cluster/input/phases.ts'
 import type { FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { simulateFailover } from '../../simulation/cluster/simulation.ts'
 import { engineWithGroup } from './consumers/engine.ts'
 import { failoverLanes, initialViewOf } from './lanes.ts'
 import { extraReadingsOf } from './results/extraReadings.ts'
 import { failoverRun } from './results/failoverRun.ts'
+import { withLeaderCheck } from './results/leaderCheck.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 import { withRaceMarked } from './results/reconnectRace.ts'
 
@@ -32,10 +32,7 @@ export const engine: LabEngine = {
     ...extraReadingsOf(trace),
     outage: withRaceMarked(failoverRun(trace, input), readings.outage),
   }),
-  progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
-  // The controller gives partitions back to their preferred leaders (QuorumController.registerElectPreferred). Its first
-  // check comes no sooner than this. Later checks can come at other times, up to Kafka 3.9 or after a new controller.
-  nextRoutineAt: ({ config: { leaderCheck } }: FailoverInput, after) =>
-    leaderCheck ? nextTick(after, 0, leaderCheck.interval) : Infinity,
+  progress: (trace, input: FailoverInput, ...rest) =>
+    withLeaderCheck(engineOf(input).progress(trace, input, ...rest), trace),
   lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
 }

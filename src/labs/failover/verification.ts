@@ -6,6 +6,7 @@
 import type { Verification } from '../../analysis/results/labModel.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { effectOnBroker } from '../../simulation/cluster/input/faultEffects.ts'
 import { seededPhases } from '../../simulation/cluster/input/phases.ts'
 import { latencyBetween } from '../../simulation/network/zones.ts'
 import { compileMembers } from '../shared/group/scenario/compile.ts'
@@ -13,7 +14,7 @@ import { isConsumerFault } from './consumerFaults.ts'
 import { groupSpecOf } from './consumers/compile.ts'
 import { canLoseRace, RECONNECT_RACE } from './results/reconnectRace.ts'
 import { trialInputOf } from './scenario/trialInput.ts'
-import { failoverOf, hasConsumers } from './scenario/types.ts'
+import { failoverOf, hasConsumers, MAX_CONTROLLER_AGE_MS } from './scenario/types.ts'
 import { listSituations } from './situations.ts'
 
 const STALL = 'cut replication'
@@ -32,9 +33,32 @@ export function failoverVerification(scenario: Scenario): Verification {
       Math.ceil(workload.recordEvery),
     ),
     ...(hasStall && { worstDelayFor: (seed) => worstDelayOfStall(scenario, seed) }),
+    ...(hasReturningBroker(scenario) && { pasts: controllerAges(scenario) }),
     drawsLayout: failoverOf(scenario).placement !== 'in order',
     rareRace: canLoseRace(scenario) ? RECONNECT_RACE : undefined,
     situations: listSituations(scenario, 2 * heartbeatInterval),
+  }
+}
+
+/** Returns whether a broker can lose its partitions and come back, so that the check of the preferred leaders matters. */
+function hasReturningBroker(scenario: Scenario): boolean {
+  const { faults, config } = trialInputOf(scenario)
+  if (!config.leaderCheck?.isPeriodic) return false
+  // A restart has no end of its own, because it leaves the broker in no lasting state.
+  return faults.some(({ kind, until }) => until < Infinity || effectOnBroker(kind).state === undefined)
+}
+
+/** This is 0.41 of the default interval. Its multiples are spread evenly over that interval, and also over a longer one. */
+const AGE_STEP_MS = 124_000
+
+/** Nobody chooses when a failure comes between two checks of the preferred leaders, so each seed has another moment. */
+function controllerAges(scenario: Scenario): Required<Verification>['pasts'] {
+  const { controllerAge } = failoverOf(scenario)
+  return {
+    id: 'controllerAge',
+    text: 'With each seed, the controller checks the preferred leaders at another moment.',
+    hasKnownOdds: true,
+    valueFor: (offset) => (controllerAge + offset * AGE_STEP_MS) % MAX_CONTROLLER_AGE_MS,
   }
 }
 

@@ -5,11 +5,13 @@ import { say, shortWording, type Wordings } from '../../base/core/wording.ts'
 export const quorumWordings = {
   elections: {
     clause: ({ amount }) => say`the quorum holds ${amount}`,
+    clauseIfGrowing: 'the elections never end',
     pair: (a, b) => say`the quorum holds ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
     pairWithZero: (a, b) => say`the quorum holds ${a.amount} ${a.variant}, but ${b.amount} ${b.variant}`,
   },
   'fetch timeouts': {
     clause: ({ times }) => say`a follower’s fetch timeout expires ${times}`,
+    clauseIfGrowing: 'a follower’s fetch timeout expires again and again',
     clauseIfZero: ({ mark }) => say`the fetch timeout ${mark('never expires')}`,
     pair: (a, b) => say`a follower’s fetch timeout expires ${a.times} ${a.variant}, and ${b.times} ${b.variant}`,
     pairWithZero: (a, b) =>

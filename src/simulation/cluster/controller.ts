@@ -60,7 +60,7 @@ export class Controller {
   private readonly partitions: PartitionState[]
   private readonly sessions: Session[]
   private readonly isKRaft: boolean
-  private readonly leaderCheck: PreferredLeaderCheck
+  readonly leaderCheck: PreferredLeaderCheck
 
   constructor(
     private readonly context: Context,

@@ -10,25 +10,32 @@ import { nextTick } from './input/phases.ts'
 export class PreferredLeaderCheck {
   /** When the next check runs, in ms. It is Infinity while each partition has its preferred leader. */
   dueAt = Infinity
-  /** The periodic checks count from here. The first controller has become active when the run starts. */
-  private activeSince = 0
+  /** The periodic checks count from here. */
+  private activeSince: number
 
   constructor(
     private readonly context: Context,
     private readonly partitions: readonly PartitionState[],
     private readonly onCheck: () => void,
-  ) {}
+  ) {
+    this.activeSince = -context.input.workload.controllerAge
+  }
+
+  /** The earliest time in ms at which the next check can run, or Infinity if the checks are off. */
+  get earliestAt(): number {
+    const { now, input } = this.context
+    const { leaderCheck } = input.config
+    if (!leaderCheck || this.dueAt < Infinity) return this.dueAt
+    return leaderCheck.isPeriodic ? nextTick(now, this.activeSince, leaderCheck.interval) : now + leaderCheck.interval
+  }
 
   /** Schedules a check if a partition lacks its preferred leader, and none is scheduled. */
   schedule(): void {
-    const { now, assignments, input } = this.context
-    const { leaderCheck } = input.config
-    if (!leaderCheck || this.dueAt < Infinity) return
+    const { assignments, input } = this.context
+    if (!input.config.leaderCheck || this.dueAt < Infinity) return
     if (this.partitions.every(({ leader }, partition) => leader === assignments[partition][0])) return
 
-    const dueAt = leaderCheck.isPeriodic
-      ? nextTick(now, this.activeSince, leaderCheck.interval)
-      : now + leaderCheck.interval
+    const dueAt = this.earliestAt
     this.dueAt = dueAt
     this.context.at(dueAt, () => {
       if (this.dueAt !== dueAt) return

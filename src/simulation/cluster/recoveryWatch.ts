@@ -25,9 +25,10 @@ export class RecoveryWatch {
     this.onCheck = engine.on((stops) => stops === this.stops && this.check())
   }
 
-  start(): void {
-    this.workingSince = this.engine.now
-    this.scheduleCheck()
+  /** Starts to watch at `from` ms. */
+  start(from: number): void {
+    this.workingSince = from
+    this.scheduleCheck(from)
   }
 
   stop(): void {
@@ -37,14 +38,14 @@ export class RecoveryWatch {
   private check(): void {
     const { engine } = this
     if (!this.isWorking()) this.workingSince = engine.now
-    if (engine.now - this.workingSince < this.length) return this.scheduleCheck()
+    if (engine.now - this.workingSince < this.length) return this.scheduleCheck(engine.now)
     engine.until = engine.now
     // If the run continues, the hint was wrong. Each wrong hint costs a reading of the trace, so they must become rare.
     this.length *= 2
   }
 
-  private scheduleCheck(): void {
-    const at = nextTick(this.engine.now, 0, CHECK_EVERY_MS)
+  private scheduleCheck(after: number): void {
+    const at = nextTick(after, 0, CHECK_EVERY_MS)
     this.engine.schedule(instant(at), RANK_CALLER, this.onCheck, this.stops, 0, -1)
   }
 }

@@ -11,7 +11,7 @@ import { Context, seededMetadataAge } from './context.ts'
 import type { FailoverInput } from './input/world.ts'
 import { Partitioner } from './partitioner.ts'
 import { RecoveryWatch } from './recoveryWatch.ts'
-import { endWhenSteady } from './steady.ts'
+import { watchForSteadyRun } from './steady.ts'
 import { TimedPartitioner } from './timedPartitioner.ts'
 import { PRODUCER_CLIENT } from './trace/knownLeaders.ts'
 import { addWakeups } from './wakeups.ts'
@@ -29,7 +29,7 @@ type Consumers = {
 const RECOVERED_MS = 5000
 
 /**
- * The run ends at `until` ms. Its trace also has `totals` (`isChanging`, `awaitedBroker`), the final logs (`finalLogOf`), and the `sizes`,
+ * The run ends at `until` ms. Its trace also has `totals` (such as `isChanging` and `awaitedBroker`), the final logs (`finalLogOf`), and the `sizes`,
  * `counts` and `delays` of `Sends` and the `knownLeaders` as series.
  */
 export function simulateFailover(
@@ -44,6 +44,8 @@ export function simulateFailover(
   let cluster: Cluster
   let omittedEvents = 0
   let recovery: RecoveryWatch | undefined
+  let isWatchingRecovery = false
+  let previousEndAt = 0
   let group: Consumers | undefined
   const simulation = simulate(
     { producer, ...input.world, metadata, until: instant(until) },
@@ -59,8 +61,11 @@ export function simulateFailover(
       if (input.steps) addWakeups(cluster, client, application)
       group = addConsumers?.(cluster)
       if (endsEarly)
-        endWhenSteady({ context, cluster, client, producer: application }, (events) => {
+        watchForSteadyRun({ context, cluster, client, producer: application }, (events) => {
+          // The watch decides the length of a trial, which must be the same without this shortcut.
+          if (isWatchingRecovery) return
           omittedEvents = events
+          engine.stop()
         })
       return application
     },
@@ -74,17 +79,22 @@ export function simulateFailover(
       const isWorking = (): boolean =>
         cluster.isWritable && (!group || (group.isReading && !group.isChanging)) && !cluster.isChanging
       recovery ??= new RecoveryWatch(cluster.context.engine, length, isWorking)
-      recovery.start()
+      recovery.start(previousEndAt)
+      isWatchingRecovery = true
     },
     continueTo(later) {
       omittedEvents = 0
       recovery?.stop()
+      isWatchingRecovery = false
+      previousEndAt = cluster.context.engine.until
       return simulation.continueTo?.(later) ?? false
     },
     finish() {
       const totals = {
         isChanging: Number(cluster.isChanging),
         awaitedBroker: cluster.faults.awaitedBroker,
+        leaderCheckAt: cluster.controller.leaderCheck.earliestAt,
+        movesLeader: Number(cluster.controller.movesLeaderBy(Number.MAX_VALUE)),
         ...(group && { isGroupChanging: Number(group.isChanging) }),
       }
       const { sizes, counts, delays } = cluster.sends

@@ -26,8 +26,8 @@ type RunningFailover = {
 
 const MIN_CHECK_INTERVAL_MS = 200
 
-/** Starts the checks. When the run is steady, it calls `onEnd` with about how many events it leaves out, and stops. */
-export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: number) => void): void {
+/** Starts the checks. When the run is steady, it calls `onSteady` with about how many events are left in it. */
+export function watchForSteadyRun(failover: RunningFailover, onSteady: (remainingEvents: number) => void): void {
   const { engine, input, tracing } = failover.context
   if (!canBeSteady(input)) return
 
@@ -50,8 +50,7 @@ export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: 
     if (fingerprint !== undefined && fingerprint === previousFingerprint) {
       const eventsPerInterval = eventCount - previousEventCount
       const remainingMs = engine.until - engine.now
-      onEnd(Math.floor((eventsPerInterval * remainingMs) / checkIntervalMs))
-      engine.stop()
+      onSteady(Math.floor((eventsPerInterval * remainingMs) / checkIntervalMs))
     }
     previousFingerprint = fingerprint
     previousEventCount = eventCount

@@ -15,7 +15,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { ComparedFailure } from './failureComparison.ts'
 import type { FailureTest } from './failureTest.ts'
 import { compareWorst } from './shownFailures.ts'
-import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
+import { describeAsCondition, describeRequirement } from './words.ts'
 
 /** Returns the line for a cost, in the style of a benefit. */
 export const writeDrawback = ({ text }: Cost): string => `Drawback: ${lowerFirst(text)}`
@@ -58,8 +58,8 @@ function describeGainInRuns(
   if (!was || !is) return undefined
   const isFixed = after.statusAt(index) !== 'fails' && holds(requirement, is)
   // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
-  // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
-  const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
+  // it if records still fail when the run ends, since the count then depends on the run's length.
+  const lacksUsefulFigure = holds(requirement, was) || was.countedUntil !== undefined
   if (lacksUsefulFigure)
     return isFixed && before.statusAt(index) === 'fails' ? describeRequirement(requirement) : undefined
   if (!isFixed && compareWorst(measure, was, is) !== 'better') return undefined

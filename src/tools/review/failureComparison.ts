@@ -8,6 +8,7 @@
 // which must not depend on a proposal.
 
 import { type Case, keyOfCase } from '../../analysis/trials/cases.ts'
+import { withLaterOutcomes } from '../../analysis/trials/check.ts'
 import { formatRequirement, measuresNeededBy } from '../../analysis/trials/requirement.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
@@ -98,10 +99,11 @@ function* addRuns(test: FailureTest, cases: readonly WorstCase[]): Experiment<vo
   const trials = cases.map(({ where, measures }) =>
     test.cases.trialOf(where, test.scenario, [...measures, ...required]),
   )
-  const results = yield trials
+  const jobs = cases.map(({ where }) => ({ check: test, case: where }))
+  const results = yield* withLaterOutcomes(jobs, trials, yield trials)
   for (const [n, { where }] of cases.entries()) {
     const isNew = !test.readingsByCase.has(keyOfCase(where))
-    if (isNew) test.record({ check: test, case: where }, results[n])
+    if (isNew) test.record(jobs[n], results[n])
     else test.recordValues(where, results[n])
   }
 }

@@ -151,7 +151,7 @@ export function bandOf(
  */
 export const bandTrialOf = memoize((scenario: Scenario): Trial => {
   const cases = new Cases(partOf(scenario.lab, 'model'), scenario)
-  return { ...cases.trialOf(caseAsDeclared(scenario)), withTrace: true }
+  return { ...cases.trialOf(caseAsDeclared(scenario)), withTrace: true, isFollowed: true }
 })
 
 /** Returns the band with the result of its simulation. */

@@ -112,13 +112,13 @@ function withFailureQuestion(
 function buildOutcomes(test: FailureTest, system: Scenario): FailureResult['outcomes'] {
   const outcomes: { [id: string]: MeasureOutcome } = {}
   for (const [id, worstRun] of test.worst) {
-    const { reading, isOpen, where } = worstRun
+    const { reading, where } = worstRun
     const status = test.statusFor(id)
     const scenario = withLocksOf(system, scenarioOfRun(worstRun, test, id, system.note))
     const failedRuns = test.failedRunsById.get(id) ?? 0
     // A rule about the settings can fail a requirement that no run misses.
     const failsByRule = status === 'fails' && failedRuns === 0
-    outcomes[id] = { reading, isOpen, where, status, scenario, failedRuns, failsByRule }
+    outcomes[id] = { reading, where, status, scenario, failedRuns, failsByRule }
   }
   return outcomes
 }

@@ -40,7 +40,6 @@ export type WorstRun = {
   readonly where: Case
   readonly reading: Reading
   readonly readings: Readings
-  readonly isOpen: boolean
 }
 
 /** `why` has the sentence about the cause, by the id of a measure. */
@@ -98,10 +97,10 @@ export class FailureTest extends CaseCheck {
 
   /** Takes the values of a run, which does not count for the verdict. */
   recordValues(where: Case, { measured }: TrialResult): void {
-    const { readings = {}, isSettled } = measured ?? {}
+    const { readings = {} } = measured ?? {}
     this.readingsByCase.set(keyOfCase(where), { ...this.readingsByCase.get(keyOfCase(where)), ...readings })
     for (const [id, reading] of Object.entries(readings))
-      if (reading && this.isWorst(id, reading)) this.worst.set(id, { where, reading, readings, isOpen: !isSettled })
+      if (reading && this.isWorst(id, reading)) this.worst.set(id, { where, reading, readings })
   }
 
   /**
@@ -111,6 +110,11 @@ export class FailureTest extends CaseCheck {
   override needsWholeRun({ measured }: TrialResult): boolean {
     if (!measured || measured.isSettled) return false
     return Object.entries(measured.readings).some(([id, reading]) => reading && this.isWorst(id, reading))
+  }
+
+  /** A row also has the figures of measures that no requirement is about, so each open run needs its outcome. */
+  override needsLaterOutcome(): boolean {
+    return true
   }
 
   private isWorst(id: string, reading: Reading): boolean {

@@ -10,12 +10,12 @@ import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import { formatCounted } from '../../analysis/results/measures.ts'
 import { NOTICED_MS } from '../../analysis/trials/fix.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
-import type { Measure, Reading } from '../../base/core/measure.ts'
+import { keepsGrowing, type Measure, type Reading } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { labReviewOf } from './failures.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
-import { buildReviewCell, chooseExample, isGrowing, shownVerdictOf, verdictOf } from './words.ts'
+import { buildReviewCell, chooseExample, shownVerdictOf, verdictOf } from './words.ts'
 
 /** A requirement that a failure misses. `id` is that of its measure. */
 export type Harm = { readonly id: string; readonly text: string }
@@ -86,10 +86,11 @@ function describeHarm(review: Review, failure: FailureResult, measureId: string,
   // No run has lost a record, so only a rule about the settings fails the measure. That is a risk, and has no count.
   if (isLoss && harm && reading.value === 0) return `Risk that ${harm}`
   // Records go on failing, so their count would only tell the length of the run.
-  if (harm && isGrowing(failure.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
+  if (harm && keepsGrowing(reading)) return capitalize(`${harm} without end`)
   const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
   // Until the test has ended, a later run can be worse.
-  const bound = failure.isFinal || reading.atLeast ? '' : 'at least '
+  const isLowerBound = !failure.isFinal || reading.countedUntil !== undefined
+  const bound = isLowerBound && !reading.atLeast ? 'at least ' : ''
   if (isLoss && wordsAfterCount) return capitalize(`${bound}${formatCounted(reading)} ${wordsAfterCount}`)
 
   const value = bound + buildReviewCell(review, failure, measureId).text

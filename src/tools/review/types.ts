@@ -45,8 +45,6 @@ export type Failure = {
 export type MeasureOutcome = {
   readonly reading: Reading
   readonly where: Case
-  /** The run never settles, so a count would keep growing. */
-  readonly isOpen: boolean
   /** Of the requirements about this measure. Undefined if there is none. */
   readonly status: TestedStatus | undefined
   /** The run that has this value, with this measure as its own. */

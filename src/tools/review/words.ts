@@ -11,7 +11,7 @@ import { describeReading } from '../../analysis/sweep/runs.ts'
 import { asksForEnd, formatAmount, formatScope, holds } from '../../analysis/trials/requirement.ts'
 import type { Tally } from '../../analysis/trials/tally.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
-import type { Reading } from '../../base/core/measure.ts'
+import { keepsGrowing, type Reading } from '../../base/core/measure.ts'
 import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
@@ -19,7 +19,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { labReviewOf } from './failures.ts'
 import { isAbout } from './question.ts'
-import type { Failure, FailureResult, MeasureOutcome, Review } from './types.ts'
+import type { Failure, FailureResult, Review } from './types.ts'
 
 /** A value in the table of failures. `near` marks one that only just passes, and `note` says why. */
 export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
@@ -173,7 +173,7 @@ export function buildReviewCell(review: Review, result: FailureResult, measureId
   const { reading, status } = outcome
   const isCount = labOf(review.system).measures[measureId].unit === 'count'
   const limit = findSmallestLimit(requiredIn(review, result.failure), measureId)
-  const text = isCount ? formatWorstCount(outcome) : formatWorstWait(reading, limit)
+  const text = isCount ? formatWorstCount(reading) : formatWorstWait(reading, limit)
 
   if (status === 'fails') {
     // If only a rule fails the requirement, each run has a count of 0. A failing cell with `0` would puzzle, so it says
@@ -181,7 +181,6 @@ export function buildReviewCell(review: Review, result: FailureResult, measureId
     const requirements = review.requirements.filter(({ id }) => id === measureId)
     const isMetInRuns = requirements.every((requirement) => holds(requirement, reading))
     if (isCount && reading.value === 0 && isMetInRuns) return { text: 'possible', tone: 'failed' }
-    if (isGrowing(result.outcomes, measureId)) return { text: 'unlimited', tone: 'failed' }
     return { text, tone: 'failed' }
   }
   if (result.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
@@ -192,10 +191,11 @@ export function buildReviewCell(review: Review, result: FailureResult, measureId
   return { text, tone: 'plain' }
 }
 
-/** Returns `300`, or `300 so far` if the run never settles. */
-function formatWorstCount({ reading, isOpen }: MeasureOutcome): string {
+/** Returns `300`, `keeps growing`, or `300 so far` if no run has shown whether it stops. */
+function formatWorstCount(reading: Reading): string {
+  if (keepsGrowing(reading)) return 'keeps growing'
   const count = formatCounted(reading)
-  return isOpen && reading.value > 0 ? `${count} so far` : count
+  return reading.countedUntil === undefined ? count : `${count} so far`
 }
 
 /** Returns `27 s`, `never ends`, or `over 60 s` for a wait that outlasts its run. */
@@ -211,19 +211,6 @@ function formatWaitLength(waitMs: number, limitMs: number): string {
   const rounded = formatResultDuration(waitMs)
   const readsAsLimit = limitMs < Infinity && rounded === formatResultDuration(limitMs)
   return readsAsLimit ? formatPreciseDuration(waitMs) : rounded
-}
-
-/** Returns whether records go on failing because writes do not resume. Their count then depends on the length of the run. */
-export function isGrowing(
-  outcomes: { readonly [id: string]: Pick<MeasureOutcome, 'reading' | 'isOpen'> | undefined },
-  measureId: string,
-): boolean {
-  if (measureId !== 'failed') return false
-  // `failed` counts the failed records, and `outage` is the time for which writes stop. `isOpen` means that the run never
-  // settles, and `atLeast` that it ends during the wait.
-  const { failed, outage } = outcomes
-  if (!failed?.isOpen || !outage?.reading.atLeast) return false
-  return failed.reading.value > 0
 }
 
 /** Returns what a comparison of releases does not show, or undefined if all variants have the same release. */

@@ -8,7 +8,7 @@
 // The result is a list of pieces: plain strings, and highlights such as `20 s`, which a headline colors. The caller
 // formats the amount, because a headline rounds it and a sweep does not.
 
-import type { Reading } from '../../../base/core/measure.ts'
+import { keepsGrowing, type Reading } from '../../../base/core/measure.ts'
 import { formatTimes } from '../../../base/core/text/grammar.ts'
 import { joinWords, type ResultWords, type Slots, type Wording } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -32,9 +32,11 @@ export function writeClause(scenario: Scenario, reading: Reading, amount: string
   return reading.value === 0 ? clauseIfZero(slots) : clause(slots)
 }
 
-/** Returns the clause about a reading as plain text. */
+/** Returns the clause about a reading as plain text. A count that keeps growing has no figure, which would only tell the length of its trial. */
 export function stateReading(scenario: Scenario, reading: Reading, amount: string): string {
-  return joinWords(writeClause(scenario, reading, amount))
+  if (!keepsGrowing(reading)) return joinWords(writeClause(scenario, reading, amount))
+  const { clauseIfGrowing } = findWording(scenario, reading)
+  return clauseIfGrowing ?? joinWords(writeClause(scenario, reading, `more and more ${reading.noun}s`))
 }
 
 /** Returns only the highlighted words of the clause about a reading: `waits forever`. */

@@ -42,7 +42,8 @@ export function compareAmounts(
 ): ChangeDirection | undefined {
   const [reference, amount] = [before, after].map((reading) => {
     const { value, ending } = amountOf(measure, reading)
-    return { value, fails: ending === 'fails', atLeast: ending === 'open' }
+    const amount = { value, fails: ending === 'fails', atLeast: ending === 'open' }
+    return reading?.countedUntil === undefined ? amount : reading
   })
   const result = compareReadings(measure, reference, amount, threshold)
   return result === 'same' ? undefined : result

@@ -27,7 +27,10 @@ type RunsWriter = (runs: readonly MeasuredRun[]) => string
 export function writeCellText(run: Run, id: string, variant: number, distribution: Distribution): CellText {
   const ownRun = ownRunOf(run)
   const { figure, detail } = summarize(distribution, createRunsWriter(ownRun, id))
-  return { figure: figure + describeCountedTime(ownRun, id, variant), detail }
+  const counted = figure + describeCountedTime(ownRun, id, variant)
+  // The range of such a count would only show that the runs differ in length.
+  const growsInAllRuns = growsWithRun(ownRun, variant, id) && distribution.runs.every(({ run }) => !run.end?.isSettled)
+  return { figure: counted, detail: growsInAllRuns ? 'keeps growing' : detail }
 }
 
 function summarize(distribution: Distribution, write: RunsWriter): CellText {

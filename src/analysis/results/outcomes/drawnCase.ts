@@ -94,7 +94,6 @@ const CLOSE = 3
 
 /** Returns whether the drawn run shows a measure as the table has it, so that a sentence can state its figures. */
 export function showsTargets(run: Run, id: string, variants: readonly number[]): boolean {
-  if (variants.some((variant) => hasGrownLess(run, id, variant))) return false
   const test = createFitTest(run, id, variants)
   const { fit } = test(variants.map((variant) => run.readings[variant]))
   if (fit !== SAME_KIND || !run.chosenCase) return fit >= SIMILAR
@@ -103,20 +102,6 @@ export function showsTargets(run: Run, id: string, variants: readonly number[]):
     tableRunsIn(run, variant).find(({ index }) => index === run.chosenCase?.index),
   )
   return test(tableRuns.map((each) => each?.readings ?? {})).fit >= SIMILAR
-}
-
-/**
- * Returns whether the drawn run has a lower count than all runs of the table, only because the count never stops growing.
- * If a case starts its faults 5 s later, the table runs it 5 s longer, but the drawn run has a round length.
- */
-function hasGrownLess(run: Run, id: string, variant: number): boolean {
-  const { chosenCase } = run
-  if (!chosenCase || labOf(run.scenario).measures[id].unit !== 'count') return false
-  const tableRuns = tableRunsIn(run, variant)
-  const sameCase = tableRuns.find(({ index }) => index === chosenCase.index)
-  if (sameCase?.end?.isSettled !== false) return false
-  const drawnCount = run.readings[variant][id]?.value ?? 0
-  return tableRuns.every(({ readings }) => drawnCount < (readings[id]?.value ?? 0))
 }
 
 /** Returns a function that takes the readings of one case, in the order of `variants`. A distance is a sum of fractions. */

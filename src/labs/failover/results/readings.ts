@@ -34,6 +34,7 @@ import type { FailoverWordingId } from '../wordings.ts'
 import { countBlockedPartitions, NOTABLE_MS } from './affectedPartitions.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { lacksMajorityIn } from './outages.ts'
+import { batchIntervalOf, chooseWatchMs, estimateExpiryAt } from './queueGrowth.ts'
 
 type FailoverReading = Reading<FailoverWordingId>
 
@@ -189,9 +190,7 @@ export function isSaturated({ trace, input }: FailoverRun): boolean {
 
 /** Returns whether the input has a slow link on which the producer cannot send its batches as fast as they fill. */
 export function saturatesLink(input: FailoverInput): boolean {
-  // This is how long one producer takes to fill a batch for a partition. `recordInterval` counts the records of all
-  // producers.
-  const batchIntervalMs = input.scale.recordInterval * input.workload.producers * input.producer.recordsPerBatch
+  const batchIntervalMs = batchIntervalOf(input)
   // A condition has a broker’s latencies and its time per request. There is one for each change during the run.
   const conditions = input.world.hosts.flatMap((host) => host.conditions[0])
   return conditions.some(
@@ -205,19 +204,30 @@ const CLUSTER_CHANGE_KINDS = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
 
 /**
  * Returns when the run has settled, or else what still goes on and how long a run to try. It has settled when the
- * cluster no longer changes, and each partition has acknowledged and kept a record that was sent after the last change.
+ * cluster no longer changes, each partition has acknowledged and kept a record that was sent after the last change, no
+ * record fails any more, and the producer's queue does not grow.
  */
 export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
   const { trace, input } = run
   const lastChangeAt = Math.max(faultsEndAt, findLastClusterChangeAt(trace))
   const lastOutageEndsAt = run.outages.reduce((latest, { to }) => Math.max(latest, to), 0)
-  const settledAt = Math.max(...findRecoveryTimes(run, lastChangeAt), lastOutageEndsAt) + TAIL_MS
-  if (!isClusterChanging(trace) && settledAt <= trace.until) return { settledAt }
+  const lastFailureAt = run.failed.reduce((latest, event) => Math.max(latest, timeOf(trace, event)), 0)
+  const writableAt = Math.max(...findRecoveryTimes(run, lastChangeAt))
+  const recoveredAt = Math.max(writableAt, lastOutageEndsAt, lastFailureAt)
+  const watchMs = chooseWatchMs(input)
+  const settledAt = recoveredAt + Math.max(TAIL_MS, watchMs)
+  const expiryAt = writableAt < trace.until ? estimateExpiryAt(run, writableAt) : undefined
+  if (!isClusterChanging(trace) && settledAt <= trace.until && expiryAt === undefined) return { settledAt }
 
+  // Once records fail, a longer queue changes nothing but their number.
+  const isQueueGrowing = expiryAt !== undefined && lastFailureAt < writableAt
+  const isFailing = lastFailureAt > Math.max(writableAt, trace.until - TAIL_MS)
+  const ongoingInProducer = isQueueGrowing ? 'the producer’s queue keeps growing' : undefined
   return {
-    ongoing: describeOngoing(run, lastChangeAt),
+    ongoing: describeOngoing(run, lastChangeAt) ?? (isFailing ? 'records keep failing' : ongoingInProducer),
     tryUntil: Math.max(
-      estimateLatestRecoveryAt(run, faultsEndAt),
+      estimateLatestRecoveryAt(run, faultsEndAt) + watchMs,
+      isQueueGrowing ? expiryAt + 5 * TAIL_MS : 0,
       findEndOfFirstBlock(run),
       findEndOfLastReturn(trace),
     ),

@@ -32,6 +32,7 @@ const MAX_PRODUCERS = 10_000
 const MAX_REPLICAS = 5
 export const MAX_CONTROLLERS = 5
 const HOUR = 3_600_000
+export const MAX_CONTROLLER_AGE_MS = 24 * HOUR
 
 const orElse = (value: number) => ({ default: value, mayBeMissing: true }) as const
 
@@ -121,6 +122,15 @@ export const failoverFields = {
     isFactor: true,
     max: 60_000,
     usual: 300,
+    before: 'tickTime',
+  }),
+  controllerAge: duration({
+    name: 'The controller’s time in office',
+    label: 'Controller in office for',
+    help: 'How long the active controller has been in office when the run starts. It counts its checks of the preferred leaders from its election, so this decides when the first one comes. KRaft before Kafka 4.0 counts from the moment at which a leader moves instead.',
+    range: [0, 300_000],
+    max: MAX_CONTROLLER_AGE_MS,
+    omit: 0,
     before: 'tickTime',
   }),
   zones: zonesField(

@@ -20,6 +20,14 @@ const MAX_DRIFT_MS = 30_000
 /** Real followers time out up to 12 ms apart. The first wins the election if its Vote request arrives in that time. */
 const FOLLOWER_OFFSETS_MS = [12, 4, 8]
 
+const ELECTED_STRIDE = 4
+const AFTER_ELECTION: Required<Verification>['pasts'] = {
+  id: 'start',
+  text: 'Some runs start just after an election, because a new leader can hold its first Fetch for longer.',
+  hasKnownOdds: false,
+  valueFor: (offset) => (offset % ELECTED_STRIDE === 1 ? 'elected' : undefined),
+}
+
 /** Returns the ways to vary the scenario. The comments on the returned fields say what the analysis does with each. */
 export function verification(scenario: Scenario): Verification {
   const { nodes } = scenario.world
@@ -51,6 +59,7 @@ export function verification(scenario: Scenario): Verification {
         values: FOLLOWER_OFFSETS_MS,
       },
     }),
+    ...(needsRecordsInStep(quorum) && { pasts: AFTER_ELECTION }),
     // A retry after one request timeout can be in time, and we only assume how often it takes two (networkClient.ts).
     hasAssumedOdds: quorum.config.requestTimeout < quorum.config.fetchTimeout,
     // Until then, the run is not typical of a quorum that has been up for long.
@@ -65,6 +74,22 @@ export function verification(scenario: Scenario): Verification {
     // A proposed change is also tried in these, to find its drawbacks.
     situations: listSituations(killLeader, followers),
   }
+}
+
+/**
+ * Returns whether a steady quorum can be stable only because the periodic record ends each Fetch in time. For example, a
+ * follower then waits 498 ms. But a new leader writes its first such record later, so a Fetch takes 502 ms. With a fetch
+ * timeout in between, each new leader is deposed at once.
+ */
+function needsRecordsInStep(quorum: QuorumWorld): boolean {
+  const { idleInterval, fetchTimeout } = quorum.config
+  if (quorum.start !== 'steady' || idleInterval === 0) return false
+  const roundTripsMs = quorum.voters.flatMap((leader) =>
+    quorum.voters.filter((voter) => voter !== leader).map((voter) => roundTripAt(quorum, leader, voter, 0)),
+  )
+  const longestRoundTripMs = Math.max(0, ...roundTripsMs)
+  const shortestWaitMs = Math.min(idleInterval, MAX_FETCH_WAIT) - longestRoundTripMs
+  return shortestWaitMs <= fetchTimeout && fetchTimeout <= MAX_FETCH_WAIT + longestRoundTripMs
 }
 
 function listSituations(killLeader: Fault, followers: readonly number[]): Situation[] {

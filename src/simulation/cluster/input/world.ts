@@ -123,6 +123,7 @@ type ClusterWorkload = {
   readonly tickTime: number
   readonly metadataDelay: number
   readonly metadataSpread: number
+  readonly controllerAge: number
   readonly electionTime: number
   readonly electionSpread: number
   readonly rate?: number
