@@ -16,7 +16,7 @@ export const modeledFailover: readonly ModeledFact[] = [
     models:
       'The controller prefers an in-sync replica as the new leader, then an eligible leader replica (ELR), and then the last leader. In an unclean election, it can choose any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that learns of the change before the new leader does waits for replica.fetch.backoff.ms. By default, the controller checks every 5 min whether a partition can return to its preferred leader. That rule is taken from Kafka’s source.',
     leavesOut:
-      'Reassignments. The first check of the preferred leaders comes a whole interval after the start of the run, or with KRaft up to 3.9, after a leader has moved. A real one can come sooner.',
+      'Reassignments. With KRaft up to 3.9, the check of the preferred leaders comes a whole interval after a leader has moved. Another topic can start that timer sooner.',
     held: 'real failovers',
   },
   {

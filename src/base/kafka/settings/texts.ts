@@ -224,7 +224,7 @@ export const settingTexts: { readonly [key: string]: Texts } = {
     help: 'The time between two checks of the preferred leaders, in seconds.',
     source: 'ReplicationConfigs',
     modeled:
-      'At each check, a preferred leader that is in sync gets its partitions back. The time counts from the start of the run, or with KRaft up to Kafka 3.9, from the moment at which a leader moves.',
+      'At each check, a preferred leader that is in sync gets its partitions back. The time counts from the election of the controller, or with KRaft up to Kafka 3.9, from the moment at which a leader moves.',
   },
   ...throughputTexts,
   'request.required.acks': {
