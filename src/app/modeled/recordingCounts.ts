@@ -169,7 +169,7 @@ export const validationCases: { readonly [key: string]: number } = {
 }
 
 /** Releases whose defaults, ranges and allowed values were read from their configuration classes. */
-export const settingsReleases = 68
+export const settingsReleases = 69
 
 /** Connection attempts that were measured on a Linux kernel, and under how many pairs of sysctls. */
 export const measuredAttempts = 264

@@ -78,6 +78,6 @@ export const releaseTable: readonly ReleaseRow[] = [
   { id: '4.0', lastPatch: '4.0.2', client: '4.4.0', quorum: '4.0.1' },
   { id: '4.1', lastPatch: '4.1.2', client: '4.4.0', quorum: '4.1.1' },
   { id: '4.2', lastPatch: '4.2.2', client: '4.4.0', quorum: '4.2.1' },
-  { id: '4.3', lastPatch: '4.3.2', settings: '4.3.1', client: '4.4.0', quorum: '4.2.1' },
+  { id: '4.3', lastPatch: '4.3.2', client: '4.4.0', quorum: '4.2.1' },
   { id: '4.4', lastPatch: '4.4.0', client: '4.4.0', quorum: '4.4.0', failover: 'KRaft' },
 ]

@@ -7,7 +7,7 @@
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { code } from '../../base/core/text/richText.ts'
-import { definitionOf, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import { definitionOf, recordedReleaseOf, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../../base/kafka/verdicts/names.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -102,11 +102,13 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   const releasesWithKey = releasesOf(component).filter(
     (release) => definitionIn({ ...config, kafka: release }, key) || isOtherKafkaKey(component, key, release),
   )
-  if (releasesWithKey.length > 0) {
-    const [firstRelease] = releasesWithKey
-    if (compareVersions(kafka, firstRelease) < 0) return `It was added in Kafka ${firstRelease}.`
-    return `It was removed after Kafka ${releasesWithKey.at(-1)}.`
-  }
+  const release = recordedReleaseOf(kafka)
+  const earlier = releasesWithKey.findLast((other) => compareVersions(other, release) < 0)
+  const later = releasesWithKey.find((other) => compareVersions(other, release) >= 0)
+  // A patch release can add a setting to several minor releases at once, so that those in between lack it.
+  if (earlier && later) return `Kafka ${earlier} has it, and so does Kafka ${later}.`
+  if (later) return `It was added in Kafka ${later}.`
+  if (earlier) return `It was removed after Kafka ${earlier}.`
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
 
   const owners = listComponentsWithKey(key)

@@ -16,6 +16,9 @@ test.each([
   ['producer', '3.6', 'retry.backoff.max.ms', 'notable', 'was added in Kafka 3.7.0'],
   ['producer', '3.7', 'retry.backoff.max.ms', 'fine', 'Each setting that was read'],
   ['producer', '4.4', 'timeout.ms', 'notable', 'removed after Kafka 0.10.2.2'],
+  ['broker', '4.3.2', 'max.decompressed.message.bytes', 'fine', 'Each setting that was read'],
+  ['topic', '4.3', 'max.decompressed.message.bytes', 'fine', 'Each setting that was read'],
+  ['broker', '4.3.1', 'max.decompressed.message.bytes', 'notable', 'Kafka 4.2.2 has it, and so does Kafka 4.3.2.'],
   ['topic', '4.4', 'segment.jitter.ms', 'fine', 'Each setting that was read'],
 ] as const)('%s %s with %s is %s', (component, kafka, key, severity, words) => {
   const config = configOf(component, kafka, { [key]: 45_000 })

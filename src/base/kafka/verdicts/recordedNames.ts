@@ -118,7 +118,8 @@ export const recordedNames: { readonly [component in ConfigComponent]: readonly 
     ['4.2.0', '4.4.0', 'config.providers group.share.initialize.retry.interval.ms group.streams.initial.rebalance.delay.ms remote.log.manager.follower.thread.pool.size'],
     ['4.2.2', '4.2.2', 'max.decompressed.message.bytes'],
     ['4.3.0', '4.4.0', 'cordoned.log.dirs follower.fetch.last.tiered.offset.enable group.consumer.assignment.interval.ms group.consumer.max.assignment.interval.ms group.consumer.min.assignment.interval.ms group.coordinator.background.threads group.coordinator.cached.buffer.max.bytes group.share.assignment.interval.ms group.share.max.assignment.interval.ms group.share.max.delivery.count.limit group.share.max.partition.max.record.locks group.share.min.assignment.interval.ms group.share.min.delivery.count.limit group.share.min.partition.max.record.locks group.streams.assignment.interval.ms group.streams.max.assignment.interval.ms group.streams.min.assignment.interval.ms remote.log.index.file.cache.ttl.ms share.coordinator.cached.buffer.max.bytes'],
-    ['4.4.0', '4.4.0', 'errors.deadletterqueue.auto.create.topics.enable errors.deadletterqueue.topic.name.prefix group.consumer.assignor.offload.enable group.share.assignor.offload.enable group.share.dlq.manager.class.name group.streams.acceptable.recovery.lag group.streams.assignor.offload.enable group.streams.assignors group.streams.max.warmup.replicas group.streams.min.task.offset.interval.ms group.streams.num.warmup.replicas group.streams.rack.aware.assignment.tags group.streams.task.offset.interval.ms group.streams.topology.description.plugin.class log.remote.copy.lag.bytes log.remote.copy.lag.ms max.decompressed.message.bytes sasl.oauthbearer.allow.unverified.audience sasl.oauthbearer.allow.unverified.issuer'],
+    ['4.3.2', '4.4.0', 'max.decompressed.message.bytes'],
+    ['4.4.0', '4.4.0', 'errors.deadletterqueue.auto.create.topics.enable errors.deadletterqueue.topic.name.prefix group.consumer.assignor.offload.enable group.share.assignor.offload.enable group.share.dlq.manager.class.name group.streams.acceptable.recovery.lag group.streams.assignor.offload.enable group.streams.assignors group.streams.max.warmup.replicas group.streams.min.task.offset.interval.ms group.streams.num.warmup.replicas group.streams.rack.aware.assignment.tags group.streams.task.offset.interval.ms group.streams.topology.description.plugin.class log.remote.copy.lag.bytes log.remote.copy.lag.ms sasl.oauthbearer.allow.unverified.audience sasl.oauthbearer.allow.unverified.issuer'],
   ],
   'topic': [
     ['0.8.1.1', '4.4.0', 'index.interval.bytes min.cleanable.dirty.ratio segment.bytes segment.index.bytes'],
@@ -133,7 +134,8 @@ export const recordedNames: { readonly [component in ConfigComponent]: readonly 
     ['3.9.0', '4.4.0', 'remote.log.copy.disable remote.log.delete.on.disable'],
     ['4.1.0', '4.4.0', 'internal.segment.bytes'],
     ['4.2.2', '4.2.2', 'max.decompressed.message.bytes'],
-    ['4.4.0', '4.4.0', 'errors.deadletterqueue.group.enable max.decompressed.message.bytes remote.copy.lag.bytes remote.copy.lag.ms'],
+    ['4.3.2', '4.4.0', 'max.decompressed.message.bytes'],
+    ['4.4.0', '4.4.0', 'errors.deadletterqueue.group.enable remote.copy.lag.bytes remote.copy.lag.ms'],
   ],
   'old-producer': [
     ['0.8.1.1', '1.1.1', 'client.id compressed.topics compression.codec key.serializer.class partitioner.class serializer.class'],
