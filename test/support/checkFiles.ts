@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { command } from './command.ts'
 
-/** `files` has the texts by file name. The folder is left out of the output. */
-export async function checkFiles(files: { [name: string]: string }, ...options: string[]) {
+/** `files` has the texts or bytes by file name. The folder is left out of the output. */
+export async function checkFiles(files: { [name: string]: string | Uint8Array }, ...options: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'timeout-lab-'))
   try {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)

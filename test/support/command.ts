@@ -5,7 +5,7 @@ import { runCommandLine } from '../../src/entry/cli/commands.ts'
 import { unwrapped } from './unwrapped.ts'
 
 /** Runs `timeout-lab` in this process, with `input` as stdin. By default, it has the full budget of cases. */
-export async function command(line: string | string[], input = '', budget?: CaseBudget) {
+export async function command(line: string | string[], input: string | Uint8Array = '', budget?: CaseBudget) {
   const [out, messages, progress]: string[][] = [[], [], []]
   const terminal = {
     screen: PLAIN_SCREEN,

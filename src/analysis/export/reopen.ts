@@ -1,7 +1,8 @@
 // Opens an exported CSV, JSON or HTML file again. Only the scenario and the result check are read, because a run reproduces
 // the events. Both are at the start, so the file can have any size.
 
-import { textOfFile } from '../../base/core/text/decode.ts'
+import type { Problem } from '../../base/core/problem.ts'
+import { isUtf16, textOfFile } from '../../base/core/text/decode.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { type FileRead, fromFile, fromValue, omitsRunLength } from '../../base/scenario/file.ts'
@@ -31,9 +32,29 @@ export function readExport(text: string): ExportRead | undefined {
 
 /** Reads an export or a scenario file for the page. `start` has the first `limits.fileBytes` of its `size` bytes. */
 export function readFileStart(start: Uint8Array, size: number): ExportRead {
-  if (size <= limits.fileBytes) return readForPage(textOfFile(start))
+  if (size <= limits.fileBytes) {
+    const problem = findEncodingProblem(start)
+    return problem ? { problems: [problem] } : readForPage(textOfFile(start))
+  }
   const what = `This file has ${formatNumber(size)} bytes.`
   return readExport(textOfFile(start)) ?? refuse(what, `The limit is ${formatNumber(limits.fileBytes)} bytes.`)
+}
+
+/**
+ * Returns the problem of a scenario file whose bytes are not valid in its encoding, as `é` in Windows-1252. An exported CSV
+ * file has none, because a spreadsheet program saves it in such an encoding, and only its link is read.
+ */
+export function findEncodingProblem(bytes: Uint8Array): Problem | undefined {
+  try {
+    textOfFile(bytes, { isStrict: true })
+    return undefined
+  } catch {
+    const text = textOfFile(bytes)
+    if (CSV_HEADER.test(text)) return undefined
+    const line = text.slice(0, text.indexOf('\ufffd')).split(/\r\n?|\n/).length
+    const what = `Line ${line} has a character that is not valid ${isUtf16(bytes) ? 'UTF-16' : 'UTF-8'}.`
+    return { path: '', what, hint: 'Save the file as UTF-8.' }
+  }
 }
 
 /** Reads a whole file. Without a run length of its own, its scenario runs until the outcome is known. */

@@ -10,7 +10,7 @@ import type { CheckedFile } from '../../tools/doctor/formats/format.ts'
 import type { Options, Report } from '../../tools/doctor/report.ts'
 import { rewrite } from '../../tools/doctor/rewrite/rewrite.ts'
 import { InputError, type Terminal } from './command.ts'
-import { openInput, readText } from './readText.ts'
+import { nameInput, readConfiguration } from './readText.ts'
 import { runnerOf } from './simulate.ts'
 
 type Job = {
@@ -23,8 +23,8 @@ type Job = {
 
 /** Throws an InputError if nothing in the file can be checked. */
 async function reportOf(file: string, { readOptions, checkOptions, terminal, isAlone }: Job): Promise<Report> {
-  const [stream, source] = openInput(file, terminal)
-  const text = await readText(stream, source, 'Kafka settings', { keepBom: true })
+  const source = nameInput(file)
+  const text = await readConfiguration(file, terminal, readOptions)
   const options = { ...readOptions, name: file === '-' ? undefined : basename(file) }
   const input = readInput(text, options)
   if (hasOnlyGenericKeys(input)) return { ...quickReport(input, checkOptions), complete: true }

@@ -8,7 +8,8 @@
 
 import { createReadStream, existsSync } from 'node:fs'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
-import { readExport, readFileText, withOpenLength } from '../../analysis/export/reopen.ts'
+import { findEncodingProblem, readExport, readFileText, withOpenLength } from '../../analysis/export/reopen.ts'
+import { textOfFile } from '../../base/core/text/decode.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { similarWord } from '../../base/core/text/spelling.ts'
 import { allPresets } from '../../base/scenario/findPreset.ts'
@@ -138,9 +139,14 @@ const looksLikeFileText = (text: string): boolean => text.includes('{') || isExp
 export const readStdin = (terminal: Terminal): Promise<string> => readStream(terminal.stdin(), STDIN)
 
 function readStream(stream: AsyncIterable<Uint8Array>, sourceName: string): Promise<string> {
+  const decodeStrictly = (bytes: Uint8Array): string => {
+    const problem = findEncodingProblem(bytes)
+    if (problem) throw new InputError(`${sourceName} cannot be read. ${describeProblem(problem)}`)
+    return textOfFile(bytes)
+  }
   // `readText` rejects a text that is too long, unless `isEnough` accepts its start. An exported result can be long, but has
   // its scenario at the start.
-  return readText(stream, sourceName, EXPECTED_INPUT, { isEnough: isExport })
+  return readText(stream, sourceName, EXPECTED_INPUT, { decode: decodeStrictly, isEnough: isExport })
 }
 
 /**

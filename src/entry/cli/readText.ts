@@ -1,8 +1,11 @@
 // Reads a file or stdin as text.
 
 import { createReadStream } from 'node:fs'
+import { basename } from 'node:path'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
+import type { ReadOptions as ConfigOptions } from '../../analysis/configFiles/context.ts'
+import { decodeConfiguration } from '../../analysis/configFiles/encoding.ts'
 import { decoderFor, textOfFile } from '../../base/core/text/decode.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { isGzip, whyNotText } from '../../tools/diagnose/log/fileType.ts'
@@ -21,9 +24,22 @@ const readErrors: { readonly [code: string]: string } = {
 }
 
 type ReadOptions = {
-  readonly keepBom?: boolean
+  /** Returns the text of the whole input, or throws an InputError. */
+  readonly decode: (bytes: Uint8Array) => string | Promise<string>
   /** Whether the start of an input that is too large can stand for all of it. */
   readonly isEnough?: (start: string) => boolean
+}
+
+/** Returns the text of a configuration file, or of stdin for `-`. Throws an InputError if it cannot be read. */
+export function readConfiguration(file: string, terminal: Terminal, options: ConfigOptions = {}): Promise<string> {
+  const [stream, source] = openInput(file, terminal)
+  return readText(stream, source, 'Kafka settings', {
+    async decode(bytes) {
+      const decoded = await decodeConfiguration(bytes, { ...options, name: file === '-' ? undefined : basename(file) })
+      if ('problem' in decoded) throw new InputError(`${source} ${decoded.problem}`)
+      return decoded.text
+    },
+  })
 }
 
 /** Throws an InputError if it is empty, too large or unreadable. `source` and `expected` are for the message. */
@@ -31,7 +47,7 @@ export async function readText(
   stream: AsyncIterable<Uint8Array>,
   source: string,
   expected: string,
-  options: ReadOptions = {},
+  options: ReadOptions = { decode: textOfFile },
 ): Promise<string> {
   const chunks: Uint8Array[] = []
   let size = 0
@@ -47,14 +63,19 @@ export async function readText(
   } catch (error) {
     throw unreadable(error, source)
   }
-  const text = textOfFile(Buffer.concat(chunks), options)
+  const text = await options.decode(Buffer.concat(chunks))
   if (text.trim() === '') throw new InputError(`${source} is empty. It must contain ${expected}.`)
   return text
 }
 
 /** The bytes of a file, or of stdin for `-`, and their name in messages. */
-export const openInput = (file: string, terminal: Terminal): [stream: AsyncIterable<Uint8Array>, source: string] =>
-  file === '-' ? [terminal.stdin(), STDIN] : [createReadStream(file), `The file '${file}'`]
+export const openInput = (file: string, terminal: Terminal): [stream: AsyncIterable<Uint8Array>, source: string] => [
+  file === '-' ? terminal.stdin() : createReadStream(file),
+  nameInput(file),
+]
+
+/** Returns the words with which a message about a file starts. */
+export const nameInput = (file: string): string => (file === '-' ? STDIN : `The file '${file}'`)
 
 /** The bytes, or what they hold if they are compressed with gzip. */
 async function* unpacked(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {

@@ -8,7 +8,6 @@ import { perform, runScenario } from '../../analysis/results/runScenario.ts'
 import type { SweepReport, VerifyReport } from '../../analysis/sweep/types.ts'
 import { FULL_BUDGET } from '../../analysis/trials/budget.ts'
 import { drawChoice } from '../../analysis/trials/drawChoice.ts'
-import { textOfFile } from '../../base/core/text/decode.ts'
 import { knownPatchOf } from '../../base/kafka/versions.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DEFAULT_ADDRESS } from '../../base/scenario/link/address.ts'
@@ -26,7 +25,7 @@ import { rewrite } from '../../tools/doctor/rewrite/rewrite.ts'
 import { provideAllTools } from '../../tools/headless.ts'
 import type { ReviewReport } from '../../tools/review/formats/reportTypes.ts'
 import { checkRunner } from '../checkRunner.ts'
-import { copyOf, inputError, readScenarioData, scenarioOfInput } from './input.ts'
+import { copyOf, decodeScenarioFile, inputError, readScenarioData, scenarioOfInput } from './input.ts'
 import { ScenarioError } from './scenarioError.ts'
 import type {
   DiagnosisReport,
@@ -68,7 +67,7 @@ export const presets: readonly Preset[] = listedPresets().map(({ id, title, ques
 
 /** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
 export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
-  const data = input instanceof Uint8Array ? textOfFile(input) : input
+  const data = input instanceof Uint8Array ? decodeScenarioFile(input) : input
   return copyOf(readScenarioData(data, options))
 }
 

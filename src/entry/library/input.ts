@@ -1,6 +1,7 @@
 // Reads the scenarios that callers give to the library, and copies what they get back.
 
-import { readFileText } from '../../analysis/export/reopen.ts'
+import { findEncodingProblem, readFileText } from '../../analysis/export/reopen.ts'
+import { textOfFile } from '../../base/core/text/decode.ts'
 import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
 import { fromValue } from '../../base/scenario/file.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
@@ -30,6 +31,13 @@ export function readScenarioData(
   for (const warning of parsed.warnings ?? []) onWarning(warning)
   if ('problems' in parsed) throw new ScenarioError(parsed.problems)
   return parsed.scenario
+}
+
+/** Returns the text of a file. Throws a `ScenarioError` if its bytes are not valid in its encoding. */
+export function decodeScenarioFile(bytes: Uint8Array): string {
+  const problem = findEncodingProblem(bytes)
+  if (problem) throw new ScenarioError([problem])
+  return textOfFile(bytes)
 }
 
 const printWarning = (warning: Problem): void => console.warn(`timeout-lab: ${describeProblem(warning)}`)

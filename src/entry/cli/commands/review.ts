@@ -29,7 +29,7 @@ import { findUnexpectedKindOfArgument } from '../fileHints.ts'
 import { baseOption, pageAddress, teamAddress } from '../pageAddress.ts'
 import { applyQuestionOptions, cardOptionsOf, requireOption, throwIfProblems } from '../question.ts'
 import { readOnlyScenario, readScenario, SCENARIO_HELP } from '../readScenario.ts'
-import { openInput, readText } from '../readText.ts'
+import { readConfiguration } from '../readText.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { createTrialRunner } from '../threads.ts'
 
@@ -214,7 +214,7 @@ async function withFilesAt(
   if (paths.length === 0 || !withConfigurations) return { system, notes: [] }
   const files: ConfigurationFile[] = []
   for (const path of new Set(paths)) {
-    const text = await readText(...openInput(path, terminal), 'Kafka settings', { keepBom: true })
+    const text = await readConfiguration(path, terminal)
     files.push({ name: path === '-' ? 'stdin' : basename(path), text })
   }
   const { problems, ...configured } = applyFiles(system, files, (given) => withConfigurations(given, files, choice))

@@ -1,6 +1,6 @@
 // Reads a configuration or a log that the user has chosen or dropped.
 
-import { textOfFile } from '../../../base/core/text/decode.ts'
+import { decodeConfiguration } from '../../../analysis/configFiles/encoding.ts'
 import { isGzip, whyNotText } from '../../diagnose/log/fileType.ts'
 
 const MAX_FILE_MB = 20
@@ -14,9 +14,10 @@ export async function readTextFile(file: File): Promise<TextFile | { readonly pr
   if (bytes.length > MAX_FILE_MB * 1e6)
     return refuse(`is too large. The limit is ${MAX_FILE_MB} MB. For a log, use timeout-lab diagnose.`)
   const problem = whyNotText(bytes)
-  return problem
-    ? refuse(problem)
-    : { name: file.name.replace(/\.gz$/, ''), text: textOfFile(bytes, { keepBom: true }) }
+  if (problem) return refuse(problem)
+  const name = file.name.replace(/\.gz$/, '')
+  const decoded = await decodeConfiguration(bytes, { name })
+  return 'problem' in decoded ? refuse(decoded.problem) : { name, text: decoded.text }
 }
 
 /** The contents up to just over the limit, unpacked if they are compressed with gzip. */
