@@ -24,6 +24,7 @@ import { includedDefaults, noteUnseenKeys } from './includedValues.ts'
 import { hasKey, isChecked, isPartitionCount } from './keys.ts'
 import type { AddNote, Pair, Source } from './pair.ts'
 import { keyPlaceOf } from './place.ts'
+import { findQuorum } from './quorum.ts'
 import { toRedactedEntry } from './redact.ts'
 import { dropLoggedDefaults, dropOverriddenPairs, dropUndecidedEntries } from './settingsInEffect.ts'
 import { type Default, type Entry, type Ignored, isGuess, type Section } from './types.ts'
@@ -87,6 +88,7 @@ export function buildSection(
   // The place is the syntax and the prefix with which a fix can add a key to this file.
   const place = keyPlaceOf(group, framework.value, convention.value)
   const partitions = findPartitionCount(group)
+  const quorum = component === 'broker' ? findQuorum(pairs) : []
   const { layout, lacksRack, msk } = origin.deployment ?? {}
   // A field that does not apply is left out.
   const section: Section = {
@@ -110,6 +112,7 @@ export function buildSection(
     ...(partitions > 0 && { partitions }),
     ...(layout && { layout }),
     ...(lacksRack && { lacksRack: true }),
+    ...(quorum.length > 0 && { quorum }),
     ...(lacksControllerListener && { lacksControllerListener }),
     ...(msk && { msk }),
     ...(place && { place }),

@@ -68,6 +68,8 @@ function addCopy(section: Section, copy: Section): Section {
     ignored: [...section.ignored, ...copy.ignored.filter(isInNewLine)],
     // The place has the prefixes under which a fix adds a key. The joined section needs those of both.
     ...(section.place && { place: joinedPlace(section.place, copy.place) }),
+    // Equal servers can belong to different clusters.
+    ...(section.quorum && { quorum: [...new Set([...section.quorum, ...(copy.quorum ?? [])])] }),
     copies: copy.entries.some(isInNewLine) ? [...section.copies, copy.entries] : section.copies,
   }
 }

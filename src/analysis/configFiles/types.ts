@@ -109,6 +109,8 @@ export type Section = {
   /** As in a deployment. */
   readonly layout?: { readonly controllers: number; readonly combinedNodes: boolean }
   readonly lacksRack?: true
+  /** A hash for each address of a controller that a server names (quorum.ts). */
+  readonly quorum?: readonly number[]
   /** The type of the brokers, if Amazon MSK runs them. */
   readonly msk?: 'standard' | 'express'
   /** Absent if the file has Kafka's own keys, or those of plain Spring Boot. */

@@ -2,6 +2,7 @@
 
 import { componentNames } from '../../analysis/configFiles/componentNames.ts'
 import { shown } from '../../analysis/configFiles/context.ts'
+import { withoutOtherClusters } from '../../analysis/configFiles/quorum.ts'
 import {
   type ConfigInput,
   isForLibrdkafka,
@@ -70,6 +71,7 @@ function prepare(
     unresolved: input.sections[index].unresolved,
     hasOneBootstrapServer: entries.some(({ addresses }) => addresses === 'one server'),
     brokers: context.brokers,
+    quorum: input.sections[index].quorum,
     controllers: input.sections[index].layout?.controllers,
     framework: context.framework.value,
     keepsPolling: keepsPolling(context),
@@ -83,7 +85,10 @@ function prepare(
     config: {
       ...config,
       assumed,
-      others: existing.filter((other) => other !== config && isLibrdkafka(other) === isLibrdkafka(config)),
+      others: withoutOtherClusters(
+        config,
+        existing.filter((other) => other !== config && isLibrdkafka(other) === isLibrdkafka(config)),
+      ),
     },
   }))
   const failures = [
@@ -170,7 +175,10 @@ function sectionReport(
   const all = [
     ...streamsFindings(section, config.kafka, frame.context.kafka.basis === 'default'),
     ...dropped,
-    ...controllerFindings(section, { ...config, others: [...config.others, ...otherServers] }),
+    ...controllerFindings(section, {
+      ...config,
+      others: withoutOtherClusters(config, [...config.others, ...otherServers]),
+    }),
     ...unpinnedImageFindings(config, frame.context),
     ...transactionFindings(section, config, !frame.librdkafka),
     ...(frame.librdkafka ? [] : reauthenticationFindings(section, config.kafka)),

@@ -1,6 +1,7 @@
 // The interface of a check, and of a lab's part in the configuration check. Times are in ms.
 
 import type { Fact, FrameworkId } from '../../analysis/configFiles/context.ts'
+import type { ConfigWithQuorum } from '../../analysis/configFiles/quorum.ts'
 import type { ConfigInput, Default, Section } from '../../analysis/configFiles/types.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import type { Reading } from '../../base/core/measure.ts'
@@ -36,7 +37,7 @@ export const defaultAssumptions: Assumptions = {
 }
 
 /** What the checks know about one client, broker or topic of a file. */
-export type Configuration = GivenConfig & {
+export type Configuration = ConfigWithQuorum & {
   readonly assumed: Assumptions
   /** Present if the client is librdkafka: the file's name for each id in `given` (librdkafka/configuration.ts). */
   readonly librdkafka?: { readonly [id: string]: string } | undefined
@@ -44,7 +45,7 @@ export type Configuration = GivenConfig & {
   readonly wrapper?: WrapperId | undefined
   /** The keys whose value is not in the file, such as a placeholder. */
   readonly unresolved?: readonly string[] | undefined
-  /** The other components in the same file. */
+  /** The other components in the same file, without the servers of other clusters. */
   readonly others: readonly GivenConfig[]
   /** The values of a framework or an image. `given` includes those that the file does not override. */
   readonly defaults?: readonly Default[]

@@ -8,6 +8,7 @@
 import { componentNames } from '../../analysis/configFiles/componentNames.ts'
 import { type FrameworkId, frameworkNames } from '../../analysis/configFiles/context.ts'
 import { hasSkipped } from '../../analysis/configFiles/noteGroups.ts'
+import type { ConfigWithQuorum } from '../../analysis/configFiles/quorum.ts'
 import { canBeOverridden, isForLibrdkafka, isGuessed, type Section } from '../../analysis/configFiles/types.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
@@ -226,7 +227,7 @@ export function subjectOf({ given, component }: GivenConfig): string {
 }
 
 /** Returns what Kafka gets from a section: the defaults of its framework, overridden by the values in the file. */
-export function givenConfigOf({ component, defaults, entries }: Section, kafka: string): GivenConfig {
+export function givenConfigOf({ component, defaults, entries, quorum }: Section, kafka: string): ConfigWithQuorum {
   const given = Object.fromEntries([...defaults, ...entries].map(({ key, value }) => [key, value]))
-  return { component, kafka, given }
+  return { component, kafka, given, quorum }
 }

@@ -1,8 +1,9 @@
 // The result of a configuration check: plain data for the page and the output formats.
 
+import type { ConfigWithQuorum } from '../../analysis/configFiles/quorum.ts'
 import type { FileContext, InputNote, Section } from '../../analysis/configFiles/types.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import type { GivenConfig, Verdict } from '../../base/kafka/verdicts/types.ts'
+import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Assumptions, FileReview, Finding, FindingSeverity, SectionRemark } from './check.ts'
 
@@ -17,7 +18,7 @@ export type Options = {
   readonly to?: string | undefined
   readonly assumed?: Partial<Assumptions>
   /** The servers in the files that are checked together with this one. They can be the controllers of its brokers. */
-  readonly otherServers?: readonly GivenConfig[]
+  readonly otherServers?: readonly ConfigWithQuorum[]
 }
 
 export type Bar = {
