@@ -151,7 +151,8 @@ function readPropertyEntry(item: Item): CodeEntry | undefined {
   const match = PROPERTY_ASSIGNMENT.exec(text)
   if (!match) return undefined
   const [upToValue, prefix, property, separator] = match
-  const hasVariable = prefix !== ''
+  // In a subclass, `this.Acks` and `base.Acks` are the same as `Acks`.
+  const hasVariable = !['', 'this.', 'base.'].includes(prefix)
   if (!hasVariable && bracket?.sign !== '{') return undefined
 
   const expression = text.slice(upToValue.length)
