@@ -15,6 +15,7 @@ import { parseText } from './headings/syntaxes.ts'
 import { buildJavaSections } from './java.ts'
 import { detectLibrary } from './library.ts'
 import { buildLibrdkafkaSections } from './librdkafka/sections.ts'
+import { findTopicPairs } from './librdkafka/topicMaps.ts'
 import { hasSkipped } from './noteGroups.ts'
 import { noteOtherSources } from './otherSources.ts'
 import type { AddNote, Pair, Source } from './pair.ts'
@@ -140,8 +141,12 @@ function readForJava(file: ParsedFile): FoundSections {
 /** Reads the clients by the rules of librdkafka, and any brokers and topics in the same text by those of Kafka. */
 function readForLibrdkafka(file: ParsedFile): FoundSections {
   const { source, sourceWithComments } = file
-  const serverPairs = applyHeadings(sourceWithComments, file.serverPairs, 'java')
-  const clientPairs = applyHeadings(sourceWithComments, file.clientPairs, 'librdkafka')
+  const topicPairs = new Set(findTopicPairs(file.clientPairs))
+  const serverPairs = [...applyHeadings(sourceWithComments, file.serverPairs, 'java')]
+  const { component = 'topic' } = source.options
+  if (component === 'topic') for (const pair of topicPairs) serverPairs.push({ ...pair, hint: 'topic' })
+  const otherPairs = topicPairs.size > 0 ? file.clientPairs.filter((pair) => !topicPairs.has(pair)) : file.clientPairs
+  const clientPairs = applyHeadings(sourceWithComments, otherPairs, 'librdkafka')
   const servers = serverPairs.length > 0 ? buildJavaSections(source, serverPairs) : undefined
   const clients = buildLibrdkafkaSections(source, clientPairs)
   if (!servers) return { ...clients, pairs: clientPairs, kafka: unnamedRelease }

@@ -95,7 +95,7 @@ test.each<[string, string, string[], ReadOptions?]>([
   [
     'a map for a topic',
     "a = AdminClient({'bootstrap.servers': b})\nt = NewTopic('t', config={'retention.ms': 5, 'compression.type': 'lz4'})",
-    ['admin'],
+    ['admin', 'topic retention.ms=5 compression.type=lz4'],
   ],
   [
     '.NET',

@@ -20,6 +20,7 @@ import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { guessComponent } from '../components.ts'
 import { type Library, shown } from '../context.ts'
 import { findComponentInName, hasKey, isJavaClientKey, isKafkaKey, isPartitionCount, isSecurityKey } from '../keys.ts'
+import { isKeyOfClient } from '../librdkafka/topicMaps.ts'
 import type { Pair, Source } from '../pair.ts'
 import { type ComponentHeading, findHeadings, shareAnyKey } from './headings.ts'
 
@@ -199,8 +200,4 @@ export function findServerPairs(source: Source, pairs: readonly Pair[]): Set<Pai
 
 function isKeyOfServer({ key }: Pair): boolean {
   return hasKey('broker', key) || hasKey('topic', key) || isPartitionCount(key)
-}
-
-function isKeyOfClient({ key }: Pair): boolean {
-  return definitionOf(key) !== undefined || isJavaClientKey(key)
 }
