@@ -133,8 +133,10 @@ export function findConvention(candidate: SectionCandidate, source: Source): Fac
     return assumed('file', 'It is simulated with the defaults, because the file does not have any of its settings.')
   const ids = writtenPairs.map((pair) => CONVENTION_IDS.find((id) => CONVENTIONS[id].covers(pair, candidate, source)))
   const [firstId] = ids
-  if (!firstId || ids.includes(undefined)) return NO_CONVENTION
-  return shown(firstId, CONVENTIONS[firstId].says)
+  if (firstId && !ids.includes(undefined)) return shown(firstId, CONVENTIONS[firstId].says)
+  // If the rules of a broker's image may not apply, the reason for that says more.
+  const { component, framework } = candidate
+  return component === 'broker' && framework?.basis === 'guess' ? guessed('none', framework.evidence) : NO_CONVENTION
 }
 
 /** Replaces a guess if the user has named the component, because that says that its keys reach Kafka. */

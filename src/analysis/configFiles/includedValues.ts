@@ -1,7 +1,8 @@
 // Handles the settings that a container takes from another file, as with `env_file: kafka.env` in Compose.
 //
 // If the user has given that file too, its values are known. Otherwise, it could set anything, such as
-// min.insync.replicas, so each setting that the container leaves out is unknown.
+// min.insync.replicas, so each setting that the container leaves out is unknown. The same holds for a server.properties
+// that is mounted into Apache's image.
 
 import { keysOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../base/kafka/verdicts/types.ts'
@@ -15,6 +16,8 @@ export const INCLUDED = 'The file with variables'
 
 const MISSING_FILE_NOTE =
   'The container takes variables from another file, so the settings that it does not set here are unknown. Give that file too, or copy its variables into the container.'
+const SHARED_CONFIG_NOTE =
+  'The container mounts /mnt/shared/config. If that has a server.properties, Apache’s image applies the variables on top of it. So the settings that the variables do not set are unknown.'
 
 /**
  * Returns the settings that come from the other file, without secrets. They count as defaults, because the container's own
@@ -42,8 +45,10 @@ export function noteUnseenKeys(
   { text, note }: Source,
 ): string[] {
   const line = findLineOfMissingFile(origin, text)
-  if (line === undefined) return []
-  note(line, MISSING_FILE_NOTE, undefined, 'missing file')
+  const mountLine = origin.deployment?.sharedConfigLine
+  if (line === undefined && mountLine === undefined) return []
+  if (line !== undefined) note(line, MISSING_FILE_NOTE, undefined, 'missing file')
+  if (mountLine !== undefined) note(mountLine, SHARED_CONFIG_NOTE, undefined, 'mounted file')
   return [...keysOf(component)].filter((key) => pairs.every((pair) => pair.key !== key))
 }
 

@@ -21,6 +21,8 @@ export type Deployment = {
   readonly isPartial?: boolean
   /** The line that names a file with further variables, if that file was not read. */
   readonly missingFile?: number | undefined
+  /** The line that mounts the place from which Apache's image takes further settings. */
+  readonly sharedConfigLine?: number | undefined
   /** The type of the brokers, if Amazon MSK runs them. */
   readonly msk?: 'standard' | 'express'
   /** Further keys for which the service has defaults of its own, which are not known here. */

@@ -238,4 +238,4 @@ export const withCondition = (section: Section, text: string): string =>
 
 /** The page and the command each complete this with how to name the component. */
 export const ABOUT_GUESSES =
-  'The file does not show whether your application passes these settings to Kafka. So we rate a finding as risky at worst, and our fixes do not add or remove keys. If Kafka gets the settings as they are written,'
+  'The file does not show whether these settings reach Kafka. So we rate a finding as risky at worst, and our fixes do not add or remove keys. If Kafka gets the settings as they are written,'

@@ -35,6 +35,11 @@ const LISTENER_OR_ROLE = /^(ADVERTISED_(LISTENERS|HOST_NAME)|LISTENERS|PROCESS_R
 const BROKER_VARIABLE = /^((BROKER|NODE)_ID|ZOOKEEPER_CONNECT|OFFSETS_TOPIC_\w+|LOG_DIRS|REPLICA_(FETCH|LAG)_\w+)$/
 /** Variables such as `HEAP_OPTS` are for the start script, and do not become settings. */
 const SCRIPT_VARIABLE = /^(\w*OPTS|VERSION|JMX_HOSTNAME|\w*LOG4J_\w+)$/
+/** Matches a mount that can hold /mnt/shared/config/server.properties, to which Apache's image appends its variables. */
+const SHARED_CONFIG = /\/mnt\/shared(\/config(\/server\.properties)?)?\/?([:,]|$)/
+const SETTINGS_FILE = /(server|kafka)\.properties/
+/** Confluent's images write their variables into this template. */
+const SETTINGS_TEMPLATE = /kafka\.properties\.template/
 /** Matches `${TAG}`, `$(TAG)` and `$TAG`. */
 const PLACEHOLDER = /\$\{[^}]*\}|\$\([^)]*\)|\$\w+/g
 
@@ -83,7 +88,7 @@ function readContainer(document: Document, path: readonly string[], leaves: read
     fields: new Set(leaves.map(fieldName)),
   }
   const command = joinValues(leavesIn(/^(command|entrypoint|args)$/))
-  const mounts = joinValues(leavesIn(/^(volumes|volumeMounts|configs)$/))
+  const mounts = leavesIn(/^(volumes|volumeMounts|configs)$/)
   const deployment = describeDeployment(container, command, mounts)
 
   // These fields name another file with variables. If that file was read, its variables have already replaced the
@@ -108,7 +113,7 @@ function readKafkaVariables(environment: readonly Leaf[]): Map<string, string | 
 }
 
 /** Returns what a container runs, with which release, and which settings its image adds. */
-function describeDeployment(container: DeclaredContainer, command: string, mounts: string): Deployment {
+function describeDeployment(container: DeclaredContainer, command: string, mounts: readonly Leaf[]): Deployment {
   const { line, image, variables, fields } = container
   const kafka = releaseOfImage(image, line)
   // A service without an image, a command or a build is a fragment, which another file completes. It may be any
@@ -119,13 +124,15 @@ function describeDeployment(container: DeclaredContainer, command: string, mount
 
   const framework = isFragment ? undefined : findImageRules(container, command, mounts)
   const areRulesKnown = framework?.basis === 'file'
-  const hasFile = hasVariableFile(container)
+  const sharedConfigLine = framework?.value === 'apache-image' ? findMount(mounts, SHARED_CONFIG) : undefined
+  const hasFile = hasVariableFile(container) || sharedConfigLine !== undefined
   const hasSettings = hasFile || [...variables.keys()].some((name) => !SCRIPT_VARIABLE.test(name))
   const showsAllVariables = areRulesKnown && !hasFile && !fields.has('extends')
   return {
     runs,
     framework,
     kafka,
+    sharedConfigLine,
     lacksRack: showsAllVariables,
     isPartial: !showsAllVariables || listChangedVariables(command).length > 0,
     defaults: areRulesKnown ? listImageDefaults(image, hasSettings) : [],
@@ -167,17 +174,27 @@ function isToolCommand(command: string): boolean {
 }
 
 /** Returns the image whose rules turn the container's variables into settings. It is a guess if they may not apply. */
-function findImageRules(container: DeclaredContainer, command: string, mounts: string): Fact<FrameworkId> {
+function findImageRules(container: DeclaredContainer, command: string, mounts: readonly Leaf[]): Fact<FrameworkId> {
   const { image, variables, line } = container
   if (replacesImageCommand(command)) return guessed('none', 'The container replaces the command of its image.')
-  const framework = findKnownImage(image)?.framework
+  const { framework, alwaysAppliesVariables } = findKnownImage(image) ?? {}
   if (!framework) return guessed('none', `The container in line ${line} has an image whose rules are not known.`)
   if (listChangedVariables(command).some((name) => variables.has(name)))
     return guessed('none', 'The command of the container changes its variables.')
-  if (/(server|kafka)\.properties|\/mnt\/shared\/config/.test(mounts))
-    return guessed('none', 'The container also gets a file with settings.')
+  const overridesFiles = alwaysAppliesVariables && variables.size > 0
+  const mountLine = findMount(mounts, overridesFiles ? SETTINGS_TEMPLATE : SETTINGS_FILE)
+  if (mountLine)
+    return guessed(
+      'none',
+      `The mounts in line ${mountLine} have a file with settings, which can replace the variables.`,
+    )
   const name = framework === 'none' ? 'an image that passes its variables on' : frameworkNames[framework]
   return shown(framework, `Line ${line} names ${name}.`)
+}
+
+/** Returns the line of the first mount that matches. A list of plain mounts is one leaf, joined by commas. */
+function findMount(mounts: readonly Leaf[], pattern: RegExp): number | undefined {
+  return mounts.find(({ value = '' }) => pattern.test(value))?.line
 }
 
 function replacesImageCommand(command: string): boolean {

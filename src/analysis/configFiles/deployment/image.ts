@@ -14,6 +14,8 @@ type Image = {
   readonly framework: FrameworkId
   /** When it starts from the sample server.properties in Kafka's archive. Bitnami's defaults are in the table of frameworks. */
   readonly usesSample?: 'always' | 'without variables'
+  /** Its start script writes the variables into the file that the server reads, whichever files are mounted. */
+  readonly alwaysAppliesVariables?: true
   /** The release of the tag `latest`, if the image gets no more updates. */
   readonly lastRelease?: string
 }
@@ -22,9 +24,14 @@ type ImageMention = { readonly reference: string; readonly line: number }
 
 /** Sources: KafkaDockerWrapper.prepareServerConfigs, and the start scripts of the other images. */
 const IMAGES: readonly Image[] = [
-  { name: /(^|\/)apache\/kafka(-native)?$/, framework: 'apache-image', usesSample: 'without variables' },
-  { name: /(^|\/)cp-(kafka|server|enterprise-kafka)$/, framework: 'confluent-image' },
-  { name: /(^|\/)confluent-local$/, framework: 'confluent-image', usesSample: 'always' },
+  {
+    name: /(^|\/)apache\/kafka(-native)?$/,
+    framework: 'apache-image',
+    usesSample: 'without variables',
+    alwaysAppliesVariables: true,
+  },
+  { name: /(^|\/)cp-(kafka|server|enterprise-kafka)$/, framework: 'confluent-image', alwaysAppliesVariables: true },
+  { name: /(^|\/)confluent-local$/, framework: 'confluent-image', usesSample: 'always', alwaysAppliesVariables: true },
   { name: /(^|\/)bitnami\w*\/kafka$/, framework: 'bitnami-image' },
   { name: /(^|\/)wurstmeister\/kafka$/, framework: 'none', usesSample: 'always', lastRelease: '2.8.1' },
 ]
