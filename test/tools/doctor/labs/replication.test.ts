@@ -11,6 +11,7 @@ const LOG = 'transaction.state.log.replication.factor'
 const LOG_MIN = 'transaction.state.log.min.isr'
 const REASSIGN = 'First give the topic three replicas with a partition reassignment. replication.factor=3'
 const REASSIGN_ALL = `First give each existing topic three replicas with a partition reassignment. ${FACTOR}=3`
+const COMBINED = { 'process.roles': 'broker,controller' }
 const topic = (kafka: string, factor: number, minIsr: number, unclean = false) =>
   withBrokers(5, configOf('topic', kafka, { 'replication.factor': factor, [MIN]: minIsr, [UNCLEAN]: unclean }))
 const broker = (brokers: number | undefined, kafka: string, given = {}, basis?: 'guess') =>
@@ -42,6 +43,44 @@ testCheck('M13', [
   ['1 of 2 can be a single copy', topic('0.11', 2, 1), 'notable', 'loses 1 acknowledged', `${REASSIGN} ${MIN}=2`],
   ['the default of a broker', broker(3, '4.4'), 'notable', 'an assumed replication', `${REASSIGN_ALL} ${MIN}=2`],
   ['the default of 0.8.2', broker(3, '0.8.2'), 'notable', 'loses 1 acknowledged', `${REASSIGN_ALL} ${MIN}=2`],
+  [
+    '2 of the default factor are never reached',
+    broker(3, '3.5', { ...COMBINED, [MIN]: 2 }),
+    'risky',
+    'all brokers running',
+    REASSIGN_ALL,
+  ],
+  [
+    'nor with ZooKeeper',
+    broker(undefined, '2.8', { 'zookeeper.connect': 'z:2181', [MIN]: 2 }),
+    'risky',
+    'all brokers running',
+  ],
+  [
+    'nor with separate controllers',
+    broker(3, '3.6', { 'process.roles': 'broker', [MIN]: 2 }),
+    'risky',
+    'created automatically',
+    REASSIGN_ALL,
+  ],
+  [
+    '2 of the default factor count as 1 since 3.7',
+    broker(3, '3.9', { ...COMBINED, [MIN]: 2 }),
+    'risky',
+    'loses 1 acknowledged',
+    REASSIGN_ALL,
+  ],
+  [
+    'a separate controller has the default since 4.3',
+    broker(3, '4.3', { 'process.roles': 'broker', [MIN]: 2 }),
+    'fine',
+  ],
+  [
+    'no topic is created on demand',
+    broker(3, '3.5', { ...COMBINED, [MIN]: 2, 'auto.create.topics.enable': false }),
+    'fine',
+  ],
+  ['an excerpt can lack the factor', broker(3, '3.5', { [MIN]: 2 }), 'fine'],
   ['an unknown cluster is no finding', broker(undefined, '4.4'), undefined],
   [
     'a factor of 3 shows 3 brokers',

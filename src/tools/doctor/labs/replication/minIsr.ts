@@ -8,12 +8,29 @@
 
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { code } from '../../../../base/core/text/richText.ts'
+import type { Experiment } from '../../../../base/runs/trial.ts'
 import { replicationBehaviorOf } from '../../../../labs/replication/behavior/ofRelease.ts'
 import type { Check, CheckResult, Configuration } from '../../check.ts'
-import { countBrokersForFix, describeGuess, factorKey, givenFactor, MIN_ISR, minIsrOf } from '../../cluster.ts'
-import { changeTo } from '../../trial.ts'
+import {
+  countBrokersForFix,
+  DEFAULT_FACTOR,
+  describeGuess,
+  factorKey,
+  givenFactor,
+  MIN_ISR,
+  minIsrOf,
+} from '../../cluster.ts'
+import { changeTo, withChanges } from '../../trial.ts'
 import { describeFailingWrites, isNeverWritable, judgeByRuns, type MinIsrOutcome } from './minIsrRuns.ts'
-import { ALWAYS_THREE, evidenceWithoutRun, factorOf, hasBrokersForRun, storesPartitions } from './setup.ts'
+import {
+  ALWAYS_THREE,
+  evidenceWithoutRun,
+  factorOf,
+  hasBrokersForRun,
+  limitsMinIsr,
+  storesPartitions,
+} from './setup.ts'
+import { createsSingleReplicas } from './singleReplica.ts'
 
 export const minIsrCheck: Check = {
   id: 'M13',
@@ -23,10 +40,27 @@ export const minIsrCheck: Check = {
   source: 'Partition.appendRecordsToLeader, Partition.effectiveMinIsr; KAFKA-1555',
   components: ['broker', 'topic'],
   *examine(config) {
-    if (!canBeJudged(config)) return undefined
-    const outcome = hasBrokersForRun(config) ? yield* judgeByRuns(config) : judgeSmallCluster(config)
-    return outcome && completeFinding(config, outcome)
+    if (!exceedsDefaultFactor(config)) return yield* judge(config)
+    const finding = yield* judge(withChanges(config, [changeTo(DEFAULT_FACTOR, 1)]))
+    // It is at most risky, because the user may create each topic with more replicas.
+    return finding && { ...finding, severity: 'risky', sentence: [...finding.sentence, ABOUT_DEFAULT_FACTOR] }
   },
+}
+
+const ABOUT_DEFAULT_FACTOR = ` The file does not set ${DEFAULT_FACTOR}, so a topic that is created automatically has only one replica.`
+
+/** Returns whether the cluster has enough brokers for the minimum, but its new topics do not have enough replicas. */
+function exceedsDefaultFactor(config: Configuration): boolean {
+  const minIsr = minIsrOf(config)
+  // Since 3.7, writes to such a topic succeed. It then matters more if the minimum leaves the usual topics no spare replica.
+  if (limitsMinIsr(config) && minIsr >= factorOf(config)) return false
+  return minIsr > 1 && minIsr <= countBrokers(config) && createsSingleReplicas(config)
+}
+
+function* judge(config: Configuration): Experiment<CheckResult | undefined> {
+  if (!canBeJudged(config)) return undefined
+  const outcome = hasBrokersForRun(config) ? yield* judgeByRuns(config) : judgeSmallCluster(config)
+  return outcome && completeFinding(config, outcome)
 }
 
 /** Returns whether the check applies: the node stores partitions, its release has the setting, and enough is known. */
