@@ -96,6 +96,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   'zookeeper-address': 'Correct the hosts, the ports and the path in zookeeper.connect.',
   'controller-stopped': 'Start the controller again, and restart only one controller at a time.',
   'controller-paused': 'Give the controllers their own CPU and enough memory, and check the network between them.',
+  'voter-cannot-fetch': 'Stop that voter if the others are still a majority, and repair its network, its disk or its metadata log.',
   'quick-restart': 'Wait until the old session has expired. Give brokers enough time for a controlled shutdown.',
   'same-node-id': 'Give each broker its own ID.',
   'feature-level': 'Run a release that supports the finalized features of the cluster.',

@@ -101,11 +101,18 @@ function findFirstSymptom(trace: Trace, symptoms: readonly Symptom[]): EventInde
   return NO_EVENT
 }
 
-/** Returns whether an event has the symptom's kind, rule and word, as far as the symptom names them. */
-function isSymptom(trace: Trace, event: EventIndex, { kind, rule, word }: Symptom): boolean {
+/** Returns whether an event has the symptom's kind, rule, state and word, as far as the symptom names them. */
+function isSymptom(trace: Trace, event: EventIndex, { kind, rule, word, leftState }: Symptom): boolean {
   if (kind && declarationOf(trace, event).name !== kind) return false
   if (rule && ruleOf(trace, event).id !== rule) return false
+  if (leftState && findLeftState(trace, event) !== leftState) return false
   return !word || hasWord(trace, event, word)
+}
+
+/** Returns the state that a process leaves in this event, or undefined if the event is no change of state. */
+function findLeftState(trace: Trace, event: EventIndex): string | undefined {
+  const index = declarationOf(trace, event).fields.findIndex(([name, type]) => name === 'from' && type === 'word')
+  return index < 0 ? undefined : words[fieldAt(trace, event, index)]
 }
 
 /**

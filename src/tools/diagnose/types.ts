@@ -40,8 +40,13 @@ export type DiagnosisContext = {
   readonly followsServer: boolean
 }
 
-/** An event of a run, by the name of its kind, the id of its rule, and a word that one of its fields has. */
-export type Symptom = { readonly kind?: string; readonly rule?: string; readonly word?: string }
+/** An event of a run, by the name of its kind, the id of its rule, a word that one of its fields has, and the state that it ends. */
+export type Symptom = {
+  readonly kind?: string
+  readonly rule?: string
+  readonly word?: string
+  readonly leftState?: string
+}
 
 /** Each pattern captures a number. It is in ms, unless a second group captures a unit of seconds. `excess` is the time beyond the limit. */
 type Durations = {

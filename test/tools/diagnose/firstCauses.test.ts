@@ -35,6 +35,20 @@ const FENCED_AFTER_STALL = [
   'ERROR [QuorumController id=7] Exceptionally slow controller event writeNoOpRecord(81726354) took 14210 ms.',
   'INFO [QuorumController id=7] handleBrokerFenced: changing 240 partition(s)',
 ]
+const renounces = (time: string): string =>
+  `[2026-05-11 ${time},310] WARN [QuorumController id=2] Renouncing the leadership due to a metadata log event. We were the leader at epoch 4410, but in the new epoch 4411, the leader is (none). Reverting to last stable offset 880112.`
+const fetchTimeout = (time: string): string =>
+  `[2026-05-11 ${time},310] INFO [RaftManager id=3] Become candidate due to fetch timeout`
+const EVERY_FEW_SECONDS = ['21:14:02', '21:14:05', '21:14:09']
+const NO_FETCHES =
+  '[2026-05-11 21:14:01,310] INFO [RaftManager id=2] Did not receive fetch request from the majority of the voters within 3000ms.'
+const spring = (message: string, cause = 'java.util.concurrent.TimeoutException: null'): string[] => [
+  '2026-03-02T08:41:37.210Z ERROR 7 --- [billing] [           main] o.springframework.kafka.core.KafkaAdmin  : Could not configure topics',
+  '',
+  `org.springframework.kafka.KafkaException: ${message}`,
+  '\tat org.springframework.kafka.core.KafkaAdmin.initialize(KafkaAdmin.java:276)',
+  `Caused by: ${cause}`,
+]
 
 // biome-ignore format: a case is one line.
 test.each([
@@ -42,6 +56,19 @@ test.each([
   ['a broker that is fenced again after 1 min', [fenced('10:04:10,710'), fenced('10:05:10,710')], 'broker-down'],
   ['two brokers that are fenced within 2 s', [fenced('10:04:10,710'), fenced('10:04:12,712', 3)], 'broker-down'],
   ['a broker that is fenced after a slow event of the controller', FENCED_AFTER_STALL, 'controller-paused'],
+  ['a leader that is deposed every few seconds', EVERY_FEW_SECONDS.map(renounces), 'voter-cannot-fetch'],
+  ['a voter whose fetch timer expires every few seconds', EVERY_FEW_SECONDS.map(fetchTimeout), 'voter-cannot-fetch'],
+  ['a leader that is deposed once', [renounces('21:14:02')], 'controller-paused'],
+  ['a leader that is deposed every hour', ['19:14:02', '20:14:05', '21:14:09'].map(renounces), 'controller-paused'],
+  ['a leader that resigns again and again', [NO_FETCHES, ...EVERY_FEW_SECONDS.map(renounces)], 'no-majority'],
+  ['a leader that is deposed in spite of pre-vote', ['INFO Kafka version: 4.0.0', ...EVERY_FEW_SECONDS.map(renounces)], 'controller-paused'],
+  ['Spring waits for the existing topics', spring('Timed out waiting to get existing topics'), 'bootstrap'],
+  ['Spring waits for new topics', spring('Timed out waiting for create topics results'), 'no-majority'],
+  ['Spring waits for new partitions', spring('Timed out waiting for create partitions results'), 'no-majority'],
+  ['Spring waits for the ID of the cluster', [spring('')[0], '', 'java.util.concurrent.TimeoutException: null'], 'bootstrap'],
+  ['Spring may not create its topics', spring('Failed to create topics', 'org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.'), 'no-access'],
+  ['Spring takes a topic for missing', ['java.lang.IllegalStateException: Topic(s) [orders] is/are not present and missingTopicsFatal is true'], 'no-topic'],
+  ['Spring Cloud Stream cannot provision a topic', ['org.springframework.cloud.stream.provisioning.ProvisioningException: Provisioning exception encountered for orders', 'Caused by: java.util.concurrent.TimeoutException: null'], 'bootstrap'],
   ['a shutdown that no controller approves', SHUTDOWN, 'no-majority'],
   ['a retry that also times out', [produceTimeout('14:10:30,015'), produceTimeout('14:11:00,230')], 'broker-paused'],
   ['a second timeout after 10 min', [produceTimeout('14:10:30,015'), produceTimeout('14:20:30,230')], 'idle-dropped'],

@@ -58,6 +58,12 @@ export const controllerCauses = {
       quorum: [fault('pause', { at, until: after() }), fault('cut link', { at, until: after() })],
     }),
   },
+  'voter-cannot-fetch': {
+    text: 'One voter cannot fetch from the leader, and keeps starting elections',
+    shownBy: 'fetch timeouts or errors in the log of only one controller',
+    confirm: `Check whether ${quorum('--replication')} shows one voter whose lag grows. Its log shows whether it cannot reach the leader, or cannot append what it fetches. Before Kafka 4.0, which adds pre-vote, each of its elections deposes the leader.`,
+    setups: ({ at }) => ({ quorum: [{ faults: [{ kind: 'cut link', node: 1, peer: 0, at }] }] }),
+  },
   'quick-restart': {
     text: 'The broker crashed or was killed, and is back before its old session has expired',
     confirm:

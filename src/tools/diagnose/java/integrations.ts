@@ -1,4 +1,4 @@
-// The timeouts of the connectors of Quarkus (SmallRye), Spark and Alpakka.
+// The timeouts of Spring's calls about topics, and of the connectors of Quarkus (SmallRye), Spark and Alpakka.
 
 import type { JavaMessage } from '../types.ts'
 
@@ -24,7 +24,80 @@ const alpakkaCommit = {
   causes: ['broker-paused', 'rebalance-waits', 'broker-down', 'follower'],
 } as const
 
+/** Spring stops waiting before the admin client does, so its stack trace has no exception of Kafka. */
+const springAdmin = {
+  event: 'other',
+  process: 'admin',
+  source: 'KafkaAdmin',
+  settings: ['operationTimeout'],
+  timerNote: 'That is a property of Spring’s KafkaAdmin, and is 30 s by default.',
+  causes: ['bootstrap', 'advertised', 'tls', 'firewall', 'broker-paused'],
+} as const
+
+/** Spring puts the same words around any error of the call. */
+const springWrapper = { ...springAdmin, isTimerOptional: true, isWrapper: true, isFallback: true } as const
+
+const springMessages: readonly JavaMessage[] = [
+  {
+    ...springAdmin,
+    id: 'spring-existing-topics',
+    keyword: 'Timed out waiting to get existing topics',
+    title: 'Spring: Timed out waiting to get existing topics',
+    meaning:
+      'Spring asked the brokers which of the application’s topics exist, and did not get an answer in time. So it has not created the missing topics.',
+    replaces: ['spring-admin-call'],
+  },
+  ...['topics', 'partitions'].map(
+    (created): JavaMessage => ({
+      ...springAdmin,
+      id: 'spring-create-topics',
+      shows: 'work',
+      keyword: `Timed out waiting for create ${created} results`,
+      title: 'Spring: Timed out waiting to create topics or partitions',
+      meaning:
+        'A broker has told Spring which topics exist, but the request to create topics or partitions did not end in time. The controller may still create them.',
+      causes: ['no-majority', 'controller-paused', 'advertised', 'broker-paused'],
+      replaces: ['spring-admin-call'],
+    }),
+  ),
+  ...['Could not configure topics', 'Could not obtain cluster info', 'Failed to obtain topic descriptions'].map(
+    (keyword): JavaMessage => ({
+      ...springWrapper,
+      id: 'spring-admin-call',
+      keyword,
+      title: 'Spring: A call about the cluster or its topics fails',
+      meaning:
+        'The exception below this line has the reason. If that is java.util.concurrent.TimeoutException, Spring did not get an answer from the brokers in time.',
+    }),
+  ),
+  {
+    ...springWrapper,
+    id: 'spring-provisioning',
+    keyword: 'ProvisioningException: Provisioning exception',
+    title: 'Spring Cloud Stream: A topic cannot be provisioned',
+    source: 'KafkaTopicProvisioner',
+    settings: [],
+    timerNote: 'The binder waits 30 s for each call, and that is not a setting.',
+    meaning:
+      'The binder could not look up or create the topic of a binding. If the inner exception is java.util.concurrent.TimeoutException, the binder did not get an answer from the brokers in time.',
+  },
+  {
+    ...springAdmin,
+    id: 'spring-missing-topics',
+    keyword: 'not present and missingTopicsFatal is true',
+    title: 'Spring: Topics are not present',
+    source: 'AbstractMessageListenerContainer',
+    settings: ['topicCheckTimeout'],
+    isTimerOptional: true,
+    timerNote: 'That is a property of the listener container, and is 30 s by default.',
+    meaning:
+      'The listener does not start, because Spring could not get the description of a topic. Spring reports any error in this way, so the topic may exist.',
+    causes: ['no-topic', 'bootstrap', 'no-access', 'advertised', 'tls'],
+  },
+]
+
 export const integrationMessages: readonly JavaMessage[] = [
+  ...springMessages,
   {
     id: 'smallrye-unacknowledged',
     event: 'other',

@@ -12,7 +12,7 @@ const failedElection = {
   isTimerOptional: true,
   meaning:
     'This controller did not get the votes of a majority. If this happens only once, the votes may just have been split between candidates. While the controllers have no leader, partitions cannot get new leaders.',
-  causes: ['no-majority', 'controller-address', 'controller-paused', 'controller-disk'],
+  causes: ['no-majority', 'controller-address', 'controller-paused', 'voter-cannot-fetch', 'controller-disk'],
   run: { situation: 'quorum', endsIn: [{ rule: 'election-timed-out' }, { rule: 'candidate-timed-out' }] },
 } as const
 
@@ -36,7 +36,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     source: 'QuorumState',
     meaning:
       'This controller knows no leader, or has not heard from its leader within the fetch timeout, so it asks the others for their votes. That happens when the controllers start, and when the active one stops. Until one is elected, partitions cannot get new leaders.',
-    causes: ['controller-stopped', 'controller-paused', 'no-majority', 'controller-disk'],
+    causes: ['controller-stopped', 'controller-paused', 'no-majority', 'voter-cannot-fetch', 'controller-disk'],
     isMinor: true,
   }),
   ...withoutTimer('requesting AllocateProducerIds|waiting for next producer ID block', {
@@ -90,8 +90,9 @@ export const quorumMessages: readonly JavaMessage[] = [
     title: 'The active controller gives up its leadership',
     source: 'QuorumController',
     meaning: 'The controller has resigned, or a newer election has begun.',
-    causes: ['controller-paused', 'no-majority', 'controller-stopped', 'controller-disk'],
-    run: withoutActiveController,
+    causes: ['controller-paused', 'no-majority', 'voter-cannot-fetch', 'controller-stopped', 'controller-disk'],
+    // With pre-vote, a single voter could not give this message.
+    run: { situation: 'quorum', endsIn: [{ leftState: 'Leader' }], kafka: '3.9' },
   }),
   ...withoutTimer('from Fetch response from leader', {
     id: 'metadata-truncated',

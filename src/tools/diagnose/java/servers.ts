@@ -352,7 +352,7 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'KafkaRaftClient',
     settings: [FETCH],
     meaning: 'A follower controller did not get a Fetch response from the active controller in time.',
-    causes: ['controller-stopped', 'controller-paused', 'controller-disk'],
+    causes: ['controller-stopped', 'controller-paused', 'voter-cannot-fetch', 'controller-disk'],
     run: { situation: 'quorum', endsIn: [{ rule: 'fetch-timed-out' }] },
   },
   {

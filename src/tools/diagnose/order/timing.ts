@@ -4,6 +4,7 @@
 // a producer that is 1 s old. Times are in ms.
 
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
 import type { CauseId } from '../causes.ts'
 import { isSameWriter, type Log, type Occurrence } from '../log/log.ts'
 import { msBetween } from '../log/times.ts'
@@ -124,6 +125,29 @@ function* ofRepeatedFencing(log: Log, occurrence: Occurrence): Generator<Inferen
     }
 }
 
+/** This many lines about elections show a pattern, and not a single incident. */
+const REPEATED_ELECTIONS = 3
+
+/**
+ * Only an elected leader can be deposed, and only the follower of one has a fetch timer. So if either message keeps
+ * coming, a majority keeps voting. A leader that says that it misses the majority has resigned by itself.
+ */
+function* ofRepeatedElections({ occurrences, kafka }: Log, occurrence: Occurrence): Generator<Inference> {
+  const { message, count, firstAt, lastAt, line } = occurrence
+  const hasPreVote = kafka !== undefined && compareVersions(kafka, '4.0') >= 0
+  const isDeposed = message.id === 'controller-renounces' && !hasPreVote
+  if (count < REPEATED_ELECTIONS || !(isDeposed || message.id === 'raft-fetch-timeout')) return
+  if (occurrences.some((other) => other.message.id === 'raft-check-quorum')) return
+  const meanGapMs = msBetween(firstAt, lastAt) / (count - 1)
+  if (meanGapMs > SAME_MOMENT && meanGapMs < MINUTE)
+    yield {
+      sentence: `Starting at line ${line}, a new election begins about every ${formatResultDuration(Math.round(meanGapMs))}, although the controllers have a leader in between.`,
+      supports: ['voter-cannot-fetch'],
+      excludes: ['no-majority'],
+      excluded: 'A missing majority',
+    }
+}
+
 /** Whether the first line of `b` comes at once after that of `a`. Without times, it must be the next line. */
 function followsAtOnce(a: Occurrence, b: Occurrence): boolean {
   const gap = msBetween(a.stated.at, b.stated.at)
@@ -195,6 +219,7 @@ export const timingInferencesOf = (log: Log): Inference[] => [
     ...ofStatedTimes(log, occurrence),
     ...ofRegularGaps(log, occurrence),
     ...ofRepeatedFencing(log, occurrence),
+    ...ofRepeatedElections(log, occurrence),
   ]),
   ...ofAbortedHandshake(log),
   ...ofYoungClient(log),
