@@ -109,6 +109,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   'no-partition': 'Let the producer choose the partition, or add partitions to the topic.',
   'no-access': 'Add ACLs for the client’s principal on the topic and the group.',
   'cluster-acl': 'Add the ACL on the cluster for the client’s principal.',
+  'topic-rejected': 'Start the missing brokers, or declare the topic with a replication factor and settings that the cluster allows.',
   'invalid-topic': 'Use a name of at most 249 letters, digits, dots, underscores and hyphens.',
   'no-poll': 'Poll the producer regularly, and flush it before the application ends.',
   'too-fast': 'Send larger, compressed batches, spread them over more brokers, or slow the application down.',

@@ -67,6 +67,7 @@ test.each([
   ['Spring waits for new partitions', spring('Timed out waiting for create partitions results'), 'no-majority'],
   ['Spring waits for the ID of the cluster', [spring('')[0], '', 'java.util.concurrent.TimeoutException: null'], 'bootstrap'],
   ['Spring may not create its topics', spring('Failed to create topics', 'org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.'), 'no-access'],
+  ['Spring asks for too many replicas', spring('Failed to create topics', 'org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 3 larger than available brokers: 1.'), 'topic-rejected'],
   ['Spring takes a topic for missing', ['java.lang.IllegalStateException: Topic(s) [orders] is/are not present and missingTopicsFatal is true'], 'no-topic'],
   ['Spring Cloud Stream cannot provision a topic', ['org.springframework.cloud.stream.provisioning.ProvisioningException: Provisioning exception encountered for orders', 'Caused by: java.util.concurrent.TimeoutException: null'], 'bootstrap'],
   ['a shutdown that no controller approves', SHUTDOWN, 'no-majority'],

@@ -41,6 +41,11 @@ export const brokerCauses = {
       'A topic name may contain only ASCII letters, digits, periods, underscores and hyphens. Look for a space or a quotation mark in the name.',
     setups: () => ({ requests: [fault('answer error', { error: 'INVALID_TOPIC_EXCEPTION' })] }),
   },
+  'topic-rejected': {
+    text: 'The cluster rejects the topic, for example because it has more replicas than there are brokers',
+    confirm:
+      'Read the inner exception, such as InvalidReplicationFactorException, InvalidConfigurationException or PolicyViolationException.',
+  },
   'no-poll': {
     text: 'The application does not poll for delivery reports',
     confirm:

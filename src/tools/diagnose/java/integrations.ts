@@ -60,6 +60,21 @@ const springMessages: readonly JavaMessage[] = [
       replaces: ['spring-admin-call'],
     }),
   ),
+  {
+    id: 'spring-topics-rejected',
+    event: 'other',
+    process: 'admin',
+    keyword: 'Failed to create ',
+    pattern: /Kafka(?:Exception|Admin|TopicProvisioner)\b.{0,40}Failed to create (?:topics|partitions)/,
+    title: 'Spring: Failed to create topics or partitions',
+    source: 'KafkaAdmin',
+    settings: [],
+    meaning:
+      'A broker has told Spring which topics exist, but the request to create topics or partitions ended with an error.',
+    causes: ['topic-rejected', 'no-access'],
+    isWrapper: true,
+    replaces: ['spring-admin-call', 'spring-provisioning'],
+  },
   ...['Could not configure topics', 'Could not obtain cluster info', 'Failed to obtain topic descriptions'].map(
     (keyword): JavaMessage => ({
       ...springWrapper,
