@@ -7,7 +7,7 @@
 import { formatList } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
-import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
+import { parseTypedNumber, type Unit } from '../../base/core/text/typedNumber.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { librdkafkaKeyOf, QUEUE_KBYTES_KEY, settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
@@ -41,7 +41,16 @@ const RANGE_WITH_HYPHEN = /^\d[^-]*-\s*\d/
 const NUMBER_WITH_UNIT = /^([\d.]+)\s*([a-z]+)$/i
 
 /** If the user's values do not show the scale of an input, its usual range ends here at the latest. The keys are units. */
-const USUAL_END = { ms: 10_000, bytes: 1_000_000, '/s': 1000, '': 10 }
+const USUAL_END: { readonly [unit in Unit]: number } = {
+  ms: 10_000,
+  seconds: 600,
+  minutes: 60,
+  hours: 24,
+  bytes: 1_000_000,
+  kilobytes: 1000,
+  '/s': 1000,
+  '': 10,
+}
 const MIN_ISR_KEY = 'min.insync.replicas'
 
 /** Reads an axis. An id alone stands for values around the scenario's own. A problem has the given `path`. */

@@ -4,6 +4,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { parseInput } from '../../../src/base/scenario/inputs/input.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parseField } from '../../../src/base/scenario/parse/bounds.ts'
+import { parseSettingNumber } from '../../../src/base/scenario/parse/settingValues.ts'
 import { groupFields } from '../../../src/labs/groups/scenario/types.ts'
 
 const { recordEvery, timePerRecord } = groupFields
@@ -73,3 +74,32 @@ test.for([
     { path: 'world.faults.0.length', what: expect.stringContaining(what) },
   ]),
 )
+
+const LEADER_CHECK = 'leader.imbalance.check.interval.seconds'
+
+test.for([
+  [LEADER_CHECK, '5 min', 300],
+  [LEADER_CHECK, '1 min 30 s', 90],
+  [LEADER_CHECK, '2000 ms', 2],
+  [LEADER_CHECK, '45 s', 45],
+  [LEADER_CHECK, '45', 45],
+  ['offsets.retention.minutes', '2 h', 120],
+  ['log.retention.hours', '7 days', 168],
+  ['queue.buffering.max.kbytes', '64 MiB', 65_536],
+  ['queue.buffering.max.kbytes', '64', 64],
+])('%s=%s is %i', ([key, typed, value]) => expect(parseSettingNumber(typed, key, key, '')).toEqual({ value }))
+
+test.for([
+  ['1500 ms', 'must be a whole number of seconds'],
+  ['5m', 'is ambiguous'],
+  ['5 KiB', 'must be a number'],
+])('a setting in seconds refuses %s', ([typed, what]) => {
+  expect(parseSettingNumber(typed, 'It', LEADER_CHECK, '').problem.what).toContain(what)
+})
+
+test('a file, a field and a range take a duration for a setting in seconds', () => {
+  const { scenario, warnings } = fromValue({ lab: 'failover', variants: [{ config: { [LEADER_CHECK]: '10 min' } }] })
+  expect([scenario.variants[0].config.cluster[LEADER_CHECK], warnings]).toEqual([600, undefined])
+  expect(inputOf(scenario, LEADER_CHECK).parse(scenario, 0, '2 min', '')).toEqual({ value: 120 })
+  expect(parseField(inputOf(scenario, LEADER_CHECK).bounds, '1 h')).toEqual({ value: 3600 })
+})

@@ -8,7 +8,29 @@ import type { Problem } from '../problem.ts'
 import { toSignificant } from './number.ts'
 
 /** What a number measures. A count has no unit. */
-export type Unit = 'ms' | 'bytes' | '/s' | ''
+export type Unit = BaseUnit | LargerUnit
+type BaseUnit = 'ms' | 'bytes' | '/s' | ''
+type LargerUnit = 'seconds' | 'minutes' | 'hours' | 'kilobytes'
+
+/** A few settings count in a larger unit. For one in seconds, `5 min` is read as 300,000 ms, and then divided by 1000. */
+const largerUnits: { readonly [unit in Unit]?: { readonly base: BaseUnit; readonly size: number } } = {
+  seconds: { base: 'ms', size: 1000 },
+  minutes: { base: 'ms', size: 60_000 },
+  hours: { base: 'ms', size: 3_600_000 },
+  kilobytes: { base: 'bytes', size: 1024 },
+}
+
+/** The unit of a setting, by the last word of its key. */
+const unitsByLastWord = new Map<string, Unit>([
+  ['ms', 'ms'],
+  ['seconds', 'seconds'],
+  ['minutes', 'minutes'],
+  ['hours', 'hours'],
+  ['bytes', 'bytes'],
+  ['size', 'bytes'],
+  ['memory', 'bytes'],
+  ['kbytes', 'kilobytes'],
+])
 
 export type Quantity = {
   /** It starts a sentence about the value. */
@@ -27,7 +49,7 @@ export const MAX_TYPED_LENGTH = 64
 const MAX_RATE_ERROR = 0.05
 
 /** The names that can follow a number of each unit, and what they multiply it by. */
-const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, factor: number])[] } = {
+const factors: { readonly [unit in BaseUnit]: readonly (readonly [name: RegExp, factor: number])[] } = {
   ms: [
     [/^(us|micros|microseconds?)$/, 0.001],
     [/^(ms|msecs?|millis|milliseconds?)$/, 1],
@@ -52,7 +74,11 @@ const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, fact
 const hints = {
   ms: 'Use a whole number of milliseconds, or a number with ms, s, min or h.',
   interval: 'Use a whole number of milliseconds, a number with ms, s, min or h, or a rate such as 40/s.',
+  seconds: 'Use a whole number of seconds, or a number with s, min or h.',
+  minutes: 'Use a whole number of minutes, or a number with min, h or d.',
+  hours: 'Use a whole number of hours, or a number with h or d.',
   bytes: 'Use a whole number of bytes, or a number with KiB or MiB.',
+  kilobytes: 'Use a whole number of kilobytes, or a number with KiB or MiB.',
   '/s': 'Use a number per second, such as 5000/s, or per minute, such as 30/min.',
   '': 'Use a whole number.',
 }
@@ -68,8 +94,8 @@ type Rate = { readonly events: number; readonly ms: number }
 
 /** Returns the unit of a Kafka setting, according to its name. */
 export function unitOfSetting(key: string): Unit {
-  if (key.endsWith('.ms')) return 'ms'
-  return /\.(bytes|size|memory)$/.test(key) ? 'bytes' : ''
+  const words = key.split('.')
+  return words.length > 1 ? (unitsByLastWord.get(words[words.length - 1]) ?? '') : ''
 }
 
 /**
@@ -140,11 +166,12 @@ function convertToInterval(rate: Rate, typed: string, { allowsFraction }: Quanti
 /** Returns the value of a text that is no rate, such as `-1` or `1 min 30 s`, or why it is refused. */
 function readSignedAmount(typed: string, { unit, allowsFraction }: Quantity): number | Refusal {
   const sign = /^[-−]/.test(typed) ? '-' : ''
-  const meanings = listMeanings(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
+  const meanings = listMeaningsIn(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
   if (meanings.length === 0) return { what: 'must be a number' }
 
   const allowed = meanings.filter(({ value }) => allowsFraction || Number.isInteger(value))
   if (allowed.length === 0) {
+    if (largerUnits[unit]) return { what: `must be a whole number of ${unit}` }
     return { what: unit === 'ms' ? 'must be a whole number of milliseconds' : 'must be a whole number' }
   }
 
@@ -161,12 +188,19 @@ function readSignedAmount(typed: string, { unit, allowsFraction }: Quantity): nu
   return sign ? 0 - magnitude : magnitude
 }
 
+/** Returns what a text without a sign can mean, in this unit. A number without a name of a unit has that unit already. */
+function listMeaningsIn(text: string, unit: Unit): readonly Meaning[] {
+  const { base, size } = largerUnits[unit] ?? { base: unit as BaseUnit, size: 1 }
+  const divisor = /[a-z]/.test(text) ? size : 1
+  return listMeanings(text, base).map((meaning) => ({ ...meaning, value: meaning.value / divisor }))
+}
+
 /** Digits and the name of their unit, which can be empty. `1 min 30 s` has two terms. */
 type Term = { readonly digits: string; readonly unitName: string }
 const TERM = /([^a-z]+)([a-z]*)/gy
 
 /** Returns what a text without a sign can mean. The list is empty if it is no number. */
-function listMeanings(text: string, unit: Unit): readonly Meaning[] {
+function listMeanings(text: string, unit: BaseUnit): readonly Meaning[] {
   const terms = [...text.matchAll(TERM)].map(([, digits, unitName]): Term => ({ digits: digits.trim(), unitName }))
   if (terms.length === 0) return []
   if (terms.length === 1) return listMeaningsOfTerm(terms[0], unit)
@@ -188,7 +222,7 @@ function listMeanings(text: string, unit: Unit): readonly Meaning[] {
 const DECIMAL_PREFIXES: { readonly [letter: string]: number } = { k: 1e3, m: 1e6, g: 1e9 }
 
 /** Returns the meanings of a term that stands alone. Both its digits and its unit can have two. */
-function listMeaningsOfTerm({ digits, unitName }: Term, unit: Unit): readonly Meaning[] {
+function listMeaningsOfTerm({ digits, unitName }: Term, unit: BaseUnit): readonly Meaning[] {
   const readAs = (name: string): readonly Meaning[] => {
     const factor = name === '' ? 1 : findFactor(name.toLowerCase(), unit)
     return factor === undefined ? [] : multiplyDigits(digits, name, factor)
@@ -206,7 +240,7 @@ function listMeaningsOfTerm({ digits, unitName }: Term, unit: Unit): readonly Me
   return [...decimalSizes.map(({ value }) => ({ value, text: `${value} bytes` })), ...binarySizes]
 }
 
-function findFactor(unitName: string, unit: Unit): number | undefined {
+function findFactor(unitName: string, unit: BaseUnit): number | undefined {
   const [, factor] = factors[unit].find(([pattern]) => pattern.test(unitName)) ?? []
   return factor
 }

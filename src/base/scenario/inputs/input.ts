@@ -84,6 +84,7 @@ export function parseInput(
 export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value): string {
   if (typeof value !== 'number') return String(value)
   if (bounds?.unit === '/s') return `${formatDecimal(value)}/s`
+  if (bounds?.unit === 'seconds') return `${formatNumber(value)} s`
   if (bounds?.unit !== 'ms') return formatNumber(value)
   return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : `${formatDecimal(value)} ms`
 }

@@ -53,7 +53,7 @@ export const clusterSettings: DeclaredSettings = {
     unit: 'word',
   },
   'leader.imbalance.check.interval.seconds': {
-    label: 'Preferred leader check, in s',
+    label: 'Preferred leader check',
     labs: { failover: 'advanced' },
     optionalIn: 'any',
     owners: ['controller', 'broker'],
