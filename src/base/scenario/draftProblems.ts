@@ -14,19 +14,20 @@ import { settingProblem } from './parse/settingValues.ts'
 import type { Scenario } from './scenario.ts'
 
 /** Empty if the scenario can run. Each problem has the path of its field. */
-export const draftProblemsOf = memoize((scenario: Scenario): readonly Problem[] => [
-  ...configRejectionsOf(scenario),
-  ...unsupportedValuesOf(scenario),
-])
+export const draftProblemsOf = memoize((scenario: Scenario): readonly Problem[] => {
+  const rejections = configRejectionsOf(scenario)
+  const rejectedPaths = new Set(rejections.map(({ path }) => path))
+  return [...rejections, ...unsupportedValuesOf(scenario).filter(({ path }) => !rejectedPaths.has(path))]
+})
 
-/** The values that Kafka accepts, but that the simulator does not support in the variant's release. */
+/** The values that the simulator cannot run in the variant's release. */
 function unsupportedValuesOf({ variants, world }: Scenario): Problem[] {
   const component = componentOf(world.workload)
   return variants.flatMap((variant, index) =>
     Object.entries(variant.config[component] ?? {}).flatMap(([key, value]) => {
       const row = settingOf(variant, key, component)
       const problem = row && settingProblem(row, value, settingPath(index, key, component))
-      return problem?.kafka === 'accepts' ? { ...problem, what: `${key} in ${variant.name}: ${problem.what}` } : []
+      return problem ? { ...problem, what: `${key} in ${variant.name}: ${problem.what}` } : []
     }),
   )
 }

@@ -8,7 +8,7 @@ import type { Value } from '../../../base/kafka/settings/types.ts'
 import { ownersOf } from '../../../base/scenario/file/settingSections.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
-import { adjustedValueOf, findCap } from '../../../base/scenario/inputs/valueInUse.ts'
+import { adjustedValueOf, findCap, warnAboutValue } from '../../../base/scenario/inputs/valueInUse.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { formatInField, unitOfInput } from '../../controls/fieldUnits.ts'
@@ -35,7 +35,9 @@ export function valueNotesOf(
   model: LabModel,
 ): ValueNote[] {
   const noteOf = (variant: number): ValueNote | undefined =>
-    noteAdjustedValue(input, scenario, variant, variants) ?? noteLabRule(input, scenario, variant, model)
+    noteAdjustedValue(input, scenario, variant, variants) ??
+    noteMisleadingValue(input, scenario, variant) ??
+    noteLabRule(input, scenario, variant, model)
   const notes: ValueNote[] = []
   for (const alike of groupBy(variants, (variant) => noteOf(variant)?.text).values()) {
     const note = noteOf(alike[0])
@@ -66,6 +68,12 @@ export function noteAdjustedValue(
   const value = formatWithUnit(input, adjusted.value)
   const isRaised = input.bounds !== undefined && Number(adjusted.value) > Number(given)
   return { text: isRaised ? `${client} raises this to ${value}.` : `${client} uses ${value} instead.` }
+}
+
+function noteMisleadingValue(input: Input, scenario: Scenario, variant: number): ValueNote | undefined {
+  const key = input.keyIn?.(scenario, variant)
+  const text = key && warnAboutValue(scenario, variant, key)
+  return text ? { text } : undefined
 }
 
 function noteLabRule(input: Input, scenario: Scenario, variant: number, model: LabModel): ValueNote | undefined {

@@ -336,6 +336,9 @@ export function applyRules(context: ValidationContext): void {
   const hasProtocol = ['group', 'cluster'].includes(context.component) && releaseHasSetting(context, PROTOCOL_KEY)
   checkHeartbeatInterval(context, hasProtocol ? context.given : {})
   if (releaseHasSetting(context, SETUP)) noteNonPositiveSetupTimeout(context, SETUP)
+  // Since 3.7, the maximum also caps the first attempt.
+  if (isReleaseAtLeast(context, '3.7.0') && releaseHasSetting(context, SETUP_MAX))
+    noteNonPositiveSetupTimeout(context, SETUP_MAX)
   if (releaseHasSetting(context, DRAFT_SETUP)) noteNonPositiveSetupTimeout(context, DRAFT_SETUP)
   if (isSet(context, DNS) && context.given[DNS] === 'default' && isReleaseAtLeast(context, '2.6.0'))
     context.warns.push('deprecated')

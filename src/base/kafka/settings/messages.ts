@@ -56,7 +56,7 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'constant wait': (max, base, value, winner, tick) =>
     `Kafka accepts ${max} below ${base}. The wait is always ${value} ms (${winner}), without jitter.${tick === undefined ? '' : ` While the client needs metadata, it still checks its connections every ${tick} ms.`}`,
   'setup unchecked': () =>
-    'Kafka does not validate this value. The client gives up on each attempt at its first network poll after the timeout, which can be before the broker’s answer arrives.',
+    'Kafka accepts this value, but it does not turn the timeout off. The client gives up on each attempt at its next network poll, which can be before the broker’s answer arrives.',
   'request too short': (longest) =>
     `Up to Kafka 1.1, a consumer rejects ${longest} or less. The value must exceed session.timeout.ms and fetch.max.wait.ms.`,
   'heartbeat too long': (heartbeat, session) =>

@@ -3,8 +3,9 @@
 
 import { hasConsumerPrefix, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { groupSettingsIn, settingKeysIn } from '../../kafka/settings/form.ts'
+import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { type EffectiveValue, effectiveValueOf } from '../../kafka/settings/validation.ts'
+import { type EffectiveValue, effectiveValueOf, propertiesOf } from '../../kafka/settings/validation.ts'
 import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Input } from './input.ts'
@@ -45,6 +46,16 @@ export function findCap(scenario: Scenario, variant: number, input: Input, wante
   const withWanted = isCurrent ? scenario : input.set(scenario, [variant], wantedMs)
   const limitMs = Number(readEffectiveValue(withWanted, variant, key)?.value)
   return wantedMs > limitMs ? { key, limitMs } : undefined
+}
+
+/** Returns a sentence if Kafka accepts the value of `key` in a variant, but it does not mean what users expect, as a timeout of -1. */
+export function warnAboutValue({ variants, world }: Scenario, index: number, key: string): string | undefined {
+  const variant = variants[index]
+  const component = componentOf(world.workload)
+  const { fields } = hasConsumerPrefix(key)
+    ? validateWithMessages(variant, groupSettingsIn(variant.config), 'consumer')
+    : validateWithMessages(variant, propertiesOf(variant.config, component), component)
+  return fields.find((field) => field.key === withoutPrefix(key) && field.rule === 'X8')?.says
 }
 
 /** In a cluster, the rules apply to the consumers' own settings as they do to the producer's. */

@@ -98,7 +98,7 @@ export function settingProblem(setting: SettingRow, value: Value, path: string):
   return { path, what, hint: rangeHint(setting), kafka: 'refuses', statesRejection: true }
 }
 
-/** Returns the problem with a value that Kafka accepts, if the simulator cannot run it. */
+/** Returns the problem with a value that is within the range of its definition, if the simulator cannot run it. */
 function findSimulatorProblem(setting: SettingRow, value: Value, path: string): Problem | undefined {
   // Only the replication lab, whose component is `topic`, models acks=2. In the requests lab, all numbers would behave the same.
   const isReplicaCount = setting.orInteger && !setting.words?.includes(String(value).trim())
@@ -115,8 +115,15 @@ function findSimulatorProblem(setting: SettingRow, value: Value, path: string): 
 
   const minimum = findSimulatorMinimum(setting)
   if (minimum === undefined || Number(value) >= minimum.value) return undefined
-  const what = `Kafka accepts this value, but the simulator does not. ${minimum.because}.`
-  return { path, what, hint: `Use a whole number of at least ${minimum.value}.`, kafka: 'accepts' }
+  const hint = `Use a whole number of at least ${minimum.value}.`
+  const isRefused = minimum.refusal !== undefined && Number(value) < minimum.refusal.below
+  if (isRefused) return { path, what: minimum.refusal.says, hint, kafka: 'refuses', statesRejection: true }
+  return {
+    path,
+    what: `Kafka accepts this value, but the simulator does not. ${minimum.because}.`,
+    hint,
+    kafka: 'accepts',
+  }
 }
 
 /** Says which values both Kafka and the simulator accept: `Use a whole number of at least 0.` */
@@ -142,7 +149,12 @@ export function smallestValueOf(setting: SettingRow): number | undefined {
 }
 
 /** The smallest value that the simulator can run, and the reason that the user gets. */
-type SimulatorMinimum = { readonly value: number; readonly because: string }
+type SimulatorMinimum = {
+  readonly value: number
+  readonly because: string
+  /** The definition of the setting allows the values `below` this one, but Kafka does not start with them. */
+  readonly refusal?: { readonly below: number; readonly says: string }
+}
 
 /** The simulator's minimums for client settings that have none in Kafka. */
 const clientMinimums: { readonly [key: string]: SimulatorMinimum } = {
@@ -171,17 +183,29 @@ const partitionMinimums: { readonly [key: string]: SimulatorMinimum } = {
   },
 }
 
-/** The simulator's minimums for the settings of a consumer group. */
+const sessionMinimum: SimulatorMinimum = { value: 1, because: 'Each session would expire immediately' }
+
+/** The simulator's minimums for the settings of a consumer group. The refusals are those of Heartbeat's constructor. */
 const groupMinimums: { readonly [key: string]: SimulatorMinimum } = {
-  'session.timeout.ms': { value: 1, because: 'Each session would expire immediately' },
-  'heartbeat.interval.ms': { value: 1, because: 'A consumer would send heartbeats without a pause' },
+  'session.timeout.ms': {
+    ...sessionMinimum,
+    refusal: {
+      below: 1,
+      says: 'Kafka rejects this value, because heartbeat.interval.ms must be less than session.timeout.ms.',
+    },
+  },
+  'heartbeat.interval.ms': {
+    value: 1,
+    because: 'A consumer would send heartbeats without a pause',
+    refusal: { below: 0, says: 'Since Kafka 2.1, a consumer does not start with a negative heartbeat interval.' },
+  },
   'group.initial.rebalance.delay.ms': { value: 0, because: 'A delay cannot be negative' },
 }
 
 /** The simulator's minimums for the sessions of brokers. */
 const brokerMinimums: { readonly [key: string]: SimulatorMinimum } = {
-  'broker.session.timeout.ms': groupMinimums['session.timeout.ms'],
-  'zookeeper.session.timeout.ms': groupMinimums['session.timeout.ms'],
+  'broker.session.timeout.ms': sessionMinimum,
+  'zookeeper.session.timeout.ms': sessionMinimum,
   'broker.heartbeat.interval.ms': { value: 1, because: 'A broker would send heartbeats without a pause' },
   'leader.imbalance.check.interval.seconds': { value: 1, because: 'The controller would check without a pause' },
   'num.replica.fetchers': { value: 1, because: 'No follower would fetch' },
