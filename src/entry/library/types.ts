@@ -23,19 +23,16 @@ export type Scenario = {
   readonly keep?: readonly string[]
   /** The changes that a review tests in place of its search, such as `{ set: ['delivery.timeout.ms=20 s'] }`. The first variant is 0. */
   readonly proposals?: readonly { readonly variant?: number; readonly set?: readonly string[] }[]
-  /**
-   * The default clients of the variants, and the platform that changes are written for. `ackTimeout` (librdkafka's
-   * request.timeout.ms), `socketTimeout` and `queueRecords` apply to each variant without a value of its own. A
-   * scenario that the library returns has them in the variants' settings instead.
-   */
+  /** The default clients of the variants, and the platform that changes are written for. */
   readonly targets?: {
     readonly producer?: 'librdkafka'
     readonly consumers?: 'librdkafka'
     readonly brokers?: 'strimzi' | 'msk'
+    /** @deprecated Only a file has this. A variant with librdkafka has topic.request.timeout.ms in its `config` instead. */
     readonly ackTimeout?: number
-    /** librdkafka's socket.timeout.ms, if message.timeout.ms ends a request sooner. */
+    /** @deprecated Only a file has this. A variant with librdkafka has socket.timeout.ms in its `config` instead. */
     readonly socketTimeout?: number
-    /** librdkafka's queue.buffering.max.messages. 0 means no limit. */
+    /** @deprecated Only a file has this. A variant with librdkafka has queue.buffering.max.messages in its `config` instead. */
     readonly queueRecords?: number
     readonly topic?: 'strimzi'
     readonly producerFile?: 'spring' | 'spring-environment'
@@ -130,10 +127,21 @@ type BothSides<Duration> = {
 // biome-ignore lint/suspicious/noExplicitAny: programs omit `name`, and others read it as a string. No other type allows both.
 type NodeOfFile = any
 
+/** Values for each librdkafka producer without its own. A `Scenario` has them in the settings of its variants instead. */
+type ProducerValuesOfFile = {
+  /** librdkafka's request.timeout.ms. */
+  readonly ackTimeout?: number
+  /** librdkafka's socket.timeout.ms, if message.timeout.ms ends a request sooner. */
+  readonly socketTimeout?: number
+  /** librdkafka's queue.buffering.max.messages. 0 means no limit. */
+  readonly queueRecords?: number
+}
+
 /** A scenario as people write it. Each field has a default. docs/reference.md describes all of them. */
 export type ScenarioFile = Partial<
-  Pick<Scenario, 'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'note' | 'assume' | 'keep' | 'targets'>
+  Pick<Scenario, 'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'note' | 'assume' | 'keep'>
 > & {
+  readonly targets?: Omit<NonNullable<Scenario['targets']>, keyof ProducerValuesOfFile> & ProducerValuesOfFile
   readonly lab?: 'client' | 'requests' | 'failover' | 'quorum' | 'replication' | 'groups'
   readonly until?: Time
   readonly bothSides?: BothSides<Time>

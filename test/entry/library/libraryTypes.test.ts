@@ -1,5 +1,6 @@
 // The library's types accept what the docs describe. The type checker does a part of these tests.
 
+import { readFileSync } from 'node:fs'
 import { expect, expectTypeOf, test } from 'vitest'
 import type schema from '../../../public/scenario.schema.json'
 import { parse, run, type Scenario, type ScenarioFile } from '../../../src/entry/library/index.ts'
@@ -47,4 +48,10 @@ test('a quick review is that of the command', async () => {
   const system: ScenarioFile = { lab: 'failover', review: { without: ['brokers-restart'] } }
   const { stdout } = await command('review - --quick --format json', JSON.stringify(system))
   expect(review(system, { quick: true })).toEqual(JSON.parse(stdout))
+})
+
+// The fields cannot be removed, because a program that reads them must still compile.
+test.each(['ackTimeout', 'socketTimeout', 'queueRecords'])('the type of a result says that %s has moved', (field) => {
+  const types = readFileSync('src/entry/library/types.ts', 'utf8')
+  expect(types).toMatch(new RegExp(`@deprecated .*config.*\\n +readonly ${field}\\?`))
 })
