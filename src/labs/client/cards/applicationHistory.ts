@@ -20,6 +20,7 @@ import { BLOCKED, SEND, UNBLOCKED } from '../../../simulation/client/trace/event
 import * as kind from '../../../simulation/client/trace/producerEvents.ts'
 import * as rule from '../../../simulation/client/trace/producerRules.ts'
 import { waiterOf } from '../../shared/client/results/blockedCall.ts'
+import { lacksLeaderIn } from '../../shared/client/results/leaderless.ts'
 import { recordIndexOf } from '../../shared/client/results/recordIndex.ts'
 
 export type BlockedCall = { readonly name: string; readonly since: number; readonly waitsFor?: string | undefined }
@@ -53,11 +54,15 @@ export type Queue = {
 }
 
 const NO_LEADER = 'a leader'
+const NO_METADATA = 'metadata'
 
-const obstacles = [
-  [rule.HELD_WITHOUT_LEADER, NO_LEADER],
-  [rule.HELD_WITHOUT_PRODUCER_ID, 'a producer ID'],
-] as const
+/** Returns what the batch of a HELD event waits for, unless that is its broker. */
+function findObstacle(trace: Trace, event: EventIndex): string | undefined {
+  if (hasRule(trace, event, rule.HELD_WITHOUT_PRODUCER_ID)) return 'a producer ID'
+  if (!hasRule(trace, event, rule.HELD_WITHOUT_LEADER)) return undefined
+  const heldAt = timeOf(trace, event)
+  return lacksLeaderIn(trace, { from: heldAt, to: heldAt }) ? NO_LEADER : NO_METADATA
+}
 
 export function callHistory(trace: Trace): History<Calls> {
   const history = new History<Calls>({ event: -1, sending: 0 })
@@ -148,7 +153,7 @@ export function queueHistories(trace: Trace, { producer, hosts }: ClientWorld): 
   }
   const direct = (event: EventIndex, batch: number, to: number | undefined, obstacle?: string): void => {
     const { history } = queues[subjectAt(trace, opened[batch]).partition ?? 0]
-    const host = obstacle === NO_LEADER ? -1 : (to ?? history.latest.host)
+    const host = obstacle === NO_LEADER || obstacle === NO_METADATA ? -1 : (to ?? history.latest.host)
     if (host !== history.latest.host || obstacle !== history.latest.obstacle)
       history.update(timeOf(trace, event), { host, obstacle })
   }
@@ -156,7 +161,7 @@ export function queueHistories(trace: Trace, { producer, hosts }: ClientWorld): 
     const cause = causeOf(trace, event)
     const isByBroker =
       cause >= 0 && (hasRule(trace, event, rule.HELD_BY_CONNECTION) || hasRule(trace, event, rule.HELD_BY_REQUESTS))
-    const obstacle = obstacles.find(([why]) => hasRule(trace, event, why))?.[1]
+    const obstacle = findObstacle(trace, event)
     direct(event, fieldOf(trace, event, 'batch'), isByBroker ? subjectAt(trace, cause).host : undefined, obstacle)
   }
   for (let event = 0; event < trace.eventCount; event++) {

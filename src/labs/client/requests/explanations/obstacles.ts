@@ -137,11 +137,12 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   if (startsWithoutTopic && !setback && mainInterval?.what === 'metadata')
     return 'The topic does not exist at first, so the producer has no metadata for it yet.'
 
-  const waitsForLeader = mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER]
+  const knowsNoLeader = mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER]
   const isTopicDeleted = faultPeriodsOf(trace).some(
     ({ kind, from, to }) => kind === 'no topic' && from < wait.to && wait.from < to,
   )
-  if (waitsForLeader && !setback && isTopicDeleted) return MISSING_TOPIC
+  if (knowsNoLeader && !setback && isTopicDeleted) return MISSING_TOPIC
+  const waitsForLeader = knowsNoLeader && mainInterval?.what === 'queued'
   if (waitsForLeader && !setback) return 'The partition has no leader, so the producer has nowhere to send the record.'
 
   const lastError = errors.at(-1)

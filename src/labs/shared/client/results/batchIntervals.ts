@@ -28,7 +28,8 @@ import { closingEventOf } from './recordIndex.ts'
 import { expectedEndRule } from './waits.ts'
 
 /**
- * metadata, memory: send() is blocked waiting for it.
+ * metadata: send() is blocked waiting for it, or the batch waits until the client learns its leader.
+ * memory: send() is blocked waiting for it.
  * queued: in the accumulator, held back by the rule.
  * producer ID: in the accumulator until the producer has its ID. The rule is what the request for it waits for.
  * connection: waiting for the connection to be ready. The rule is what the connection waits for.

@@ -44,11 +44,14 @@ export const asPart = (interval: WaitInterval): WaitInterval & WaitPart => ({
   ...interval,
   isBacklog: isBacklogRule(interval.rule),
   isLate: interval.what === 'late',
-  label:
-    (backlogs[interval.rule.id] ?? labelsByRule[interval.rule.id] ?? labels[interval.what]) +
-    (interval.forMetadata ? ' to get metadata' : ''),
+  label: chooseLabel(interval) + (interval.forMetadata ? ' to get metadata' : ''),
   ...(isBackoffRule(interval.rule) && { tone: 'backoff' }),
 })
+
+function chooseLabel({ what, rule }: WaitInterval): string {
+  if (what === 'metadata') return labels.metadata
+  return backlogs[rule.id] ?? labelsByRule[rule.id] ?? labels[what]
+}
 
 /** What send() waits for while it blocks for memory. */
 export const FULL_BUFFER = {
