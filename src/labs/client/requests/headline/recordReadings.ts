@@ -84,6 +84,8 @@ function countRecords(
     // A duplicate exists once the broker has written it, which is before the producer gets the response.
     events.push(status === 'duplicated' ? writeEvent : lastEvent)
   }
+  // A record can end before an older one, and the reading points to the first event.
+  events.sort((a, b) => a - b)
   if (records.length !== 1) return countReading(events, severity, wording, 'record')
   // The run has a single record, and the reading `slowest` says more about it than a count does. The severity `none`
   // lets that reading start the headline. A count of 0 is then not even shown as a figure.

@@ -59,12 +59,19 @@ function dividedWaitsOf(trace: Trace, timers: readonly Timer[]): Wait[] {
     ]
   }
   const slowest = slowestRecordOf(trace)
-  const failed = recordIndexOf(trace).ended.findIndex((_, record) => hasFailed(trace, record))
+  const failed = findFirstFailedRecord(trace)
   return [
     ...(slowest < 0 ? [] : [{ measure: 'slowest', ...waitOfRecord(trace, timers, slowest) }]),
     ...waitsOfCaller(trace, timers),
     ...(failed < 0 ? [] : [{ measure: 'failed', isOfCount: true as const, ...waitOfRecord(trace, timers, failed) }]),
   ]
+}
+
+/** Returns the record that fails first, which need not be the oldest, or -1 if none fails. */
+function findFirstFailedRecord(trace: Trace): number {
+  const { ended } = recordIndexOf(trace)
+  const failedRecords = [...ended.keys()].filter((record) => hasFailed(trace, record))
+  return failedRecords.sort((a, b) => ended[a] - ended[b]).at(0) ?? -1
 }
 
 const hasFailed = (trace: Trace, record: number): boolean => ['failed', 'rejected'].includes(statusOf(trace, record))
