@@ -36,3 +36,19 @@ test('a safe range that starts at the time of a batch names the value that has a
   })
   expect(variants[0].remarks.join()).toContain('these batches need max.poll.interval.ms=1004000')
 })
+
+test.each([
+  ['crash', 'auto'],
+  ['close', '60 s'],
+  ['pause', '10 min'],
+])('after a %s of the only consumer, the lag grows by all records that arrive', (kind, until) => {
+  const world = { nodes: 1, workload: { partitions: 6, recordEvery: 100 }, faults: [{ kind, node: 0, at: 5000 }] }
+  const { headline, variants } = run({ lab: 'groups', until, world })
+  expect(variants[0].measures.lagGrowth.value).toBe(3600)
+  expect(headline).toMatch(/^Reading /)
+})
+
+test('the lag does not keep growing if another consumer will take over', () => {
+  const world = { nodes: 2, faults: [{ kind: 'crash', node: 0, at: 5000 }] }
+  expect(measuresOf({ lab: 'groups', until: '20 s', world }).lagGrowth.value).toBe(0)
+})

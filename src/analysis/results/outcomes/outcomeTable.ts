@@ -8,7 +8,7 @@
 //
 // It is about the scenario, and not about the drawn run. So it stays the same if another case is drawn.
 
-import type { OutcomeMeasure } from '../../../base/core/measure.ts'
+import type { OutcomeMeasure, Reading } from '../../../base/core/measure.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
@@ -66,7 +66,9 @@ export function outcomeTableOf(run: Run, variants: readonly number[]): OutcomeTa
   const chosenId = chooseMainMeasure(run)
   const shownOutcomes = outcomes.filter((outcome) => outcome.id === chosenId || occurs(outcome))
   const ids = [...new Set([...shownOutcomes.map(({ id }) => id), chosenId])]
-  const isTested = (id: string): boolean => applies(id) && !allReadings.some((readings) => readings[id]?.isUntested)
+  // A wait that outlasts its run is not absent, even if it is too mild for a row.
+  const isOpen = (reading: Reading | undefined): boolean => Boolean(reading?.isUntested || reading?.atLeast)
+  const isTested = (id: string): boolean => applies(id) && !allReadings.some((readings) => isOpen(readings[id]))
   const absentOutcomes = outcomes.filter(({ id, absence }) => absence && isTested(id) && !ids.includes(id))
   const runCount = Math.max(...variants.map((variant) => tableRunsIn(run, variant).length))
   const rows = ids.map((id) => outcomeRowOf(run, id, variants))

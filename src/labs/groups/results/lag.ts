@@ -1,13 +1,14 @@
 // Decides whether a consumer group keeps up with its records. Its lag is the number of records that have arrived and
-// are not processed yet. Any failure raises the lag for a while, but there are two reasons why it can grow for good:
+// are not processed yet. Any failure raises the lag for a while, but there are three reasons why it can grow for good:
 // - The group is overloaded. For example, a consumer has 3 partitions and needs 50 ms for a record, and each gets one
 //   every 100 ms.
 // - The group keeps rebalancing, because timeouts remove its consumers again and again.
+// - No consumer is left, so all records that arrive add to the lag.
 //
 // A `backlog` is the lag with which a run starts. Times are in ms.
 
 import { MINUTE_MS } from '../../../base/core/time.ts'
-import { fieldOf, hasRule, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, NO_EVENT, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { usualBacklogOf } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupSeries } from '../../../simulation/group/trace/events.ts'
@@ -35,6 +36,14 @@ export function lagGrowthOf(run: GroupRun): number {
   if (!isGrowing) return 0
   const recordsPerMinute = (MINUTE_MS * lagGained) / Math.max(gainedIn, 1)
   return Math.max(1, Math.round(recordsPerMinute))
+}
+
+/** Returns the records per minute that arrive for the unread partitions, if no consumer is left to read them. Otherwise 0. */
+export function abandonedRateOf({ world, gaps }: GroupRun): number {
+  if (countWorkingConsumers(world) > 0) return 0
+  const openGaps = gaps.filter(({ endEvent }) => endEvent === NO_EVENT)
+  const unreadPartitions = new Set(openGaps.flatMap(({ partitions }) => partitions))
+  return Math.ceil((MINUTE_MS * unreadPartitions.size) / world.recordEvery)
 }
 
 /**

@@ -16,7 +16,7 @@ import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import type { groupMeasures } from '../measures.ts'
 import type { GroupWordingId } from '../wordings.ts'
 import type { GroupRun } from './groupRun.ts'
-import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
+import { abandonedRateOf, isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
 import type { Gap } from './metrics.ts'
 import { findEventDecidingGap } from './waits.ts'
 
@@ -46,6 +46,11 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
  * Returns the records per minute by which the lag keeps growing. Its event is the first long batch, if there is one.
  */
 function readLagGrowth(run: GroupRun, rebalancesForever: boolean): GroupReading {
+  const abandonedRate = abandonedRateOf(run)
+  // Without a consumer, the failure is that reading never resumes. The lag only follows from that.
+  if (abandonedRate > 0)
+    return { value: abandonedRate, event: NO_EVENT, severity: 'ordinary', wording: 'falls behind', noun: 'record' }
+
   const recordsPerMinute = lagGrowthOf(run)
   if (recordsPerMinute === 0)
     return { value: 0, event: NO_EVENT, severity: 'none', wording: 'keeps up', noun: 'record' }
@@ -95,8 +100,8 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
     value: lengthOf(longestGap),
     atLeast: outlastsRun,
     event: findEventDecidingGap(trace, longestGap),
-    // If the lag keeps growing, that reading is the failure.
-    severity: outlastsRun && lagGrowth.value === 0 ? 'failure' : 'problem',
+    // If the consumers cannot keep up, the growth of the lag is the failure.
+    severity: outlastsRun && lagGrowth.severity !== 'failure' ? 'failure' : 'problem',
     outcome: partitions,
     startsAt: stopsAgain ? longestGap.from : undefined,
     wording: stopsAgain ? 'reading stops repeatedly' : 'reading stops',

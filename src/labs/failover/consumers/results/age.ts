@@ -66,7 +66,8 @@ export function ageReading(run: ReadRun): Reading<FailoverWordingId> {
   const [value, event] = oldest ? [lengthOf(oldest), oldest.event] : [0, -1]
   const isLate = value > run.usualDelay + NOTABLE_MS
   const wording = 'consumers fall behind'
-  if (finalLoadOf(run.input).load > 1)
+  const { consumers, load } = finalLoadOf(run.input)
+  if (load > 1)
     return {
       value,
       event,
@@ -76,6 +77,9 @@ export function ageReading(run: ReadRun): Reading<FailoverWordingId> {
       wording,
       endlessWording: 'consumers never catch up',
     }
+  const stillWaits = isLate && event < 0
+  if (stillWaits && consumers === 0)
+    return { value, event, atLeast: true, severity: 'failure', wording, endlessWording: 'consumers never catch up' }
   // The time in which reads stop already says what is wrong.
-  return { value, event, atLeast: isLate && event < 0, severity: isLate ? 'ordinary' : 'none', wording }
+  return { value, event, atLeast: stillWaits, severity: isLate ? 'ordinary' : 'none', wording }
 }
