@@ -128,8 +128,8 @@ export const failoverMeasures = {
     better: 'less',
   },
   fenced: {
-    label: 'Brokers that are fenced although they come back',
-    column: 'Brokers fenced',
+    label: 'Brokers that are fenced for a while, although their process keeps running',
+    column: 'Running brokers fenced',
     isDisruption: true,
     unit: 'count',
     better: 'less',
@@ -186,5 +186,5 @@ export const failoverOutcomes: OutcomeMeasures<typeof failoverMeasures> = [
     settings: ['session.timeout.ms'],
     isMeans: true,
   },
-  { id: 'fenced', name: 'Brokers fenced', absence: '', isMeans: true },
+  { id: 'fenced', name: 'Running brokers fenced', absence: '', isMeans: true },
 ]

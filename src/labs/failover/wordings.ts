@@ -98,7 +98,7 @@ const clusterWordings = {
   },
   'brokers fenced': {
     clause: ({ amount }) => say`the controller fences ${amount} for a while`,
-    clauseIfZero: ({ mark }) => say`${mark('no broker')} is fenced for a while`,
+    clauseIfZero: ({ mark }) => say`${mark('no running broker')} is fenced for a while`,
     figure: ({ amount }) => say`${amount} fenced for a while`,
     pair: (a, b) => say`the controller fences ${a.amount} for a while ${a.variant}, and ${b.amount} ${b.variant}`,
     pairWithZero: (a, b) =>

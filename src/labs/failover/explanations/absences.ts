@@ -3,10 +3,10 @@
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { eventsOfKind } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, fieldOf } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
-import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
-import { isElection } from '../trace/queries.ts'
+import { PARTITION, SESSION } from '../../../simulation/cluster/trace/events.ts'
+import { isElection, isSessionExpiry } from '../trace/queries.ts'
 import type { Facts } from './facts.ts'
 
 export function noRecordIsLost({ trace, input, setting }: Facts): WrittenExplanation {
@@ -39,14 +39,20 @@ export function noRetryIsWritten(): WrittenExplanation {
 export function noBatchOvertakes({ input }: Facts): WrittenExplanation {
   return {
     text: input.producer.config.idempotent
-      ? 'With idempotence, the leader takes the batches of a producer only in the order of their sequence numbers.'
+      ? 'With idempotence, a leader accepts only the next sequence number of a producer, once it has a batch of that producer. In this run, no batch is stored behind a later one.'
       : 'Without idempotence, a retry can put a batch behind a later one. In this run, that does not happen.',
   }
 }
 
-export function noBrokerComesBackFenced({ setting, sessionKey }: Facts): WrittenExplanation {
+export function noRunningBrokerIsFenced({ trace, setting, sessionKey }: Facts): WrittenExplanation {
+  const expiry = eventsOfKind(trace, SESSION).find((event) => isSessionExpiry(trace, event))
+  if (expiry === undefined)
+    return {
+      text: `The session of a broker expires ${setting(sessionKey)} after its last heartbeat. In this run, no session expires.`,
+    }
+  const broker = fieldOf(trace, expiry, 'broker') + 1
   return {
-    text: `A broker keeps its session if it is back within ${setting(sessionKey)}. In this run, none comes back later than that.`,
+    text: `The session of broker ${broker} does expire, but its process has ended, or it stays away for good. Only a broker that keeps running and comes back counts here.`,
   }
 }
 

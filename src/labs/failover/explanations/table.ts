@@ -24,10 +24,10 @@ import { hasConsumers } from '../scenario/types.ts'
 import {
   bufferHasRoom,
   noBatchOvertakes,
-  noBrokerComesBackFenced,
   noRecordFails,
   noRecordIsLost,
   noRetryIsWritten,
+  noRunningBrokerIsFenced,
 } from './absences.ts'
 import { healthyBrokerIsFenced, sessionExpires, sessionIsShorterThanHeartbeat } from './controllers.ts'
 import { type Facts, factsOf, type GroupFacts, groupFactsOf } from './facts.ts'
@@ -106,7 +106,7 @@ const byMeasure: { readonly [measure in keyof typeof failoverMeasures]: MeasureE
     },
     fenced: {
       present: firstOf(sessionIsShorterThanHeartbeat, healthyBrokerIsFenced, sessionExpires),
-      absent: firstOf(nothingFails, noBrokerComesBackFenced),
+      absent: firstOf(nothingFails, noRunningBrokerIsFenced),
     },
     blocked: { present: sendBlocks, absent: firstOf(nothingFails, bufferHasRoom) },
     outage: ofWrites,
@@ -157,6 +157,7 @@ function occurs({ measure, readings }: DrawnFacts): boolean {
 function episodesOf(facts: DrawnFacts): readonly Episode[] {
   const { measure, readings, group } = facts
   if (!occurs(facts)) return []
+  if (measure === 'firstError') return listFailureEpisodes(facts).slice(0, 1)
   if (FAILURES.includes(measure)) return listFailureEpisodes(facts)
   if (measure === 'leaderless') return listWaitEpisodes(facts).filter(lacksLeader)
   if (!CLIENT_WAITS.includes(measure)) return []

@@ -17,13 +17,14 @@ import {
   hasRule,
   kindOf,
   NO_EVENT,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOf,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
-import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
+import { blocksHeartbeats } from '../../../simulation/cluster/input/faultEffects.ts'
 import { type FailoverInput, requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { PREFERRED_ELECTION } from '../../../simulation/cluster/trace/rules.ts'
@@ -140,23 +141,35 @@ function readExpiredSessions({ trace, input: { faults, config } }: FailoverRun):
   return countReading(expiryEvents, severity, 'cluster count', 'expired broker session')
 }
 
-/** A session is meant to expire if its broker has crashed or stays away. Any other broker has only lost its leaders for a while. */
+/** A session is meant to expire if its process has ended or stays away. Any other broker has only lost its leaders for a while. */
 function readFencedBrokers({ trace, input: { faults } }: FailoverRun): FailoverReading {
-  function isGone(event: EventIndex): boolean {
-    const expiresAt = timeOf(trace, event)
-    return faults.some(({ kind, broker, at, until }) => {
-      const { ends, state, hitsAllBrokers } = effectOnBroker(kind)
-      const hasHit = (hitsAllBrokers || broker === fieldOf(trace, event, 'broker')) && at <= expiresAt
-      return hasHit && state !== 'cut' && (ends !== undefined || until === Infinity)
-    })
+  function staysAway(broker: number, expiresAt: number): boolean {
+    return faults.some(
+      (fault) =>
+        fault.broker === broker && blocksHeartbeats(fault.kind) && fault.at <= expiresAt && fault.until === Infinity,
+    )
   }
-  const events = eventsOfKind(trace, SESSION).filter((event) => isSessionExpiry(trace, event) && !isGone(event))
+  const events: EventIndex[] = []
+  // These are the brokers whose session belongs to a process that has ended, or is shutting down.
+  const endedBrokers = new Set<number>()
+  for (const event of eventsOfKind(trace, PROCESS, SESSION)) {
+    const state = wordAt(trace, event, 'state')
+    if (kindOf(trace, event) === PROCESS) {
+      if (state === 'stopping' || state === 'down') endedBrokers.add(subjectAt(trace, event).host ?? -1)
+      continue
+    }
+    const broker = fieldOf(trace, event, 'broker')
+    if (state === 'registered' || state === 'unfenced') endedBrokers.delete(broker)
+    if (!isSessionExpiry(trace, event) || endedBrokers.has(broker)) continue
+    if (!staysAway(broker, timeOf(trace, event))) events.push(event)
+  }
   return countReading(events, 'ordinary', 'brokers fenced', 'broker')
 }
 
+/** Returns the time from the first fault until the first failure. Without a fault before that, it counts from the start. */
 function readFirstError({ trace, failed: [event] }: FailoverRun): FailoverReading {
-  const [faultEvent = 0] = eventsOfKind(trace, FAULT)
-  const value = Math.max(0, timeOf(trace, event) - timeOf(trace, faultEvent))
+  const faultEvent = eventsOfKind(trace, FAULT).find((fault) => fault < event) ?? 0
+  const value = timeOf(trace, event) - timeOf(trace, faultEvent)
   return { value, event, severity: 'ordinary', wording: 'first error' }
 }
 

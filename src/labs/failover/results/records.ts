@@ -50,6 +50,7 @@ export type ProducedRecord = {
 /** Each list has an event for each simulated record. */
 export type RecordOutcomes = {
   readonly records: readonly ProducedRecord[]
+  /** The failures in the order in which they happen. A record can fail before an older one. */
   readonly failed: readonly number[]
   readonly failedButWritten: readonly number[]
   /** The acknowledgments of the records that are missing. */
@@ -108,8 +109,8 @@ export function recordOutcomesOf(
       reordered: sum(reordered),
       duplicates: sum(records, ({ batch }) => Math.max(0, (copies[batch] ?? 0) - 1)),
     },
-    failed: failed.map(({ ended }) => ended),
-    failedButWritten: written.map(({ ended }) => ended),
+    failed: failed.map(({ ended }) => ended).sort((a, b) => a - b),
+    failedButWritten: written.map(({ ended }) => ended).sort((a, b) => a - b),
     lost: lost.map(({ ended }) => ended),
     duplicates: records.flatMap(({ batch }) =>
       copies[batch] > 1 ? Array(copies[batch] - 1).fill(appends[batch]) : [],
