@@ -121,6 +121,7 @@ export default defineConfig({
   preview: { host: '127.0.0.1' },
   worker: { format: 'es' },
   build: {
+    // This covers only the syntax. Popovers and other features need the newer browsers that docs/sharing.md lists.
     target: 'es2022',
     license: { fileName: 'licenses.txt' },
     // Only the scripts of first screens are preloaded. The lists for all dialogs would add to the first screen.

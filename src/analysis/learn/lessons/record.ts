@@ -73,7 +73,7 @@ export const record: Lesson = {
     {
       scene: onlyKernel,
       ...adding('tcp-retries'),
-      text: 'The broker [goes offline|fault]. Kafka 0.8.2 has no request timeout. The kernel keeps resending the request, and gives up after {v1.slowest} ([`tcp_retries2`|kernel]).',
+      text: 'The broker [goes offline|fault]. The Java producer of Kafka 0.8.2 has no request timeout. The kernel resends, and gives up after {v1.slowest} ([`tcp_retries2`|kernel]).',
       expected: ['v1.failed = 1', 'v1.slowest > 900 s'],
     },
     {

@@ -119,9 +119,9 @@ export const requestTimeout: Lesson = {
       scene: both,
       text: '',
       summary: [
-        'Without a timeout, only the kernel ends a wait.',
+        'Without timeouts, only the kernel ends a wait.',
         '`request.timeout.ms` limits the wait for one response.',
-        'With today’s retries, only `delivery.timeout.ms` ends `flush()` and `close()`.',
+        '`delivery.timeout.ms` limits `flush()` and `close()`. `close(Duration)` has its own limit.',
       ],
     },
   ],

@@ -230,7 +230,7 @@ export const presetTexts: PresetTexts = {
       'KAFKA-3720',
     ],
     background:
-      'A batch uses a part of buffer.memory until it is delivered or fails. When no memory is left, send() blocks for up to max.block.ms, and then returns a failed future. Kafka 0.8.2 blocks without a limit or throws, depending on block.on.buffer.full.',
+      'A batch uses a part of buffer.memory until it is delivered or fails. When no memory is left, send() blocks for up to max.block.ms, and then returns a failed future. The Java producer of Kafka 0.8.2 blocks without a limit or throws, depending on block.on.buffer.full.',
   },
   'sweep-delivery-timeout': {
     problem: WHICH_VALUE,
@@ -242,6 +242,6 @@ export const presetTexts: PresetTexts = {
     problem: TO_BREAK,
     keywords: ['playground', 'sandbox'],
     background:
-      'Each broker leads one partition, and no other broker takes it over in this lab. Kafka 0.8.2 has no request timeout, so it waits until the kernel gives up or the fault ends.',
+      'Each broker leads one partition, and no other broker takes it over in this lab. The Java producer of Kafka 0.8.2 has no request timeout, so it waits until the kernel gives up or the fault ends.',
   },
 }

@@ -19,7 +19,7 @@ export const thingsToTry: ThingsToTry = {
       action: 'Set request.timeout.ms=5000',
       apply: all(set(REQUEST, 5000), untilKnown),
       outcome:
-        'Kafka 0.9 fails the record after {v2.slowest}. Kafka 0.8.2 does not have this setting, and still waits.',
+        'Kafka 0.9 fails the record after {v2.slowest}. The Java producer of Kafka 0.8.2 does not have this setting, and still waits.',
       expected: ['v2.slowest ~ 10 s', 'v1.pending = 1'],
     },
   ],

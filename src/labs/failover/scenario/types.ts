@@ -265,7 +265,7 @@ export const failoverFields = {
     name: 'The number of tiebreakers',
     label: 'Tiebreakers',
     note: 'in a third site',
-    help: 'With 1, the last controller is in a site of its own, which has no brokers. A cluster in two zones then keeps the majority of its controllers if either zone fails. With ZooKeeper, it stands for a server in that site.',
+    help: 'With 1, the last controller is in a site of its own, which has no brokers. With an odd number of controllers, a cluster in two zones then keeps their majority if either zone fails. With an even number, it loses the majority if zone A fails. With ZooKeeper, it stands for a server in that site.',
     range: [0, 1],
     max: 1,
     omit: 0,

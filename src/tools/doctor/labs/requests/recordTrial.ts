@@ -56,7 +56,7 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, eve
   const { latency } = config.assumed
   const linger = numberInForce(config, LINGER)
   const at = Math.min(ceilToSeconds(linger + 10 * latency + 1), LONGEST_RUN / 2) + idle
-  // Kafka 0.8.2 has no request timeout.
+  // The Java producer of Kafka 0.8.2 has no request timeout.
   const request = numberInForce(config, REQUEST) || 0
   // The run should show how the record ends, unless that takes much longer than the fault.
   const delivery = Math.min(numberInForce(config, DELIVERY) || 0, 4 * RECOVERY)
