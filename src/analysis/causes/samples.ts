@@ -88,9 +88,9 @@ export function spreadsOf(samples: readonly Sample[]): VariantAnswer['spreads'] 
   return Object.fromEntries(all)
 }
 
-/** 0 if a run is fine, 1 if it has a problem, 2 for a failure. Only the shown run knows what a longer one shows. */
+/** 0 if a run is fine, 1 if it has a problem, 2 for a failure or a wait that causes one. Only the shown run knows what a longer one shows. */
 const outcomeOf = (reading: Reading | undefined): number =>
-  reading?.isCutOff ? 2 : Math.max(0, rankSeverity(reading) - 1)
+  reading?.isCutOff || reading?.outlastsCaller ? 2 : Math.max(0, rankSeverity(reading) - 1)
 
 /** If the seed changes the outcome: the measure that shows it, and the runs with the worst outcome. */
 export function badRunsOf(

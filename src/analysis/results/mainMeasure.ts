@@ -39,7 +39,7 @@ export function chooseMainMeasure(results: Results): string {
   if (!keepsPremise(preset, scenario)) return mostSeriousId
   const rankWorst = (id: string): number =>
     Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
-  const hasUnexpectedFailure = !preset.expectsFailure && rankWorst(mostSeriousId) === FAILURE_RANK
+  const hasUnexpectedFailure = !preset.expectsFailure && rankedIds.some((id) => rankWorst(id) === FAILURE_RANK)
   const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
   return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
 }

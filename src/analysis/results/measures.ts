@@ -46,7 +46,8 @@ export function isProblem({ unit }: Measure, reading: Reading | undefined): bool
 export function rankSeriousness(reading: Reading | undefined): number {
   // Only a count has a noun, such as "election".
   const waitsForever = neverEnds(reading) && reading?.noun === undefined && reading?.severity === 'failure'
-  return waitsForever ? FAILURE_RANK + 1 : rankSeverity(reading)
+  if (waitsForever) return FAILURE_RANK + 1
+  return reading?.outlastsCaller ? FAILURE_RANK : rankSeverity(reading)
 }
 
 /** Returns the ids of the measures that apply to any of these variants, the most serious one first. */

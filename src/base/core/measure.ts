@@ -99,6 +99,8 @@ export type Reading<WordingId extends string = string> = {
   readonly isPartial?: boolean
   /** The wait ends in an error. */
   readonly fails?: boolean
+  /** The caller gives up during this wait. Another measure has that failure, but this wait is its reason, and ranks as high. */
+  readonly outlastsCaller?: boolean
   /** If a run has several waits of this kind, as a rolling restart has: the time in ms at which the measured one starts. */
   readonly startsAt?: number | undefined
   /** A race between timers has made the wait longer. Only a trial with the lab's extra measures finds that out. */

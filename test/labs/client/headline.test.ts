@@ -97,7 +97,7 @@ describe('edited scenarios', () => {
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6, and the client waits 7 s for metadata in both variants',
+      'send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6',
       'Kafka 2.6: Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault. Kafka 3.9 (max block time 1 s): Broker 1 is offline from 0 s to 5.5 s. The limit is max.block.ms=1000.',
     ],
     [

@@ -56,9 +56,7 @@ export function judge(
     return { direction: lead, isOfSomeRuns: false }
   }
   const direction = findOnlyHarmed(measure, before, after, sharedHarmIds.includes(id))
-  // A wait counts as a failure if it makes a call fail. If the wait itself is the same, only the call's row gets the mark.
-  const differsInSomeCase = (): boolean => comparable.some(([was, is]) => findLargeChange(measure, was[id], is[id]))
-  if (direction && differsInSomeCase()) return { direction, isOfSomeRuns: true }
+  if (direction) return { direction, isOfSomeRuns: true }
   if (!lead) return 'chance'
 
   const [betterRuns, worseRuns] = lead === 'worse' ? [before, after] : [after, before]

@@ -72,15 +72,18 @@ function readGoalWait(trace: Trace, leader: Host | undefined): GoalWait {
   }
 }
 
-/** Returns the fields that the measures `metadata` and `leader` have in common. */
+/**
+ * Returns the fields that the measures `metadata` and `leader` have in common. If the application gives up before the
+ * client reaches its goal, that is a failure of `blocked` or `queued`, and not of this wait.
+ */
 function measureGoalWait(trace: Trace, wait: GoalWait): Omit<ConnectionReading, 'wording'> {
   const { goal, goalEvent, goalAt, send } = wait
-  const fails = goalAt === undefined || send?.state === 'failed'
   return {
     value: goalAt ?? trace.until,
     atLeast: goalAt === undefined,
     event: goalEvent,
-    severity: fails ? 'failure' : rateSuccess(wait),
+    severity: goalAt === undefined ? 'failure' : rateSuccess(wait),
+    outlastsCaller: send?.state === 'failed',
     outcome: goal,
   }
 }
