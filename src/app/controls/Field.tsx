@@ -9,7 +9,7 @@ import type { Value } from '../../base/kafka/settings/types.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { FieldError, useProblem } from './FieldError.tsx'
-import { type FieldUnit, formatInField, readFieldText, withoutOwnUnit } from './fieldUnits.ts'
+import { type FieldUnit, formatInField, nameBesideField, readFieldText, withoutOwnUnit } from './fieldUnits.ts'
 import { focusWithoutCaret } from './focus.ts'
 import { SweepButton } from './SweepButton.tsx'
 import { useTypedText } from './useTypedText.ts'
@@ -104,7 +104,7 @@ export function Field(props: Props) {
 
   const valueText = formatInField(value, unit)
   const visibleText = typedText ?? withoutOwnUnit(invalidText ?? valueText, unit)
-  const textBeside = props.suffix ?? unit
+  const textBeside = props.suffix ?? nameBesideField(unit)
   const idOfOwnError = problem ? ownErrorId : undefined
   const descriptionIds = [textBeside && unitId, showsProblem ? idOfOwnError : props.errorId].filter(Boolean)
 

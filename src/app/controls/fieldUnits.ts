@@ -37,6 +37,12 @@ export function unitOfInput({ bounds, isInSeconds }: Input): FieldUnit {
   return isInSeconds ? 's' : (bounds?.unit ?? '')
 }
 
+/** A longer name would leave too little room for the number in the column of a variant. */
+const SHORT_NAMES: { readonly [unit in FieldUnit]?: string } = { seconds: 's', kilobytes: 'KiB' }
+
+/** Returns the text that stands beside a field with this unit. */
+export const nameBesideField = (unit: FieldUnit): string => SHORT_NAMES[unit] ?? unit
+
 /** Returns the unit of a limit on a measure. It is ms only for a measure in which single milliseconds matter. */
 export function unitOfLimit({ unit, isExact }: Measure): FieldUnit {
   if (unit !== 'ms') return ''
