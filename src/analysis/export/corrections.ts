@@ -514,6 +514,17 @@ export const corrections: readonly Correction[] = [
     labs: ['groups'],
     needs: [groupSetting('group.instance.id', /per-consumer/), hasUnevenShares],
   },
+  {
+    id: 'first-error-and-later-fencing',
+    text: 'The time until the error ends at the first failure of any record. A running broker that is fenced counts even if it has restarted before.',
+    labs: ['failover'],
+  },
+  {
+    id: 'lag-without-consumers',
+    text: 'If no consumer is left, the lag grows by all records that arrive.',
+    labs: ['groups'],
+    needs: [hasFault('crash', 'close', 'close without leaving', 'pause', 'cut link', 'slow batch')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
