@@ -31,14 +31,20 @@ const keysOf = (...file) => limitsOf(...file).map(({ key }) => key)
 test('a follower that is 40 ms away cannot fetch 3.3 MB/s, and the output names its buffer', async () => {
   const { stdout } = await command('run - --quick', JSON.stringify(fileOf()))
   const text = stdout.replace(/\s+/g, ' ')
-  expect(text).toMatch(/follower’s connection to a leader needs 3\.3.MB\/s, but carries only about 1\.2.MB\/s/)
-  expect(text).toContain('Raise replica.socket.receive.buffer.bytes')
+  expect(text).toMatch(/follower’s connection to a leader needs 3\.3.MB\/s, but carries only about 0\.82.MB\/s/)
+  expect(text).toContain('Set replica.socket.receive.buffer.bytes and socket.send.buffer.bytes to -1')
   expect(text).not.toContain('Nothing fails in this run')
 })
 
 test('such a run passes no requirement, although a slower system does', () => {
   expect(verify(fileOf({ rate: 100 })).holds).toBe(true)
   expect(verify(fileOf()).holds).toBe(false)
+})
+
+test('a receive buffer gives a window of its own size, so the default does not carry 1.17 MB/s', () => {
+  expect(keysOf({ rate: 3500 })).toContain('replica.socket.receive.buffer.bytes')
+  expect(verify(fileOf({ rate: 3500 }, {}, { requirements: ['outage <= 2 s'] })).holds).toBe(false)
+  expect(keysOf({ rate: 3500 }, buffersOf(102_400))).toEqual([])
 })
 
 test('a limit needs some distance', () => expect(limitsOf({ zoneLatency: 1 })).toEqual([]))
@@ -54,8 +60,8 @@ test('with compression, the warning is not certain', () => {
 })
 
 test('the kernel caps a fixed size, unless it is new or the user says otherwise', () => {
-  const workload = { rate: 20_000 }
-  expect(limitsOf(workload, buffersOf(524_288))[0].text).toMatch(/about 4.MB\/s.* to -1, .*net\.core\.rmem_max/)
+  const workload = { rate: 18_000 }
+  expect(limitsOf(workload, buffersOf(524_288))[0].text).toMatch(/about 2\.7.MB\/s.* to -1, .*net\.core\.rmem_max/)
   expect(limitsOf(workload, buffersOf(-1))).toEqual([])
   expect(limitsOf(workload, buffersOf(524_288), { assume: ['net.core.rmem_max'] })).toEqual([])
   const file = fileOf(workload, buffersOf(524_288))
@@ -68,7 +74,7 @@ test('a buffer counts only for its own variant, and --set takes it', async () =>
   const [today] = file.variants
   const scenario = parse({
     ...file,
-    variants: [today, { ...today, config: { ...today.config, ...buffersOf(262_144) } }],
+    variants: [today, { ...today, config: { ...today.config, ...buffersOf(-1) } }],
   })
   expect([0, 1].map((variant) => findThroughputLimits(scenario, variant).length)).toEqual([2, 0])
 
@@ -134,7 +140,7 @@ test('the proposed values remove each limit', () => {
     const texts = limitsOf(workload).map(({ text }) => text)
     for (const text of texts) {
       const [, names, size] = /(?:[Rr]aise|Set) (.+?) to (?:at least )?(-?\d+)/.exec(text)
-      const windowOf = (bytes) => (bytes === -1 ? 2 ** 22 : 1.5 * bytes)
+      const windowOf = (bytes) => (bytes === -1 ? 3 * 2 ** 20 : bytes)
       for (const key of names.split(' and '))
         if (windowOf(Number(size)) > windowOf(config[key] ?? 0)) config[key] = Number(size)
     }

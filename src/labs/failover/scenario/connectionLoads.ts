@@ -1,6 +1,7 @@
 // Counts the partitions on the busiest connection of each kind. The records are spread evenly over the partitions.
 
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import type { BufferKind } from '../../../base/kafka/kernel/socketWindow.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { documentedKeyOf, librdkafkaKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { bufferKeys, FETCHERS_KEY } from '../../../base/kafka/settings/socketBuffers.ts'
@@ -9,7 +10,7 @@ import { assignmentsIn } from './placement.ts'
 import { failoverOf } from './types.ts'
 
 /** `name` is how a text calls the buffer. */
-export type Buffer = { readonly key: string; readonly name: string }
+export type Buffer = { readonly key: string; readonly name: string; readonly kind: BufferKind }
 
 export type ConnectionLoad = {
   readonly name: string
@@ -35,28 +36,29 @@ export function listConnectionLoads(scenario: Scenario): ConnectionLoad[] {
   )
   const ofLeader = countMostFrequent(assignments.map(([leader]) => String(leader)))
 
-  const ofBroker = (key: string): Buffer => ({ key, name: key })
-  const ofClient = (key: string, role: 'producer' | 'consumers'): Buffer => ({
+  const ofBroker = (key: string, kind: BufferKind): Buffer => ({ key, name: key, kind })
+  const ofClient = (key: string, kind: BufferKind, role: 'producer' | 'consumers'): Buffer => ({
     key,
+    kind,
     name: usesLibrdkafka(variant, role) ? `librdkafka’s ${documentedKeyOf(librdkafkaKeyOf(key))}` : key,
   })
   const loads: ConnectionLoad[] = [
     {
       name: 'A follower’s connection to a leader',
       partitions: ofFetcher,
-      buffers: [ofBroker(bufferKeys.followerReceive), ofBroker(bufferKeys.brokerSend)],
+      buffers: [ofBroker(bufferKeys.followerReceive, 'receive'), ofBroker(bufferKeys.brokerSend, 'send')],
       spreadBy: `more partitions and ${FETCHERS_KEY}`,
     },
     {
       name: 'A producer’s connection to a leader',
       partitions: ofLeader / producers,
-      buffers: [ofBroker(bufferKeys.brokerReceive), ofClient(bufferKeys.producerSend, 'producer')],
+      buffers: [ofBroker(bufferKeys.brokerReceive, 'receive'), ofClient(bufferKeys.producerSend, 'send', 'producer')],
       spreadBy: 'more producers',
     },
     {
       name: 'A consumer’s connection to a leader',
       partitions: consumers > 0 ? Math.ceil(ofLeader / Math.min(consumers, partitions)) : 0,
-      buffers: [ofBroker(bufferKeys.brokerSend), ofClient(bufferKeys.consumerReceive, 'consumers')],
+      buffers: [ofBroker(bufferKeys.brokerSend, 'send'), ofClient(bufferKeys.consumerReceive, 'receive', 'consumers')],
       spreadBy: 'more partitions and consumers',
     },
   ]

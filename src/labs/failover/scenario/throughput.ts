@@ -3,7 +3,7 @@
 //
 // A TCP connection carries one window in each round trip, and Kafka sets fixed socket buffers, which limit that window
 // (Selector.configureSocketChannel, BrokerBlockingSender). For example, a follower's buffer of 64 KiB gives a window of
-// about 99 kB. With a round trip of 80 ms, that is 1.2 MB/s, however fast the link is. A Fetch is a second limit: it gets
+// the same size. With a round trip of 80 ms, that is 0.82 MB/s, however fast the link is. A Fetch is a second limit: it gets
 // about 1 MiB of a partition, and the next one waits for its response.
 
 import type { UnmetPremise } from '../../../analysis/results/labModel.ts'
@@ -20,7 +20,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { longestLatencyOf } from '../../../simulation/network/zones.ts'
 import { zoneNetworkOf } from '../../shared/zones.ts'
-import { type ConnectionLoad, listConnectionLoads } from './connectionLoads.ts'
+import { type Buffer, type ConnectionLoad, listConnectionLoads } from './connectionLoads.ts'
 import { failoverOf } from './types.ts'
 
 /** The simulation has no shorter latency than this, so it stands for any network within one site. */
@@ -82,18 +82,26 @@ function checkBuffers(
 ): Shortfall[] {
   const needed = load.partitions * partitionBytes
   const smallBuffers = load.buffers
-    .map((buffer) => ({ ...buffer, window: windowOf(Number(setting(buffer.key)), cap) }))
+    .map((buffer) => ({ ...buffer, window: windowOf(buffer.kind, Number(setting(buffer.key)), cap) }))
     .filter(({ window }) => window < needed)
     .sort((a, b) => a.window - b.window)
   if (smallBuffers.length === 0) return []
   const [{ key, window }] = smallBuffers
-  const remedy = describeBufferRemedy(formatList(smallBuffers.map(({ name }) => name)), needed, cap, load)
+  const remedy = describeBufferRemedy(smallBuffers, needed, cap, load)
   return [{ subject: load.name, key, needed, carried: window, remedy }]
 }
 
-function describeBufferRemedy(names: string, needed: number, cap: number, { spreadBy }: ConnectionLoad): string {
-  const size = findPowerOfTwo((bytes) => windowOf(bytes, Infinity) >= needed)
-  if (windowOf(size, cap) >= needed) return `Raise ${names} to at least ${size}.`
+function describeBufferRemedy(
+  buffers: readonly Buffer[],
+  needed: number,
+  cap: number,
+  { spreadBy }: ConnectionLoad,
+): string {
+  const names = formatList(buffers.map(({ name }) => name))
+  const isEnough = (bytes: number, limit: number): boolean =>
+    buffers.every(({ kind }) => windowOf(kind, bytes, limit) >= needed)
+  const size = findPowerOfTwo((bytes) => isEnough(bytes, Infinity))
+  if (isEnough(size, cap)) return `Raise ${names} to at least ${size}.`
   const capped = `Linux caps a fixed size at ${cap} (${BUFFER_CAP} and wmem_max)`
   if (AUTOMATIC_WINDOW >= needed) {
     const ofLibrdkafka = names.includes('librdkafka') ? ', or to 0 in librdkafka' : ''
