@@ -77,9 +77,10 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
       const how = ended ?? 'rows'
       if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, how)
       const trace = tracing.writer.finish(how === 'until' ? engine.until : engine.now, how)
-      const { arpDeadlines: arp, firstNodeList = [] } = tracing
+      const { arpDeadlines: arp, dataTimeouts: data, firstNodeList = [] } = tracing
       const ofArp = arp?.size ? { arpEvents: [...arp.keys()], arpDeadlines: [...arp.values()] } : {}
-      Object.assign(trace, { series: { firstNodeList, ...ofArp } })
+      const ofData = data?.size ? { dataEvents: [...data.keys()], dataTimeouts: [...data.values()] } : {}
+      Object.assign(trace, { series: { firstNodeList, ...ofArp, ...ofData } })
       return { end: finalStateOf(client, producer), trace }
     },
   }

@@ -95,6 +95,9 @@ export type Stream = {
   timer: DataTimer | undefined
   /** The timer generation. Events scheduled by an older timer are ignored. */
   armed: number
+  /** How many round trips the sender has measured with its data, and when it finished the latest measurement. */
+  samples: number
+  sampledAt: Instant
   /** The latest arrival time, used to keep messages in order. */
   lastArrivalAt: Instant
 }
@@ -135,6 +138,8 @@ const newStream = (half: Stream['half']): Stream => ({
   acknowledgedAt: NEVER,
   timer: undefined,
   armed: 0,
+  samples: 0,
+  sampledAt: 0 as Instant,
   lastArrivalAt: 0 as Instant,
 })
 

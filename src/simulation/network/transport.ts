@@ -3,7 +3,7 @@
 // Kafka       only SO_KEEPALIVE, which the selector sets. Linux: tcp_retransmit_timer, tcp_write_timeout,
 //             tcp_keepalive_timer, tcp_v4_send_reset; RFC 9293 3.8, RFC 6298.
 // Leaves out  the loss of a single ACK; selective ACKs, which recover a loss before the timer fires; retransmission
-//             after the client has closed the connection.
+//             after the client has closed the connection; a retransmission timeout that adapts to a changed latency.
 
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
 import { elapsed, type Instant, instant, later, type Ms, NEVER, plus } from '../../base/core/time.ts'
@@ -132,7 +132,7 @@ export class Transport {
       const onArrival = half === 'request' ? this.onArrival.request : this.onArrival.answer
       this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, onArrival, answer.index, 0, request.event)
       // The round trip exceeds the retransmission timeout, so the data is retransmitted although nothing was lost.
-      if (condition.latencyOut + condition.latencyBack > this.timeoutOf(channel)) this.arm(channel, stream, now)
+      if (condition.latencyOut + condition.latencyBack > this.timeoutOf(channel, stream)) this.arm(channel, stream, now)
     }
   }
 
@@ -240,6 +240,11 @@ export class Transport {
       markReceived(channel, heardAt)
       channel.softError = -1
     }
+    // tcp_rtt_estimator lowers the timeout once in a round trip, and retransmitted data is not measured (RFC 6298 3).
+    if (acknowledged && !stream.timer && sentAt >= stream.sampledAt) {
+      stream.samples += 1
+      stream.sampledAt = heardAt
+    }
     if (!acknowledged) this.arm(channel, stream, sentAt)
     else if (stream.timer && stream.waiting.length > 0) this.restartTimer(channel, stream, heardAt)
     for (const answer of through) this.outcomes.arrived(answer, stream.half)
@@ -250,7 +255,7 @@ export class Transport {
     const { channel, request, sentAt } = answer
     const { writer } = this.tracing
     const cause = this.lossCause(channel, stream.half, condition, request.event, by)
-    request.event = this.recordEvent(answer, LOST, rule.INJECTED_FAULT, cause)
+    request.event = this.recordEvent(answer, stream, LOST, rule.INJECTED_FAULT, cause)
     writer.field(directionWords[stream.half])
     writer.field(sentAt)
     this.arm(channel, stream, sentAt)
@@ -268,12 +273,12 @@ export class Transport {
     if (!isAwaitingAck(stream, this.engine.now)) this.restartTimer(channel, stream, sentAt)
   }
 
-  private timeoutOf({ roundTrip }: Channel): number {
-    return retransmissionTimeout(roundTrip, this.kernel.wheel)
+  private timeoutOf({ roundTrip }: Channel, { samples }: Stream): number {
+    return retransmissionTimeout(roundTrip, this.kernel.wheel, samples)
   }
 
   private restartTimer(channel: Channel, stream: Stream, sentAt: Instant): void {
-    stream.timer = dataTimer(sentAt, this.timeoutOf(channel), this.kernel.data, this.timers)
+    stream.timer = dataTimer(sentAt, this.timeoutOf(channel, stream), this.kernel.data, this.timers)
     stream.armed += 1
     this.scheduleTimer(channel, stream, stream.timer.at)
   }
@@ -341,7 +346,7 @@ export class Transport {
     const cause = passes
       ? this.retransmitCause(channel, half, arriving, request.event)
       : this.lossCause(channel, half, leaving, request.event, lostBy)
-    request.event = this.recordEvent(head, RETRANSMIT, rule.DATA_RETRANSMITTED, cause)
+    request.event = this.recordEvent(head, stream, RETRANSMIT, rule.DATA_RETRANSMITTED, cause)
     tracing.writer.field(directionWords[half])
     tracing.writer.field(stream.timer?.fired ?? 0)
     tracing.writer.field(passes ? answered : lost)
@@ -430,7 +435,13 @@ export class Transport {
   }
 
   /** Starts an event about a request in transit. The caller writes the remaining fields. */
-  private recordEvent({ channel, request }: BrokerResponse, kind: number, why: number, cause: EventIndex): EventIndex {
+  private recordEvent(
+    { channel, request }: BrokerResponse,
+    stream: Stream,
+    kind: number,
+    why: number,
+    cause: EventIndex,
+  ): EventIndex {
     const { writer } = this.tracing
     const event = writer.startEvent(
       this.engine.now,
@@ -442,6 +453,7 @@ export class Transport {
     )
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
+    this.tracing.dataTimeouts?.set(event, this.timeoutOf(channel, stream))
     return event
   }
 }

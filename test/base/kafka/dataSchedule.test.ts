@@ -84,7 +84,22 @@ test.each([
   ['near 0', 0, 200],
   ['of 100 ms', 100, 300],
   ['of 400 ms: three times as long (RFC 6298 2.2)', 400, 1200],
-])('the first timeout after a round trip %s', (_, roundTrip, timeout) => expect(retransmissionTimeout(roundTrip)).toBe(timeout))
+])('the timeout of a new connection with a round trip %s', (_, roundTrip, timeout) => expect(retransmissionTimeout(roundTrip, undefined, 0)).toBe(timeout))
+
+test.each([0, 100, 150, 300, 4000])('a connection in use waits for its round trip of %i ms plus 200 ms', (roundTrip) =>
+  expect(retransmissionTimeout(roundTrip)).toBe(roundTrip + 200),
+)
+
+test('the timeout falls with each acknowledged request, as tcpi_rto of a real socket does', () => {
+  // Linux 7.3 had these values with a delay of 150 ms each way. Its round trip was a little longer, and it has jiffies of 4 ms.
+  const measuredMs = [
+    904, 904, 836, 768, 700, 652, 616, 588, 568, 552, 540, 528, 524, 516, 516, 512, 508, 508, 508, 504,
+  ]
+  for (const [samples, realMs] of measuredMs.entries()) {
+    const differenceMs = realMs - retransmissionTimeout(300, undefined, samples)
+    expect(Math.abs(differenceMs), `after ${samples} requests`).toBeLessThanOrEqual(6)
+  }
+})
 
 test('no timeout is longer than tcp_rto_max_ms', () =>
   expect(dataSchedule(kernel(3, 1000), retransmissionTimeout(2000)).sends[0]).toBe(1000))

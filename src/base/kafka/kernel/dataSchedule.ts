@@ -1,5 +1,5 @@
 // When Linux retransmits unacknowledged data, and when it times out the connection. Linux net/ipv4/tcp_timer.c:
-// tcp_write_timeout, retransmits_timed_out; tcp_output.c: tcp_send_loss_probe.
+// tcp_write_timeout, retransmits_timed_out; tcp_output.c: tcp_send_loss_probe; tcp_input.c: tcp_rtt_estimator.
 
 import { type Ms, ms, NEVER } from '../../core/time.ts'
 import { modelTimeout } from './synSchedule.ts'
@@ -10,13 +10,30 @@ import type { DataTimers, KernelTimers } from './types.ts'
 const RTO_MIN = 200
 
 /**
- * The initial retransmission timeout for a handshake round-trip time, in ms. RFC 6298 2.2: RTT + 4 × RTTVAR, with
- * RTTVAR = RTT / 2. In Linux the second term is at least TCP_RTO_MIN (tcp_rtt_estimator), and the sum is rounded up to
- * whole jiffies.
+ * Returns the retransmission timeout of a connection with a constant round trip, in ms. It is the round trip plus a margin
+ * (__tcp_set_rto), rounded up to whole jiffies. `samples` counts the round trips that the kernel has measured since the
+ * handshake. By default, the connection has long been in use.
+ *
+ * With a round trip of 300 ms, a new connection has 900 ms. After 5 requests it has 650 ms, and in the end 500 ms.
  */
-export function retransmissionTimeout(roundTrip: number, wheel?: Wheel): number {
-  const timeout = roundTrip + Math.max(RTO_MIN, 2 * roundTrip)
+export function retransmissionTimeout(roundTrip: number, wheel?: Wheel, samples = Infinity): number {
+  const timeout = roundTrip + findMarginMs(roundTrip, samples)
   return wheel === undefined ? timeout : (Math.ceil((timeout * wheel.hz) / 1000) * 1000) / wheel.hz
+}
+
+/**
+ * Returns rttvar_us of tcp_rtt_estimator, in ms. It starts at two round trips, as the deviation (mdev_us) does. Each sample
+ * takes a quarter off the deviation. From the second sample on, the margin moves a quarter of the way to the deviation, or
+ * to TCP_RTO_MIN if that is larger.
+ */
+function findMarginMs(roundTrip: number, samples: number): number {
+  let marginMs = Math.max(RTO_MIN, 2 * roundTrip)
+  let deviationMs = 0.75 * 2 * roundTrip
+  for (let sample = 2; sample <= samples && Math.round(marginMs) > RTO_MIN; sample++) {
+    deviationMs *= 0.75
+    marginMs -= (marginMs - Math.max(RTO_MIN, deviationMs)) / 4
+  }
+  return Math.round(marginMs)
 }
 
 /** The retransmission timer of unacknowledged data. `at` and `first` are instants in ms, not rounded. */
@@ -112,7 +129,7 @@ export type DataKernel = Pick<KernelTimers, 'data' | 'wheel'>
 
 /**
  * Returns the instant of the first retransmission that gets through, for data that was sent at `sentAt` and lost. Returns
- * NEVER if the kernel gives up first. `roundTrip` is that of the connection. All times are in ms.
+ * NEVER if the kernel gives up first. `roundTrip` is that of the connection, which has long been in use. All times are in ms.
  */
 export function findRetransmission(
   { data, wheel }: DataKernel,

@@ -15,6 +15,8 @@ export type TraceContext = {
   readonly partition: (partition: number) => number
   /** By the event of each SYN that waits for ARP, when ARP fails, in ms. No event has that time. */
   readonly arpDeadlines?: Map<number, number>
+  /** By the event of each loss or retransmission of data, the retransmission timeout before any doubling, in ms. */
+  readonly dataTimeouts?: Map<number, number>
   /** The client's list of nodes before its first update. The event of its shuffle has only the first of them. */
   firstNodeList?: readonly number[]
 }
@@ -52,6 +54,7 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
     broker: (host) => brokers[host],
     partition: (partition) => partitions + partition,
     arpDeadlines: new Map(),
+    dataTimeouts: new Map(),
   }
 }
 

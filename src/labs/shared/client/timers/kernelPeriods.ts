@@ -11,7 +11,7 @@ import {
   timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
-import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
+import { dataSchedule } from '../../../../base/kafka/kernel/dataSchedule.ts'
 import { timersOf } from '../../../../base/kafka/kernel/timerWheel.ts'
 import type { KernelTimers } from '../../../../base/kafka/kernel/types.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
@@ -35,8 +35,6 @@ export class KernelPeriods {
   lostSyns: number[] = []
   private connectEvent = -1
   private heardEvent = -1
-  /** The round trip of the handshake in ms. */
-  private roundTrip = 0
   /** The client's kernel retransmits a `request`, and the broker's an `answer`. */
   private readonly data = new Map<string, Unacknowledged>()
 
@@ -67,7 +65,6 @@ export class KernelPeriods {
         list.end(this.nextSyn, event)
         list.end(this.attempt, event)
         list.end(this.arp, event)
-        this.roundTrip = at - timeOf(trace, causeOf(trace, event))
         this.heardEvent = event
         break
       case kind.LOST: {
@@ -142,7 +139,8 @@ export class KernelPeriods {
   private armData(event: EventIndex, half: string, sentAt?: number): Unacknowledged | undefined {
     const { list, kernel } = this
     const { trace } = list
-    const timeout = retransmissionTimeout(this.roundTrip, kernel.wheel)
+    const { dataEvents = [], dataTimeouts = [] } = trace.series ?? {}
+    const timeout = dataTimeouts[lowerBound(dataEvents, event)]
     let sent = event
     while (sent >= 0 && !hasKind(trace, sent, kind.SEND)) sent = armedByOf(trace, sent)
     const armedAt = sentAt ?? Math.max(Math.round(timeOf(trace, event) - timeout), 0)

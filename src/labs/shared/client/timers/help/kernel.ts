@@ -63,7 +63,7 @@ export const kernelHelp = (
       'The kernel sends the packet again. The wait doubles, up to 120 s by default. Since Linux 6.5, the first few waits for a SYN do not double.',
     relation:
       'The kernel’s limits on SYN retries and data retries decide how often a packet is sent again. The first retransmission of data (the loss probe) does not count toward the limit, so tcp_retries2=15 usually gives 16 retransmissions.',
-    default: 'for data, the round trip plus at least 200 ms',
+    default: 'for data, the round trip plus 200 ms, or up to three round trips on a new connection',
     source: 'tcp_retransmit_timer in net/ipv4/tcp_timer.c; RFC 6298',
     sourceIn: null,
   },
