@@ -54,6 +54,34 @@ test('a cut of 100 ms causes no election, whenever it begins', () => {
   }
 })
 
+// biome-ignore format: a case is one line.
+test.each([
+  [150, 1950],
+  [75, 2200],
+])('with a latency of %i ms, a cut of the leader from 1000 to %i ms causes no election', (latency, until) => {
+  for (let shift = 0; shift < 800; shift += 40) {
+    const faults = [{ kind: 'cut link', node: 0, at: 1000 + shift, until: until + shift }]
+    const { elections } = run({ lab: 'quorum', until: 8000, world: { latency, faults } }).variants[0].measures
+    expect(elections.value, `${shift} ms later`).toBe(0)
+  }
+})
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['that has just been opened waits for most of three round trips', 0, 800, 900],
+  ['in use waits for the round trip plus 200 ms', 40, 500, 500],
+])('a client’s connection %s', (_, earlierRecords, leastMs, mostMs) => {
+  const cutAt = 5000 + 500 * earlierRecords
+  const times = [0, ...Array.from({ length: earlierRecords }, (_, n) => 4000 + 500 * n), cutAt]
+  const workload = { kind: 'produce', topicKnown: true, calls: times.map((at) => ({ at, what: 'send' })) }
+  const faults = [{ kind: 'cut link', node: 0, at: cutAt, until: cutAt + 300 }]
+  const config = { 'linger.ms': 0, 'enable.idempotence': false }
+  const events = eventsOf({ lab: 'requests', until: 40_000, world: { nodes: 1, latency: 150, workload, faults }, variants: [{ config }] })
+  const waitMs = events.find(({ kind }) => kind === 'RETRANSMIT').at - cutAt
+  expect(waitMs).toBeGreaterThanOrEqual(leastMs)
+  expect(waitMs).toBeLessThanOrEqual(mostMs)
+})
+
 test('a quorum does not retransmit on a connection that it has closed', () => {
   const config = { 'controller.quorum.fetch.timeout.ms': LONG_TIMEOUT, 'controller.quorum.request.timeout.ms': 1000 }
   const events = eventsOf({
@@ -63,8 +91,9 @@ test('a quorum does not retransmit on a connection that it has closed', () => {
     variants: [{ kafka: '3.8', config }],
   })
   const resent = events.filter(({ text }) => text.startsWith('TCP sends'))
-  expect(events.filter(({ kind }) => kind === 'MISSED').length).toBeGreaterThan(2)
-  expect(resent.length).toBeLessThanOrEqual(1)
+  expect(events.filter(({ kind }) => kind === 'MISSED').length).toBeGreaterThan(0)
+  expect(events.some(({ text }) => text.includes('closes its connection'))).toBe(true)
+  expect(resent).toEqual([])
 })
 
 test('a cut of 14 s stops a consumer for 26 s', () => {
@@ -75,5 +104,6 @@ test('a cut of 14 s stops a consumer for 26 s', () => {
 
 test('a consumer does not wait for a retransmission after its request timeout', () => {
   const { unread } = run({ lab: 'groups', world: { faults: [cutOf(27_000)] } }).variants[0].measures
-  expect(unread.value).toBe(30_000)
+  // The new connection takes the reconnect backoff and two round trips.
+  expect(unread.value).toBe(30_000 + 50 + 4)
 })

@@ -44,7 +44,7 @@ export const modeledGroup: readonly ModeledFact[] = [
 ]
 
 export const groupLimitations: readonly string[] = [
-  'This lab does not simulate FindCoordinator requests or the setup of a connection. After a cut link, a connection waits for TCP’s next retransmission, but at most for the default request timeout. A real consumer can take longer to recover from a long cut or a coordinator move. We have not checked these faults, or slow links, against real consumers.',
+  'This lab does not simulate FindCoordinator requests, or the first connection of a consumer. After a cut link, a connection waits for TCP’s next retransmission. After the request timeout, a new connection waits for its next SYN. The request timeout, the setup timeout and the reconnect backoff always have their defaults. A real consumer can take longer to recover from a long cut or a coordinator move. We have not checked these faults, or slow links, against real consumers.',
   'Before 1.0 and with the consumer protocol, a consumer that wakes from a long pause reads only one more record per partition. A real one reads more if its next fetch returns before its heartbeat.',
   'A moving coordinator does not respond, so a consumer notices it after its session timeout. If the broker refuses connections, a real consumer before 2.5 stops reading sooner.',
   'A cooperative consumer of 3.2.0 with auto-commit may never finish its commit before a join (KAFKA-14024). Here it behaves as in 3.2.1.',

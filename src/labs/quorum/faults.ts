@@ -93,7 +93,7 @@ const kinds = {
     fields: { peer, way },
     details: link,
     modeled:
-      'While the link is cut, each message that is sent in the cut direction is lost. It arrives with TCP’s first retransmission after the cut, unless its connection has closed by then. Messages that are already on their way still arrive.',
+      'While the link is cut, each message that is sent in the cut direction is lost. It arrives with TCP’s first retransmission after the cut, unless its connection has closed by then. A new connection waits for its first SYN after the cut. Messages that are already on their way still arrive.',
   },
   'slow link': {
     label: 'has a slow link',

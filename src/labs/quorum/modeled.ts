@@ -42,9 +42,9 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Connections after a request timeout',
     models:
-      'The network client closes the connection of an unanswered request after one or two request timeouts, and a retry waits for that. Real controllers needed two for 3 of 76 lost responses in Kafka 3.7.2, and for 15 of 76 in 4.4.0. The simulation tosses a coin, which overstates that for Kafka 3.7. The new connection takes 50 ms and two round trips.',
+      'The network client closes the connection of an unanswered request after one or two request timeouts, and a retry waits for that. Real controllers needed two for 3 of 76 lost responses in Kafka 3.7.2, and for 15 of 76 in 4.4.0. The simulation tosses a coin, which overstates that for Kafka 3.7. The new connection takes 50 ms and two round trips. Across a cut link, it waits until one of its SYNs gets through. Its attempts last about 10 s, 20 s and then 30 s, and the kernel pauses longer and longer within each.',
     leavesOut:
-      'All other connection setup, TLS and SASL. A real request also waits while an earlier one to that node is in flight. Here it waits only if the earlier one has timed out.',
+      'The first connection to a node, a new one after a reset or a restart, TLS and SASL. The setup timeout always has its default, and we have not checked a cut link against real controllers. A real request also waits while an earlier one to that node is in flight. Here it waits only if the earlier one has timed out, or if a cut link has dropped it or its response.',
     held: 'real lost Fetches',
   },
   {

@@ -8,7 +8,8 @@ import { type Instant, NEVER } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { TraceWriter } from '../../base/core/trace/writer.ts'
-import { type DataKernel, findRetransmission } from '../../base/kafka/kernel/dataSchedule.ts'
+import { findRetransmission } from '../../base/kafka/kernel/dataSchedule.ts'
+import type { KernelTimers } from '../../base/kafka/kernel/types.ts'
 import type { Clock } from './clock.ts'
 import { BEGIN_EPOCH, END_EPOCH, errorWords, FETCH, messageWords, RESPONSE, UNSET, UPDATE_VOTER } from './codes.ts'
 import { type LinkCut, messageKinds, type QuorumWorld } from './input/world.ts'
@@ -30,6 +31,8 @@ class DirectedLink {
   readonly allCuts: LinkCut[] = []
   /** Counts the closed connections for requests in this direction. */
   connection = 0
+  /** Whether the present one waits for a request or a response that a cut has dropped. */
+  isHeldUp = false
   /** The number of messages sent, by kind. */
   readonly sent = messageWords.map(() => 0)
   losses: Losses | undefined
@@ -37,6 +40,10 @@ class DirectedLink {
   private sentThen = 0
 
   constructor(public latency: number) {}
+
+  isOpenAt(at: number): boolean {
+    return this.allCuts.every((cut) => at < cut.at || at >= cut.until)
+  }
 
   /** Returns when a message that is sent now arrives. */
   takeArrivalTime(now: number): number {
@@ -49,7 +56,7 @@ class DirectedLink {
 
 export class Network {
   private readonly links: readonly DirectedLink[]
-  private readonly kernel: DataKernel | undefined
+  readonly kernel: KernelTimers | undefined
   /** The messages that wait for their retransmission, by their MISSED event. */
   private readonly unacknowledged = new Map<EventIndex, Message>()
   private readonly retransmitEntry: number
@@ -156,9 +163,10 @@ export class Network {
     const { kernel, clock } = this
     this.traceSent(message, cause, rule.LOST_BY_CUT, NEVER)
     const lostEvent = this.traceLost(message, rule.LOST_BY_CUT, way.cutBy)
-    const isOpenAt = (at: number): boolean => way.allCuts.every((cut) => at < cut.at || at >= cut.until)
+    const requestWay = this.requestWayOf(message)
+    if (message.connection === requestWay.connection) requestWay.isHeldUp = true
     const roundTrip = this.roundTripOf(message.from, message.to)
-    const resentAt = kernel ? findRetransmission(kernel, clock.now, roundTrip, isOpenAt) : NEVER
+    const resentAt = kernel ? findRetransmission(kernel, clock.now, roundTrip, (at) => way.isOpenAt(at)) : NEVER
     if (resentAt === NEVER) return this.messages.release(message)
     this.unacknowledged.set(lostEvent, message)
     clock.scheduleEvent(resentAt as Instant, this.retransmitEntry, lostEvent, 0)
@@ -168,16 +176,34 @@ export class Network {
   private retransmit(lostEvent: EventIndex): void {
     const message = this.unacknowledged.get(lostEvent) as Message
     this.unacknowledged.delete(lostEvent)
-    const { kind, from, to } = message
-    const way = this.linkBetween(from, to)
-    const requestWay = kind < RESPONSE ? way : this.linkBetween(to, from)
+    const way = this.linkBetween(message.from, message.to)
+    const requestWay = this.requestWayOf(message)
     if (message.connection !== requestWay.connection) return this.messages.release(message)
+    requestWay.isHeldUp = false
     this.transmit(message, lostEvent, rule.RETRANSMITTED, way.takeArrivalTime(this.clock.now))
+  }
+
+  /** Returns the link in the direction of the requests on a message's connection. */
+  private requestWayOf({ kind, from, to }: Message): DirectedLink {
+    return kind < RESPONSE ? this.linkBetween(from, to) : this.linkBetween(to, from)
+  }
+
+  /** Returns whether the connection for the requests of one node to another waits for a retransmission. Both are indexes. */
+  isHeldUp(from: number, to: number): boolean {
+    return this.linkBetween(from, to).isHeldUp
+  }
+
+  /** Returns whether a SYN that is sent at `at` gets through, and its SYN-ACK too. Nodes are given by index. */
+  canConnect(from: number, to: number, at: number): boolean {
+    const way = this.linkBetween(from, to)
+    return way.isOpenAt(at) && this.linkBetween(to, from).isOpenAt(at + way.latency)
   }
 
   /** Closes the connection for the requests of one node to another, which ends its retransmissions. Both are indexes. */
   closeConnection(from: number, to: number): void {
-    this.linkBetween(from, to).connection++
+    const way = this.linkBetween(from, to)
+    way.connection++
+    way.isHeldUp = false
   }
 
   /** Closes all connections to and from a process that has ended. */

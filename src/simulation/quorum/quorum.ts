@@ -99,7 +99,11 @@ class Quorum {
     clock.setNodes(this.nodes)
     if (world.hasNetworkClients) {
       for (const node of this.nodes)
-        node.networkClient = new RaftNetworkClient(node, (to, event) => failAwaitedRequest(node, to, event))
+        node.networkClient = new RaftNetworkClient(
+          node,
+          (to, event) => failAwaitedRequest(node, to, event),
+          (event) => wake(node, event),
+        )
     }
     if (world.config.idleInterval > 0) {
       for (const node of this.nodes)

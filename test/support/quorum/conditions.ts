@@ -4,12 +4,9 @@
 // The checks in Settings are tested against these formulas, which are written down independently of them.
 
 import { maxLatency } from '../../../src/labs/quorum/results/latencies.ts'
+import { SETUP_ROUND_TRIPS } from '../../../src/simulation/network/reconnect.ts'
 import { FETCH, REQUEST, settingKeys } from '../../../src/simulation/quorum/input/settingKeys.ts'
-import {
-  type QuorumWorld,
-  RECONNECT_BACKOFF_MS,
-  SETUP_ROUND_TRIPS,
-} from '../../../src/simulation/quorum/input/world.ts'
+import { type QuorumWorld, RECONNECT_BACKOFF_MS } from '../../../src/simulation/quorum/input/world.ts'
 
 /** One term of a sum: `times` * `value`, in ms. `key` is its setting, if any. */
 type Term = {

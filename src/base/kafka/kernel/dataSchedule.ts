@@ -124,15 +124,12 @@ export function dataSchedule(
   return { sends, givesUpAfter: ms(Math.round(timer.at)) }
 }
 
-/** The part of a kernel that decides when it retransmits data. */
-export type DataKernel = Pick<KernelTimers, 'data' | 'wheel'>
-
 /**
  * Returns the instant of the first retransmission that gets through, for data that was sent at `sentAt` and lost. Returns
  * NEVER if the kernel gives up first. `roundTrip` is that of the connection, which has long been in use. All times are in ms.
  */
 export function findRetransmission(
-  { data, wheel }: DataKernel,
+  { data, wheel }: KernelTimers,
   sentAt: number,
   roundTrip: number,
   getsThrough: (at: number) => boolean,

@@ -96,7 +96,7 @@ const linkHoldsHeartbeats: EventEntry = (facts) => {
   if (!cut) return undefined
   if (cut.until < facts.atMs)
     return aboutSession(
-      `The link of ${facts.name} is back in time, but TCP has not yet sent its lost heartbeat again. So the coordinator removes the consumer after the ${nameSessionTimeout(facts)}.`,
+      `The link of ${facts.name} is back in time, but TCP has not yet tried again to reach the coordinator. So the coordinator removes the consumer after the ${nameSessionTimeout(facts)}.`,
     )
   return aboutSession(
     `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the ${nameSessionTimeout(facts)}.`,

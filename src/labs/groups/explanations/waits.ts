@@ -124,7 +124,7 @@ function explainEndOfFault(facts: EventFacts): WrittenExplanation {
     }
   if (fault === 'cut link')
     return {
-      text: `${title} cannot fetch over the cut link, nor afterward until TCP sends its lost Fetch again. Its heartbeats continue before the session timeout, so it keeps its partitions.`,
+      text: `${title} cannot fetch over the cut link, nor afterward until its connection works again. Its heartbeats continue before the session timeout, so it keeps its partitions.`,
       timers: ['session'],
     }
   if (endsProcess(fault) && hasStaticMembers(facts)) return { text: describeStaticReturn(title), timers: ['session'] }
@@ -133,6 +133,10 @@ function explainEndOfFault(facts: EventFacts): WrittenExplanation {
 
 const tcpBacksOff: EventEntry = ({ trace, event, name }) => {
   if (!hasKind(trace, event, FETCHES_AGAIN)) return undefined
+  if (hasRule(trace, event, rule.FETCH_RECONNECTED)) {
+    const text = `TCP pauses longer and longer between its connection requests (SYNs). So ${name} gets a new connection only some time after the link is back.`
+    return { text, suspects: [], about: ['faults'] }
+  }
   const text = hasRule(trace, event, rule.FETCH_RETRANSMITTED)
     ? `TCP doubles its pause after each retransmission. So the lost Fetch of ${name} gets through only long after the link is back.`
     : `TCP doubles its pause after each retransmission. So ${name} reads again only after it has given up on its lost Fetch.`

@@ -53,6 +53,7 @@ const LABEL_BY_RULE: { readonly [rule: string]: string | undefined } = {
   'no-coordinator': 'the coordinator',
   'fetch-retransmitted': 'a retransmission',
   'consumer-fetch-timed-out': 'the request timeout',
+  'consumer-reconnected': 'a new connection',
   latency: 'the network',
   fault: 'the end of the fault',
 }

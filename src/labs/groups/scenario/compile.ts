@@ -9,7 +9,10 @@ import { withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type Variant, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { type Backoff, createBackoff } from '../../../simulation/client/backoff.ts'
 import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
+import type { ReconnectWaits } from '../../../simulation/network/reconnect.ts'
+import { clientBehaviorOf } from '../../shared/client/behavior/resolveConnections.ts'
 import { compileGroupFault, compileMembers, countJoinedPolls } from '../../shared/group/scenario/compile.ts'
 import { groupFields, groupOf } from './types.ts'
 
@@ -32,7 +35,11 @@ export function groupWorldOf(scenario: Scenario, variant: number, eventLimit: nu
     until: endOf(scenario),
     eventLimit,
     latency: world.latency,
-    tcp: { kernel: compileKernel(world.kernel), requestTimeout: findRequestTimeoutMs(spec) },
+    tcp: {
+      kernel: compileKernel(world.kernel),
+      requestTimeout: findRequestTimeoutMs(spec),
+      reconnectWaits: findReconnectWaits(spec),
+    },
     hasListener: rebalanceListener,
     faults: faultsOf(scenario, world),
     ...members,
@@ -52,6 +59,27 @@ function findRequestTimeoutMs(variant: Variant): number {
     ? settingOf(variant, 'consumer.socket.timeout.ms', 'cluster')
     : settingOf(variant.kafka, 'request.timeout.ms', 'consumer')
   return Number(row?.default)
+}
+
+/** Returns the consumer's reconnect backoff and setup timeout, with their defaults. */
+function findReconnectWaits(variant: Variant): ReconnectWaits {
+  const { kafka } = variant
+  const constant = (ms: number): Backoff => createBackoff(ms, ms, 'exponential')
+  if (usesLibrdkafka(variant, 'consumers')) {
+    const setupMs = Number(settingOf(variant, 'consumer.socket.connection.setup.timeout.ms', 'cluster')?.default)
+    // Its backoff counts from the start of an attempt, so it is over by then (rd_kafka_broker_update_reconnect_backoff).
+    return { reconnect: constant(0), setup: constant(setupMs) }
+  }
+  const behavior = clientBehaviorOf({ kafka })
+  // The oldest clients have no maximum, so their backoff is constant with any formula.
+  const formula = 'backoff' in behavior ? behavior.backoff : 'KIP-144'
+  const defaultOf = (key: string): number => Number(settingOf(kafka, key, 'consumer')?.default ?? 0)
+  const setupMs = defaultOf('socket.connection.setup.timeout.ms')
+  const setupMaxMs = defaultOf('socket.connection.setup.timeout.max.ms')
+  return {
+    reconnect: createBackoff(defaultOf('reconnect.backoff.ms'), defaultOf('reconnect.backoff.max.ms'), formula),
+    setup: setupMs > 0 ? createBackoff(setupMs, setupMaxMs, formula) : undefined,
+  }
 }
 
 const faultsOf = (scenario: Scenario, { faults, nodes }: World): readonly GroupFault[] =>

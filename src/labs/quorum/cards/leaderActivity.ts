@@ -69,7 +69,7 @@ const workingLeaderAt = (quorum: PresentQuorum, at: number): Belief | undefined 
     .filter(({ role, node }) => role === 'Leader' && !isIdle(quorum, node, at))
     .sort((a, b) => b.epoch - a.epoch)[0]
 
-/** Returns whether a leader can be reached again, but still waits for a majority to fetch from it. */
+/** Returns whether a leader can be reached, but still waits for a majority to fetch from it. */
 const isIdle = ({ source, world }: PresentQuorum, leader: number, at: number): boolean =>
   unavailableLeaders(source.trace, world).some(
     ({ node, why, from, to }) => node === leader && why === 'idle' && from <= at && at < to,

@@ -21,7 +21,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
-import { isLostOnCutLink, nodeOf } from '../trace/queries.ts'
+import { isLostOnCutLink, listSynWaits, nodeOf } from '../trace/queries.ts'
 
 /** Returns the FAULT event that has dropped the message of this event, or `NO_EVENT` if there is none. */
 function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
@@ -50,7 +50,8 @@ export function isSingleLoss(trace: Trace, event: EventIndex): boolean {
 export function faultHadEffect(trace: Trace, faultEvent: EventIndex): boolean {
   const faultKind = wordAt(trace, faultEvent, 'what')
   if (faultKind === 'slow link') return true
-  if (faultKind === 'cut link' && dropsAnyMessage(trace, faultEvent)) return true
+  if (faultKind === 'cut link' && (dropsAnyMessage(trace, faultEvent) || blocksAnyConnection(trace, faultEvent)))
+    return true
   for (let event = faultEvent + 1; event < trace.eventCount; event++) {
     if (isEffectOfFault(trace, event, faultEvent)) return true
   }
@@ -80,19 +81,28 @@ function dropsAnyMessage(trace: Trace, cutEvent: EventIndex): boolean {
   )
 }
 
+/** Returns whether a request waits for a new connection across a cut. A lost SYN has no event, and its handshake needs both directions. */
+function blocksAnyConnection(trace: Trace, cutEvent: EventIndex): boolean {
+  const during = { from: timeOf(trace, cutEvent), to: fieldOf(trace, cutEvent, 'until') - 1 }
+  return listSynWaits(trace, during).some((event) => {
+    const [node, peer] = [nodeOf(trace, event), fieldOf(trace, event, 'to')]
+    return coversLink(trace, cutEvent, node, peer) || coversLink(trace, cutEvent, peer, node)
+  })
+}
+
 /** Returns whether an earlier cut still lasts when a message is lost, and covers the link and direction of that message. */
 function dropsMessage(trace: Trace, cutEvent: EventIndex, lossEvent: EventIndex): boolean {
   const hasEnded = fieldOf(trace, cutEvent, 'until') <= timeOf(trace, lossEvent)
-  if (hasEnded) return false
+  return !hasEnded && coversLink(trace, cutEvent, nodeOf(trace, lossEvent), fieldOf(trace, lossEvent, 'to'))
+}
 
+function coversLink(trace: Trace, cutEvent: EventIndex, sender: number, receiver: number): boolean {
   // A cut lies between one node and its peer. The peer NONE stands for all other nodes. `way` is the direction that is
   // cut, as seen from `cutNode`.
   const cutNode = nodeOf(trace, cutEvent)
   const { peer, way } = faultTargetOf(trace, cutEvent) ?? {}
   const isPeer = (node: number): boolean => peer === NONE || peer === node
 
-  const sender = nodeOf(trace, lossEvent)
-  const receiver = fieldOf(trace, lossEvent, 'to')
   const isOutgoing = sender === cutNode && isPeer(receiver)
   const isIncoming = receiver === cutNode && isPeer(sender)
   if (way === 'out') return isOutgoing

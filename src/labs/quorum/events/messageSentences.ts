@@ -30,6 +30,7 @@ import {
   LOST_NOT_RUNNING,
   LOST_REQUESTER_RESTARTED,
   QUEUED_FOR_NEW_CONNECTION,
+  QUEUED_FOR_SYN,
 } from '../../../simulation/quorum/trace/rules.ts'
 import { dueVotersOf, recipientsOf } from '../announcements/ticks.ts'
 import {
@@ -194,6 +195,11 @@ export function describeDisconnected(trace: Trace, event: EventIndex): QuorumEve
 export function describeQueued(trace: Trace, event: EventIndex): QuorumEventText {
   const request = `${subjectAt(trace, event).name}’s ${numberedMessage(trace, event)} to ${peerName(trace, event)}`
   if (hasRule(trace, event, QUEUED_FOR_NEW_CONNECTION)) return [`${request} waits for a new connection.`]
+  if (hasRule(trace, event, QUEUED_FOR_SYN))
+    return [
+      `${request} waits for a new connection.`,
+      'The cut link drops connection requests (SYNs), and TCP pauses longer and longer between them.',
+    ]
   return [`${request} waits, because the old request still blocks the connection.`]
 }
 

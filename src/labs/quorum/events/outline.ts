@@ -148,6 +148,12 @@ function tellResumedFetch(trace: Trace, world: QuorumWorld, gapEndsAt: number): 
   if (!idleLeader) return undefined
   const { node, endEvent } = idleLeader
   if (endEvent === NO_EVENT || hasKind(trace, endEvent, ROLE)) return undefined
+  const isNew = electionsOf(trace, world).some(({ won }) => won?.at === idleLeader.from)
+  if (isNew)
+    return {
+      event: endEvent,
+      text: `A majority has connected to ${raftNodeName(trace, node)}, so it can commit records.`,
+    }
   return {
     event: endEvent,
     text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit records.`,

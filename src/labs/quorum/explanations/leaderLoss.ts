@@ -46,13 +46,18 @@ export function followLeaderLoss(trace: Trace, world: QuorumWorld, start: LossSt
   const { gap, leader } = start
   const isDuring = ({ at }: { readonly at: number }): boolean => gap.from <= at && at <= gap.to
   const elections = electionsOf(trace, world)
+  const winners = elections.map(({ won }) => won)
+  const idleLeaders = unavailableLeaders(trace, world).filter(({ why }) => why === 'idle')
+  const isNew = ({ from }: UnavailableLeader): boolean => winners.some((won) => won?.at === from)
+  // After a long cut, the winner can still have to wait for the connections of its followers.
+  const electedAt = idleLeaders.find((idle) => idle.to === gap.to && isNew(idle))?.from ?? gap.to
   return {
     ...start,
     timeout: fetchTimeouts(trace).find((timeout) => isDuring(timeout) && timeout.before?.leader === leader),
     failed: elections.filter((election) => isDuring(election) && !election.won),
-    won: elections.find(({ won }) => won?.at === gap.to)?.won,
-    idle: unavailableLeaders(trace, world).find(
-      ({ why, node, from }) => why === 'idle' && node === leader && gap.from <= from && from < gap.to,
+    won: winners.find((won) => won?.at === electedAt),
+    idle: idleLeaders.find(
+      (idle) => idle.node === leader && gap.from <= idle.from && idle.from < gap.to && !isNew(idle),
     ),
     withoutMajority: findTimesWithoutMajority(trace, world, gap),
   }

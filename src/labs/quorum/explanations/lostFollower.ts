@@ -14,7 +14,7 @@ import { findResetBlocker } from '../events/missingReset.ts'
 import { measureTimedOutFetch } from '../events/timedOutFetch.ts'
 import type { StateInterval } from '../results/history.ts'
 import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
-import { isLostOnCutLink } from '../trace/queries.ts'
+import { isLostOnCutLink, listFetchersAwaitingSyn } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import {
   describeIsolatedElections,
@@ -104,6 +104,10 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
       text: `The follower ${name} cannot fetch over the cut link, so its ${limit} expires.`,
       timers,
     }
+
+  const whileTimerRan = { from: timeout.at - config.fetchTimeout, to: timeout.at }
+  if (listFetchersAwaitingSyn(trace, leader, whileTimerRan).includes(timeout.node))
+    return { text: `${name}’s link works again, but it first needs a new connection, so its ${limit} expires.`, timers }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
   const blockingEvent = findResetBlocker(trace, timeout.event)

@@ -19,7 +19,7 @@ import {
   losingCandidatesOf,
 } from '../results/elections.ts'
 import { areLinked } from '../results/workingLeader.ts'
-import { findShorteningEndEpoch, isLostOnCutLink } from '../trace/queries.ts'
+import { findShorteningEndEpoch, isLostOnCutLink, listFetchersAwaitingSyn } from '../trace/queries.ts'
 import type { Entry, Facts } from './facts.ts'
 import { type LeaderLoss, startsBeforeFault } from './leaderLoss.ts'
 import { nameFetchTimeout } from './mechanisms.ts'
@@ -103,6 +103,11 @@ export const leaderIsBackInVain: Entry = ({ trace, loss, config, nameOf }) => {
   const { leader, idle, timeout } = loss
   const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
   if (!isBackBeforeTimeout) return undefined
+  if (listFetchersAwaitingSyn(trace, leader, { from: idle.from, to: timeout.at }).includes(timeout.node))
+    return {
+      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a new connection to it. TCP pauses longer and longer between its attempts, so the ${nameFetchTimeout(config)} expires first.`,
+      timers: ['fetch'],
+    }
   const lostEvent = findResetBlocker(trace, timeout.event)
   const isLostDuringFault = hasKind(trace, lostEvent, MISSED) && timeOf(trace, lostEvent) < idle.from
   if (isLostDuringFault && isLostOnCutLink(trace, lostEvent))
@@ -175,7 +180,7 @@ export const followersReplaceLeader: Entry = (facts) => {
 
   const { text, timers = [] } = describeElection(facts, loss)
   // `endedBy` names the setting that has ended the measured wait.
-  const endedBy = measure === 'leaderless' && loss.won ? FETCH : undefined
+  const endedBy = measure === 'leaderless' && loss.won?.at === loss.gap.to ? FETCH : undefined
   return { text: `${detection} ${text}`, timers: ['fetch', ...timers], endedBy }
 }
 

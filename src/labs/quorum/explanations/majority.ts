@@ -11,7 +11,7 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import { countReachableVoters } from '../results/workingLeader.ts'
-import { findExpiredStateTimer } from '../trace/queries.ts'
+import { findExpiredStateTimer, listSynWaits } from '../trace/queries.ts'
 import type { Entry, RunFacts } from './facts.ts'
 import { faultTimesOf } from './leaderLoss.ts'
 import { describeMissingMajority, majorityOf, ONLY_VOTER } from './mechanisms.ts'
@@ -72,7 +72,7 @@ const explainMissingMajority: Entry = (facts) => {
 export const majorityReturns: Entry = (facts) => aboutFaults(explainWaitForMajority(facts))
 
 const explainWaitForMajority: Entry = (facts) => {
-  const { world, loss, measure, hasPreVote, nameOf } = facts
+  const { trace, world, loss, measure, hasPreVote, nameOf } = facts
   if (!loss) return undefined
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
@@ -83,6 +83,10 @@ const explainWaitForMajority: Entry = (facts) => {
   const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
   if (countsElections && !hasPreVote && failsBeforeReturn)
     return { text: `${shortage} The quorum holds elections before then, but nobody can win them.` }
+  if (!countsElections && listSynWaits(trace, { from: backAt, to: gap.to }).length > 0)
+    return {
+      text: `${shortage} Even then, they have to wait for new connections, because TCP pauses longer and longer between its attempts.`,
+    }
   if (!winner) return { text: `${shortage} Until then, the quorum cannot commit records.` }
 
   const ofResignation = countsElections ? leaderMissesFetches(facts) : undefined

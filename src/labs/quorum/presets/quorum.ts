@@ -329,7 +329,7 @@ export const quorumPresets: readonly Preset[] = [
     link: 'oneway',
     title: 'A link is cut in one direction',
     question:
-      'The link between the leader n1 and n2 is cut in one direction, and the timing is unlucky. Does the leader change, and can there be two leaders?',
+      'The link between the leader n1 and n2 is cut in one direction. Does the leader change, and can there be two leaders?',
     inputs: [FETCH, ELECTION, 'seed'],
     compare: [0, 1],
     seed: 1,

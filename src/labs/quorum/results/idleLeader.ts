@@ -3,6 +3,7 @@
 // A follower whose Fetch was lost sends no other until TCP has delivered it or a timeout expires.
 // For example, the leader's links work again at
 // 3 s, but its followers stay silent until they replace it at 4 s. The leader cannot commit anything in that second.
+// A new leader waits too, if it has its own connections after a long cut, but its followers do not have theirs yet.
 
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
@@ -17,7 +18,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { isReceivedMessage, isRetransmission, nodeOf } from '../trace/queries.ts'
+import { isReceivedMessage, isRetransmission, listFetchersAwaitingSyn, nodeOf } from '../trace/queries.ts'
 import type { StateInterval } from './history.ts'
 import { maxLatency } from './latencies.ts'
 
@@ -38,8 +39,28 @@ export function findIdleEnd(
   const event = findMajorityFetch(trace, world, leadership.node, reachable)
   if (event !== undefined) return followsResponse(trace, event) ? undefined : { at: timeOf(trace, event), event }
   const stepsDown = reachable.to === leadership.to && hasKind(trace, leadership.endEvent, ROLE)
-  const isOverdue = lengthOf(reachable) > longestFetchCycleMs(world, leadership.node)
+  const longestFetchCycleMs = world.config.maxFetchWait + longestRoundTripMs(world, leadership.node)
+  const isOverdue = lengthOf(reachable) > longestFetchCycleMs
   return stepsDown || isOverdue ? { at: reachable.to, event: -1 } : undefined
+}
+
+/**
+ * Returns the end of the wait of a leader that has just been elected, and can be reached during `reachable`. Returns
+ * undefined unless its majority is late, because a follower still waits for a SYN to get through.
+ */
+export function findIdleEndOfNewLeader(
+  trace: Trace,
+  world: QuorumWorld,
+  { node }: StateInterval,
+  reachable: Range,
+): IdleEnd | undefined {
+  if (world.voters.length === 1 || world.cuts.length === 0) return undefined
+  const event = findMajorityFetch(trace, world, node, reachable)
+  const at = event === undefined ? reachable.to : timeOf(trace, event)
+  // Had the waiting follower been connected, its Fetch would have arrived within a round trip.
+  const inTime = { from: reachable.from, to: at - longestRoundTripMs(world, node) - 1 }
+  const isDelayed = listFetchersAwaitingSyn(trace, node, inTime).some((fetcher) => world.voters.includes(fetcher))
+  return isDelayed ? { at, event: event ?? -1 } : undefined
 }
 
 /** Returns the event at which the leader has received a Fetch from enough voters to form a majority with them. */
@@ -68,8 +89,7 @@ function followsResponse(trace: Trace, received: number): boolean {
   return isResponse(wordAt(trace, cause, 'message')) && fieldOf(trace, cause, 'from') === nodeOf(trace, received)
 }
 
-/** Returns the longest time between two Fetch requests of a healthy follower. */
-function longestFetchCycleMs(world: QuorumWorld, leader: number): number {
+function longestRoundTripMs(world: QuorumWorld, leader: number): number {
   const roundTrips = world.voters.map((voter) => maxLatency(world, leader, voter) + maxLatency(world, voter, leader))
-  return world.config.maxFetchWait + Math.max(...roundTrips)
+  return Math.max(...roundTrips)
 }

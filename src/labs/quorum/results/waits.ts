@@ -21,6 +21,8 @@ import {
   armedByOf,
   type EventIndex,
   eventsOfKind,
+  fieldOf,
+  firstEventFrom,
   hasKind,
   hasRule,
   NO_EVENT,
@@ -29,16 +31,17 @@ import {
   timeOf,
 } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
+import { ARRIVED, HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import {
   BACKED_OFF,
   BACKOFF_TIMED_OUT,
   CHECK_QUORUM_EXPIRED,
   ELECTION_TIMED_OUT,
   FETCH_TIMED_OUT,
+  QUEUED_FOR_SYN,
   RESIGNED_TIMED_OUT,
 } from '../../../simulation/quorum/trace/rules.ts'
-import { findShorteningEndEpoch, nodeOf } from '../trace/queries.ts'
+import { findShorteningEndEpoch, listSynWaits, nodeOf } from '../trace/queries.ts'
 import { electionsOf } from './elections.ts'
 import { outageAt, type QuorumHistory, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
 import {
@@ -57,6 +60,7 @@ type Awaited = Pick<WaitPart, 'label' | 'rule' | 'isRest' | 'isRoundTrip'>
 
 const ANY_LEADER: Awaited = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
 const MAJORITY: Awaited = { label: 'a majority', rule: ruleByNumber(INJECTED_FAULT) }
+const NEW_CONNECTION: Awaited = { label: 'a new connection', rule: ruleByNumber(QUEUED_FOR_SYN) }
 const VOTES: Awaited = { label: 'votes', rule: ruleByNumber(LATENCY), isRoundTrip: true }
 const LAST_RESPONSE: Awaited = { label: 'the last response', rule: ruleByNumber(LATENCY) }
 const NEXT_FETCH: Awaited = { label: 'the next Fetch', rule: ruleByNumber(NO_RULE) }
@@ -263,11 +267,10 @@ function addPartUntilEvent(context: GapContext, endEvent: EventIndex, awaited: A
 
 /** Adds a part from the end of the previous one until `to`, unless it would be empty. `event` ends or explains it. */
 function addPart(context: GapContext, to: number, event: EventIndex, awaited: Awaited): void {
-  const { trace, world, parts } = context
+  const { parts } = context
   const from = findNextStart(context)
   if (to <= from) return
-  // Without a majority, no timer and no message can help.
-  const reason = keepsMajorityAt(trace, world, from) ? awaited : MAJORITY
+  const reason = findObstacle(context, from, to) ?? awaited
 
   // Neighbors with the same rule object become one part. But a rule with a setting is not merged, so that two election
   // timeouts in a row stay two parts.
@@ -275,6 +278,25 @@ function addPart(context: GapContext, to: number, event: EventIndex, awaited: Aw
   const continuesPrevious = previous?.to === from && previous.rule === reason.rule && !reason.rule.setting
   if (continuesPrevious) parts[parts.length - 1] = { ...previous, to }
   else parts.push({ ...reason, from, to, event })
+}
+
+/** Returns what keeps all timers and messages from helping in the next part, which is a lack of voters or of connections. */
+function findObstacle({ trace, world, parts }: GapContext, from: number, to: number): Awaited | undefined {
+  if (!keepsMajorityAt(trace, world, from)) return MAJORITY
+  const previous = parts.at(-1)
+  const followsObstacle = previous?.to === from && [MAJORITY.rule, NEW_CONNECTION.rule].includes(previous.rule)
+  if (!followsObstacle || isAnyPeerHeard(trace, from, to)) return undefined
+  // A request waits for its connection for up to one request timeout.
+  const synWaits = listSynWaits(trace, { from: from - world.config.requestTimeout, to })
+  return synWaits.length > 0 ? NEW_CONNECTION : undefined
+}
+
+/** Returns whether a message from another node arrives anywhere at `from` <= t <= `to`. */
+function isAnyPeerHeard(trace: Trace, from: number, to: number): boolean {
+  for (let event = firstEventFrom(trace, from); event < trace.eventCount && timeOf(trace, event) <= to; event++) {
+    if (hasKind(trace, event, ARRIVED) && fieldOf(trace, event, 'from') !== nodeOf(trace, event)) return true
+  }
+  return false
 }
 
 /** Returns the instant at which the next part starts. */

@@ -20,7 +20,7 @@ import {
   type RunInterval,
   type StateInterval,
 } from './history.ts'
-import { findIdleEnd } from './idleLeader.ts'
+import { findIdleEnd, findIdleEndOfNewLeader } from './idleLeader.ts'
 
 /**
  * Whether a leader has links in both directions to a majority of voters, counting itself. Stopped voters do not count.
@@ -69,7 +69,7 @@ export type UnavailableLeader = {
   readonly from: number
   readonly to: number
   readonly event: EventIndex
-  /** An `idle` leader can be reached again, but no majority has fetched from it yet. */
+  /** An `idle` leader can be reached, but no majority has fetched from it since its outage or its election. */
   readonly why: 'paused' | 'stopped' | 'cut off' | 'followers paused' | 'idle'
   /** The event that ended the interval, or -1. */
   readonly endEvent: EventIndex
@@ -114,7 +114,7 @@ function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailabili
   return { unavailable, ...gapsAndOverlaps(trace, worked) }
 }
 
-/** Returns the parts of a leadership, in which the wait for a Fetch after each outage is a part of its own. */
+/** Returns the parts of a leadership, in which the wait for a Fetch after an outage or the election is a part of its own. */
 function withIdleTime(
   trace: Trace,
   world: QuorumWorld,
@@ -122,8 +122,9 @@ function withIdleTime(
   parts: readonly AvailabilityInterval[],
 ): AvailabilityInterval[] {
   return parts.flatMap((part, n) => {
-    const isBack = n > 0 && part.why === undefined
-    const end = isBack ? findIdleEnd(trace, world, leadership, { from: part.at, to: part.to }) : undefined
+    if (part.why !== undefined) return [part]
+    const findEnd = n === 0 ? findIdleEndOfNewLeader : findIdleEnd
+    const end = findEnd(trace, world, leadership, { from: part.at, to: part.to })
     if (!end || end.at === part.at) return [part]
     if (end.at === part.to) return [{ ...part, why: 'idle' }]
     return [

@@ -5,6 +5,7 @@
 // An event points to two earlier ones. Its `cause` has led to it, and its `armedBy` has set the timer that triggered it.
 // `kind` says what happened, such as ROLE for a change of state, and `rule` says why, such as FETCH_TIMED_OUT.
 
+import type { Range } from '../../../base/core/range.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
@@ -12,6 +13,7 @@ import {
   causeOf,
   type EventIndex,
   fieldOf,
+  firstEventFrom,
   hasKind,
   hasRule,
   kindOf,
@@ -36,6 +38,21 @@ export const isReceivedMessage = (trace: Trace, event: EventIndex): boolean =>
 
 /** Returns whether the kernel sends a message again that a cut has dropped. */
 export const isRetransmission = (trace: Trace, event: EventIndex): boolean => hasRule(trace, event, rule.RETRANSMITTED)
+
+/** Returns the events in a range at which a request has to wait for a connection whose SYN a cut has dropped. */
+export function listSynWaits(trace: Trace, { from, to }: Range): EventIndex[] {
+  const events: EventIndex[] = []
+  for (let event = firstEventFrom(trace, from); event < trace.eventCount && timeOf(trace, event) <= to; event++) {
+    if (hasRule(trace, event, rule.QUEUED_FOR_SYN)) events.push(event)
+  }
+  return events
+}
+
+/** Returns the nodes whose Fetch to a leader has to wait for such a connection in a range. */
+export const listFetchersAwaitingSyn = (trace: Trace, leader: number, range: Range): number[] =>
+  listSynWaits(trace, range)
+    .filter((event) => wordAt(trace, event, 'message') === 'Fetch' && fieldOf(trace, event, 'to') === leader)
+    .map((event) => nodeOf(trace, event))
 
 /** Returns whether a node sends a message for the first time. */
 export const isFirstSend = (trace: Trace, event: EventIndex): boolean =>

@@ -93,7 +93,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   'quorum-retransmitted': {
     source: 'Linux tcp_retransmit_timer; RFC 6298',
     description:
-      'TCP sends a lost message again after about 200 ms, and doubles its pause after each attempt. The first attempt after the cut gets through.',
+      'TCP sends a lost message again after a round trip plus 200 ms, and doubles its pause after each attempt. The first attempt after the cut gets through.',
   },
   'periodic-record': {
     source: 'QuorumController.registerWriteNoOpRecord; KIP-835',
@@ -125,12 +125,18 @@ const texts: RuleTexts<RuleIds<typeof import('../../../simulation/quorum/trace/r
   },
   'queued-behind-old-request': {
     source: 'InterBrokerSendThread.sendRequests; KafkaRaftManager.buildNetworkClient',
-    description: 'A connection carries one request at a time, so a retry waits while the old request is in flight.',
+    description:
+      'A connection carries one request at a time, so the next request waits while the old one is in flight.',
   },
   'queued-for-new-connection': {
     source: 'InterBrokerSendThread.sendRequests; NetworkClient.ready',
     description:
       'After it has closed a connection, the network client waits 50 ms. A new connection then needs two round trips, for TCP and ApiVersions.',
+  },
+  'queued-for-syn': {
+    source: 'Linux tcp_retransmit_timer; NetworkClient.handleTimedOutConnections',
+    description:
+      'A new connection opens with the first connection request (SYN) after the cut. TCP pauses longer and longer between those, until the node starts a new attempt after its setup timeout.',
   },
   'quorum-request-timed-out': {
     source: 'RequestManager.hasRequestTimedOut',

@@ -102,7 +102,7 @@ const kinds = {
     plural: 'have a cut link',
     usual: menuCommands.offline,
     noun: 'link cut',
-    help: 'The consumer cannot reach any broker. After the fault, its requests and their responses arrive when TCP next retransmits them.',
+    help: 'The consumer cannot reach any broker. After the fault, its requests and their responses arrive when TCP next retransmits them, or when the consumer has opened a new connection.',
   },
   'slow link': {
     label: 'has a slow link',

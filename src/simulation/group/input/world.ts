@@ -1,7 +1,8 @@
 // The input of a consumer group run. Times are in ms, and consumers are identified by their index.
 
-import type { DataKernel } from '../../../base/kafka/kernel/dataSchedule.ts'
+import type { KernelTimers } from '../../../base/kafka/kernel/types.ts'
 import type { KindValues } from '../../../base/scenario/faults.ts'
+import type { ReconnectWaits } from '../../network/reconnect.ts'
 import type { GroupBehavior } from './behavior.ts'
 import type { MemberSwitches } from './librdkafka.ts'
 
@@ -47,9 +48,10 @@ export type ConsumerSetup = {
 }
 
 export type GroupTcp = {
-  readonly kernel: DataKernel
+  readonly kernel: KernelTimers
   /** The consumer closes the connection of a request that has had no response for this many ms. */
   readonly requestTimeout: number
+  readonly reconnectWaits: ReconnectWaits
 }
 
 export type GroupWorld = {

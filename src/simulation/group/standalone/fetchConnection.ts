@@ -5,9 +5,15 @@
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Consumer, GroupContext } from '../context.ts'
 import { FETCHES_AGAIN, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'
-import { FETCH_RETRANSMITTED, FETCH_TIMED_OUT } from '../trace/rules.ts'
+import { FETCH_RECONNECTED, FETCH_RETRANSMITTED, FETCH_TIMED_OUT } from '../trace/rules.ts'
 import type { GroupClock } from './clock.ts'
-import { RetransmissionWait } from './retransmission.ts'
+import { type CutRecovery, connectionTcpOf, RetransmissionWait } from './retransmission.ts'
+
+const recoveryRules: { readonly [recovery in CutRecovery]: number } = {
+  retransmission: FETCH_RETRANSMITTED,
+  'request timeout': FETCH_TIMED_OUT,
+  SYN: FETCH_RECONNECTED,
+}
 
 export class FetchConnection {
   private readonly wait: RetransmissionWait
@@ -19,8 +25,8 @@ export class FetchConnection {
     index: number,
     private readonly consumer: Consumer,
   ) {
-    this.wait = new RetransmissionWait(group.clock, group.world.tcp, (recovery) => {
-      const rule = recovery === 'retransmission' ? FETCH_RETRANSMITTED : FETCH_TIMED_OUT
+    this.wait = new RetransmissionWait(group.clock, connectionTcpOf(group.world, index, 'leader'), (recovery) => {
+      const rule = recoveryRules[recovery]
       consumer.setCutOff(false, group.write(FIRST_CONSUMER_SUBJECT + index, FETCHES_AGAIN, rule, this.healedEvent))
     })
   }

@@ -39,6 +39,7 @@ import {
 import { GroupClock } from './clock.ts'
 import { FetchConnection } from './fetchConnection.ts'
 import { GroupChannel, type GroupConnection } from './network.ts'
+import { connectionTcpOf } from './retransmission.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
 import { endWhenSteady } from './steady.ts'
 
@@ -118,12 +119,15 @@ class Group implements GroupContext, SimpleNetwork {
     this.series = { lag: [0, this.received()], commits: [], progress: this.progress?.series ?? [] }
     this.troubleEvents = new Int32Array(world.consumers.length).fill(RUN_EVENT)
     this.draw = seededDraws(world)
-    this.connections = world.consumers.map((_, index) => ({
-      requests: new GroupChannel(this.clock, world.tcp, world.latency, (request) => this.coordinator.receive(request)),
-      responses: new GroupChannel(this.clock, world.tcp, world.latency, (response) =>
-        this.consumers[index]?.receive(response),
-      ),
-    }))
+    this.connections = world.consumers.map((_, index) => {
+      const tcp = connectionTcpOf(world, index, 'coordinator')
+      return {
+        requests: new GroupChannel(this.clock, tcp, world.latency, (request) => this.coordinator.receive(request)),
+        responses: new GroupChannel(this.clock, tcp, world.latency, (response) =>
+          this.consumers[index]?.receive(response),
+        ),
+      }
+    })
     this.coordinator = createCoordinator(this)
     this.consumers = world.consumers.map((_, index) => createConsumer(this, index))
     this.fetchConnections = this.consumers.map((consumer, index) => new FetchConnection(this, index, consumer))

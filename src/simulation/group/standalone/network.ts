@@ -1,15 +1,14 @@
 // Models      the connection between a consumer and its coordinator. Like TCP, it keeps the order of messages and
-//             delivers them with the first retransmission after a cut.
+//             delivers them with the first retransmission after a cut, or on a new connection.
 // Leaves out  FindCoordinator. A request that outlasts its timeout is delivered, where Kafka would send a new one.
 
 import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
 import { NEVER } from '../../../base/core/time.ts'
-import type { GroupTcp } from '../input/world.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
 import { Queue } from '../queue.ts'
 import type { QueuedTimer } from '../timers.ts'
 import type { GroupClock } from './clock.ts'
-import { RetransmissionWait } from './retransmission.ts'
+import { type ConnectionTcp, RetransmissionWait } from './retransmission.ts'
 
 /** One direction of a connection. */
 export class GroupChannel<Message> {
@@ -23,7 +22,7 @@ export class GroupChannel<Message> {
   /** @param latency one way, in ms */
   constructor(
     private readonly clock: GroupClock,
-    tcp: GroupTcp | undefined,
+    tcp: ConnectionTcp | undefined,
     public latency: number,
     deliver: (message: Message) => void,
   ) {

@@ -3,7 +3,7 @@
 
 import type { Instant, Ms } from '../../../base/core/time.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
-import type { DataKernel } from '../../../base/kafka/kernel/dataSchedule.ts'
+import type { KernelTimers } from '../../../base/kafka/kernel/types.ts'
 import type { QuorumBehavior } from './behavior.ts'
 
 /** The settings that all nodes share. The letters are their symbols in formulas. */
@@ -28,8 +28,6 @@ export type QuorumConfig = {
 
 /** The network client waits this long before it connects again (KafkaRaftManager.buildNetworkClient). Not configurable. */
 export const RECONNECT_BACKOFF_MS = 50
-/** A new connection needs one round trip for TCP, and one for ApiVersions. TLS and SASL would add more. */
-export const SETUP_ROUND_TRIPS = 2
 
 export const messageKinds = [
   'Fetch',
@@ -160,8 +158,8 @@ export type QuorumWorld = {
   readonly config: QuorumConfig
   /** False if the Raft threads use the network directly, as in the recordings of KafkaRaftClient. */
   readonly hasNetworkClients: boolean
-  /** It retransmits the messages that a cut drops. The recordings of KafkaRaftClient have no TCP, so a cut loses them. */
-  readonly kernel?: DataKernel
+  /** It retransmits the messages and SYNs that a cut drops. The recordings of KafkaRaftClient have no TCP, so a cut loses them. */
+  readonly kernel?: KernelTimers
   readonly voters: readonly number[]
   readonly observers: readonly number[]
   /** The default one-way latency, also from a node to itself. `latencies` overrides it. */

@@ -101,3 +101,4 @@ export const QUEUED_FOR_NEW_CONNECTION = rule('queued-for-new-connection', 'clie
 // The active controller, and the kernel.
 export const PERIODIC_RECORD = rule('periodic-record', 'setting', settingKeys.idleInterval)
 export const RETRANSMITTED = rule('quorum-retransmitted', 'kernel')
+export const QUEUED_FOR_SYN = rule('queued-for-syn', 'kernel')

@@ -193,6 +193,7 @@ const recordSkipped: EventDescriber = (trace, event) => [
 ]
 
 function fetchesAgain(trace: Trace, event: EventIndex): EventText {
+  if (hasRule(trace, event, rule.FETCH_RECONNECTED)) return ['can fetch again, because it has opened a new connection']
   return hasRule(trace, event, rule.FETCH_RETRANSMITTED)
     ? ['can fetch again, because TCP has retransmitted its lost Fetch']
     : ['gives up on its lost Fetch, and fetches on a new connection']

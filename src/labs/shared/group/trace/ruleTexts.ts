@@ -128,6 +128,11 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
     source: 'NetworkClient.handleTimedOutRequests',
     description: 'The consumer closes the connection of a Fetch that has had no response for its request timeout.',
   },
+  'consumer-reconnected': {
+    source: 'Linux tcp_retransmit_timer; NetworkClient.handleTimedOutConnections',
+    description:
+      'The consumer has closed its connection during the cut. A new one opens with the first connection request (SYN) after the cut, and TCP pauses longer and longer between those.',
+  },
   'stored-at-poll': {
     source: 'rd_kafka_update_app_pos',
     description:
