@@ -78,6 +78,14 @@ const mayPollLate = anyOf(
   ({ config }) => Object.keys(config.group ?? {}).some((key) => key.startsWith('max.poll.')),
   (_, { workload }) => 'timePerRecord' in workload && workload.timePerRecord >= 300,
 )
+/** Zones and the links of a quorum can have latencies of their own. */
+const hasLatencyAbove =
+  (limitMs: number): Condition =>
+  (_, { latency, workload }) => {
+    const zoneLatency = 'zoneLatency' in workload ? workload.zoneLatency : undefined
+    const links = 'links' in workload ? workload.links : undefined
+    return Math.max(latency, zoneLatency ?? 0, ...(links ?? []).map((link) => link.latency)) > limitMs
+  }
 
 export const corrections: readonly Correction[] = [
   {
@@ -524,6 +532,24 @@ export const corrections: readonly Correction[] = [
     text: 'If no consumer is left, the lag grows by all records that arrive.',
     labs: ['groups'],
     needs: [hasFault('crash', 'close', 'close without leaving', 'pause', 'cut link', 'slow batch')],
+  },
+  {
+    id: 'timeout-of-connection-in-use',
+    text: 'On a connection in use, TCP sends lost data again after the round trip plus 200 ms. Only a new connection waits for three round trips. This matters only if a round trip takes more than 100 ms.',
+    labs: ['client', 'requests', 'quorum', 'groups', 'failover'],
+    needs: [anyOf(hasLatencyAbove(50), hasFault('slow link'))],
+  },
+  {
+    id: 'window-of-a-buffer',
+    text: 'A receive buffer gives a TCP window of its own size, and a buffer that the kernel sizes gives 3 MiB. So a connection over a distance carries fewer records.',
+    labs: ['failover'],
+    needs: [hasLatencyAbove(1)],
+  },
+  {
+    id: 'new-connection-after-cut',
+    text: 'A new connection across a cut link opens only when one of its SYNs gets through. So after a long cut, controllers and consumers need some seconds to connect again. A controller’s request also waits behind one that the cut has dropped, and a new leader works only when a majority can connect to it.',
+    labs: ['quorum', 'groups'],
+    needs: [hasFault('cut link', 'cut zone')],
   },
 ]
 

@@ -60,7 +60,11 @@ test.each(Object.entries(expectedLines))('%s has its messages and notes in order
 })
 
 test('a busy range has 60 messages, lost and delivered, and counts the others', async () => {
-  const snapshot = shownRun('five-voters', () => ({ view: { compared: [0, 1] } }))
+  // Each connection loses only one message, so it takes nine voters to lose more than 30.
+  const snapshot = shownRun('five-voters', ({ world }) => {
+    const nodes = [...world.nodes, ...['n6', 'n7', 'n8', 'n9'].map((name) => ({ ...world.nodes[0], name }))]
+    return { world: { ...world, nodes }, view: { compared: [0, 1] } }
+  })
   const { model, scenario, traces } = snapshot
   const total = [0, 1].flatMap((variant) => model.events.sequence(traces[variant], scenario, variant).messages).length
   const lines = await linesOf(snapshot)

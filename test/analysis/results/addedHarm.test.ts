@@ -60,7 +60,7 @@ test('a failure that the example already had is not added', () => {
 
 test('if other seeds disagree, the headline says so', () => {
   const run = runAfter('return-of-a-node', (scenario) =>
-    withValue('controller.quorum.fetch.timeout.ms', 10_000)(withIdleLog(scenario)),
+    withValue('controller.quorum.fetch.timeout.ms', 9000)(withIdleLog(scenario)),
   )
   expect(tonesOf(headlineOf(run, [1, 2]))).toEqual(['good'])
   const tested = analyzed(run, [1, 2])

@@ -115,8 +115,6 @@ test('the shown run is typical, or the question states its condition', () => {
   const exceptions = {
     'heartbeat-interval': 'About 1 seed in 5 removes the consumer. The question says that it takes unlucky timing.',
     'two-request-timeouts': 'Only some seeds need two request timeouts. The question says that the timing is unlucky.',
-    'one-way-cuts':
-      'A released id keeps its seed, which has 5 elections where most have 3. The question says that the timing is unlucky.',
   }
   const tested = [...Object.keys(exceptions), ...sampledInputs(allPresets()).map(({ id }) => id)]
   expectOfAll(({ id, scenario }) => {

@@ -61,14 +61,14 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
   ['begin-quorum-epoch', 'to lose it does nothing, to get it does not help', ['n1 leads epoch 1, margin 1480', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['begin-quorum-epoch-lost-first', 'from 3.9.1 on a voter finds its leader by itself', ['n1 leads epoch 6, margin 1480', 'n1 leads epoch 6, margin 1480', 'n1 leads epoch 1, margin 1480', 'n1 leads epoch 1, margin 1480']],
   // The recorder's cut lost messages for good. Here TCP delivers the voter's last request, so it is back an epoch sooner.
-  ['return-of-a-node', 'who comes back leads, unless it has to ask first', ['n3 leads epoch 5, margin 1480', 'n3 leads epoch 5, margin 1480', 'n1 leads epoch 1, margin 1040']],
+  ['return-of-a-node', 'who comes back leads, unless it has to ask first', ['n3 leads epoch 5, margin 1480', 'n3 leads epoch 5, margin 1480', 'n1 leads epoch 1, margin 248']],
   ['leader-cut-off', 'the others elect one of them', ['n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480', 'n2 leads epoch 3, margin 1480']],
   ['bound-249-250', 'one millisecond is between peace and churn', ['n1 leads epoch 1, margin 2', 'n1 leads epoch 5, margin 500', 'n1 leads epoch 1, margin 2', 'n1 leads epoch 3, margin 500']],
   ['below-the-bound', 'what is below the bound is stable, what is at it is not', ['n1 leads epoch 1, margin 80', 'n2 leads epoch 2, margin 500']],
   ['asymmetric-latency', 'the sum counts', ['n1 leads epoch 1, margin 150', 'n2 leads epoch 4, margin 500', 'n2 leads epoch 2, margin 500']],
   ['leader-pause', 'one millisecond of a pause', ['n1 leads epoch 1, margin 1', 'n2 leads epoch 2, margin 1480', 'n1 leads epoch 1, margin 1', 'n2 leads epoch 2, margin 1480']],
   ['clean-resign', 'the first successor leads', ['n2 leads epoch 2, margin 1480', 'n2 leads epoch 2, margin 1480', 'n2 leads epoch 2, margin 1480']],
-  ['one-way-cuts', 'the leader changes in 3.9, and stays with pre-vote', ['n3 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480', 'n2 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480']],
+  ['one-way-cuts', 'the leader changes in 3.9, and stays with pre-vote', ['n2 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480', 'n2 leads epoch 4, margin 1480', 'n1 leads epoch 1, margin 1480']],
   ['five-voters', 'two followers of four are enough, one is not', ['nobody leads, margin 480', 'n1 leads epoch 1, margin 480', 'nobody leads, margin 480']],
   ['churn-with-pre-vote', 'pre-vote helps nobody where all time out', ['n3 leads epoch 12, margin 500', 'n2 leads epoch 8, margin 500', 'n1 leads epoch 7, margin 500']],
   ['one-slow-follower', 'with pre-vote the slow one disturbs nobody', ['n3 leads epoch 8, margin 180', 'n1 leads epoch 1, margin 180', 'n1 leads epoch 1, margin 180']],
@@ -99,8 +99,8 @@ describe('the key events of each preset', () => {
 
   test('G11, G12: the leader steps down when the voter returns', () => {
     const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roleChanges(trace))
-    expect(old?.filter((line) => line.includes('n1'))[0]).toBe('8015 n1 Unattached 4')
-    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('8015 n1 Unattached 4')
+    expect(old?.filter((line) => line.includes('n1'))[0]).toBe('8115 n1 Unattached 5')
+    expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('8060 n1 Unattached 5')
     expect(preVote?.some((line) => line.includes('n1'))).toBe(false)
   })
 

@@ -28,8 +28,8 @@ test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is
   const world = { nodes: 3, latency: 40, faults: [{ kind: 'cut link', node: 0, at: 3000, until: 7000 }] }
   const variants = [{ kafka: '4.3', config: { 'controller.quorum.fetch.timeout.ms': 300, ...IDLE_LOG } }]
   const [{ periods }] = expectTimerLaws(parse({ lab: 'quorum', until: 8000, world, variants })).groups
-  expect(periods.filter(({ node, deadline }) => node === 'n1' && deadline === 7611)).toMatchObject([
-    { timer: 'successor-backoff', armedAt: 7111 },
+  expect(periods.filter(({ node, deadline }) => node === 'n1' && deadline === 7805)).toMatchObject([
+    { timer: 'successor-backoff', armedAt: 7305 },
   ])
 })
 
