@@ -551,6 +551,12 @@ export const corrections: readonly Correction[] = [
     labs: ['quorum', 'groups'],
     needs: [hasFault('cut link', 'cut zone')],
   },
+  {
+    id: 'settled-failover',
+    text: 'An automatic run goes on while the producer’s queue grows or records still fail, and waits for a return to the preferred leader that is due within 60 s.',
+    labs: ['failover'],
+    needs: [(_, __, until) => until === 'auto'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -44,7 +44,7 @@ test('an upgrade that ends unnecessary elections does not look worse', async () 
     Typical result and range in 50 runs:
     Outcome | Today | Proposal
     Elections | 7 (6 to 9) | none, better
-    No working leader | 1.2 s (1 to 1.6 s) | none, better"
+    No working leader | 1 s (1 ms to 1.6 s) | none, better"
   `))
 
 test('an upgrade lists the default that decides an outcome', async () =>
@@ -90,7 +90,7 @@ test('a lucky run of today does not hide the gain of a proposal', async () =>
     ),
   ).toMatchInlineSnapshot(`
     "Writes stop for 60 s today, and for 10 s with the proposal, in 2 of 6 partitions (up to 7.6 s in 4 more)
-    Typical result and range in 15 runs:
+    Typical result and range in 13 runs:
     Outcome | Today | Proposal
     Writes stop | 60 s (33 to 61 s) | 10 s, better (10 to 11 s)
     No record is lost, no send fails, no record is duplicated, and the records stay in order."
@@ -103,7 +103,7 @@ test('a group that falls behind in both variants says so', async () =>
     ),
   ).toMatchInlineSnapshot(`
     "Reading stops for 46 s today, and for 6.5 s with the proposal, but the group falls behind by 612 records per minute today, and by 604 with the proposal, which is about the same
-    The result is still not final after 35 min: the lag keeps growing.
+    The result is still not final after 2107 s: the lag keeps growing.
     Typical result and range in 11 runs:
     Outcome | Today | Proposal
     Lag grows per minute | 610 (609 to 612) | 603 (602 to 604)
