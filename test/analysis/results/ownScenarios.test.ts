@@ -10,7 +10,8 @@ const crash = (at: string) => [{ kind: 'crash', node: 0, at }]
 test.each<[string, object, RegExp]>([
   ['a session timeout that a broker rejects', { lab: 'groups', world: { faults: crash('10s') }, variants: [{ config: { 'session.timeout.ms': '5s' } }] }, /INVALID_SESSION_TIMEOUT/],
   ['a setting without an effect', { lab: 'groups', variants: [{ config: { 'group.consumer.session.timeout.ms': '50s' } }] }, /applies only with group.protocol=consumer/],
-  ['a fault of a consumer without partitions', { lab: 'groups', world: { workload: { partitions: 1 }, faults: crash('20s') } }, /consumer 1 does not stop any reads/],
+  ['a fault of a consumer that has the partition in some runs', { lab: 'groups', world: { workload: { partitions: 1 }, faults: crash('20s') } }, /^In 3\d of 100 runs, reading stops for 4\d\ss/],
+  ['a fault of a consumer without partitions', { lab: 'groups', view: { drawnRun: 0 }, world: { workload: { partitions: 1 }, faults: crash('20s') } }, /consumer 1 does not stop any reads/],
   ['the lag of skipped time', { lab: 'groups', until: '1h', measure: 'lag', world: { nodes: 1, faults: crash('20s') } }, /a lag of 143,2\d\d records/],
   ['records that are due after the end', { lab: 'requests', until: '10s', world: { faults: [{ kind: 'black hole', node: 0, at: '5s' }], workload: { calls: [{ what: 'send', count: 10, every: '30s' }] } } }, /so its results are not final.* fails to send 3 records/],
   ['failed records that were written', { lab: 'requests', world: { faults: [{ kind: 'cut link', way: 'from broker', node: 0, at: '1.5s' }], workload: { partitions: 1, calls: [{ what: 'send', count: 5, every: '1s' }] } } }, /(\d) records as failed.*\1 failed records are in the log/s],

@@ -70,8 +70,8 @@ export function isBlink(measure: Measure, reading: Reading | undefined): boolean
  * cut through a group. For example, writes stop for up to 0.3 s in half of the runs, and for 1 s to 1.1 s in the others.
  * Only a few of those count as a problem, but all of them are unlucky.
  *
- * A wide gap further up comes first, unless few runs are above it. If reading stops for 2 s in most runs and for 45 s in the
- * others, all are harmed, but only the 45 s are bad luck.
+ * The gap can also be further up, unless few runs are above it. If reading stops for 2 s in most runs and for 45 s in the
+ * others, all are harmed, but only the 45 s are bad luck. A gap that wide even comes before one further down.
  */
 function findUnluckyRuns(measure: Measure, runs: readonly MeasuredRun[]): readonly MeasuredRun[] {
   if (measure.better === 'more') return []
@@ -83,17 +83,21 @@ function findUnluckyRuns(measure: Measure, runs: readonly MeasuredRun[]): readon
   const firstHarmed = runs.findIndex((each) => isHarmed(each) || isLongWait(each))
   if (firstHarmed < 0) return []
 
-  const isAboveWideGap = (each: MeasuredRun, index: number): boolean =>
-    index > firstHarmed &&
-    runs.length - index > RARE_SHARE * runs.length &&
-    isWorse(runs[index - 1], each, measure.unit === 'ms' ? thresholds.otherGroup : thresholds.otherCause)
-  const firstAboveGap = runs.findLastIndex(isAboveWideGap)
-  if (firstAboveGap > 0) return runs.slice(firstAboveGap)
-
-  for (let index = firstHarmed; index > 0; index--) {
-    if (isWorse(runs[index - 1], runs[index], thresholds.lucky)) return runs.slice(index)
-  }
-  return []
+  const isAboveGap = (index: number, threshold: Threshold): boolean =>
+    index > 0 && isWorse(runs[index - 1], runs[index], threshold)
+  const lowerIndexes = [...runs.keys()].filter((index) => index <= firstHarmed)
+  // Whether a run ends during a wait is chance, unless that wait never ends.
+  const isCutOff = ({ ending, reading }: MeasuredRun): boolean => ending === 'open' && !reading?.isEndless
+  const higherIndexes = [...runs.keys()].filter(
+    (index) => index > firstHarmed && index < (1 - RARE_SHARE) * runs.length && !isCutOff(runs[index]),
+  )
+  // A count of 3 beside one of 1 is no other kind of run.
+  const higherWaits = measure.unit === 'ms' ? higherIndexes : []
+  const firstUnlucky =
+    higherIndexes.findLast((index) => isAboveGap(index, thresholds.otherCause)) ??
+    lowerIndexes.findLast((index) => isAboveGap(index, thresholds.lucky)) ??
+    higherWaits.find((index) => isAboveGap(index, thresholds.otherGroup))
+  return firstUnlucky === undefined ? [] : runs.slice(firstUnlucky)
 }
 
 /** Returns `3 of 50 runs`, or `some runs` if the odds are not known. */
