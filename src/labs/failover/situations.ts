@@ -30,6 +30,11 @@ export function listSituations(scenario: Scenario, at: number): Situation[] {
       hitsAllNodes: true,
       endsInError: true,
     },
+    // Without any broker, a producer can lose its metadata and fail at max.block.ms. Here, the delivery timeout decides.
+    {
+      ...failure('an unreachable leader', 'if the producer cannot reach the leader', 'cut link', {}, 'firstError'),
+      endsInError: true,
+    },
   ]
   if (replicas > 1) {
     situations.push(

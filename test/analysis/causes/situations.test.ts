@@ -197,3 +197,13 @@ test.each([
   expect(note).not.toContain('What to set')
   expect(note.match(/\S*\w\S*/g).length).toBeLessThan(280)
 })
+
+test('elections that never end have no count, and are no better for being fewer', () => {
+  const FETCH = 'controller.quorum.fetch.timeout.ms'
+  const linesOf = (today, proposed) => {
+    const system = blankOf('quorum')
+    return textOf(situationsOf(propose(inputOf(system, FETCH).set(system, [0], today), FETCH, proposed)))
+  }
+  expect(linesOf(1000, 500)).toMatch(/Worse: If the leader pauses for 1 s, the elections never end/)
+  expect(linesOf(400, 499)).not.toMatch(/Better: If the leader pauses[^.]*elections/)
+})

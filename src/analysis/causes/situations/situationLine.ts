@@ -17,6 +17,7 @@ import type { OutcomeMark } from '../../results/outcomes/judge.ts'
 import { findLargeChange, isMark, judge } from '../../results/outcomes/judge.ts'
 import { isMinorChange, sortOutcomes } from '../../results/outcomes/leadOutcome.ts'
 import type { Situation } from '../../results/remedy.ts'
+import { scenarioOfCase } from '../../trials/sharedCases.ts'
 import { describeMove, describeReading } from '../effects.ts'
 import type { PairedCase } from './pairedCases.ts'
 import { listJudgedMeasures } from './pairedCases.ts'
@@ -57,7 +58,7 @@ export function judgeSituation(
     direction,
     text: `${capitalize(label)}, ${share}${clauses.join(', but ')}.`,
     isSerious: direction === 'worse' && !situation.endsInError && isSerious(scenario, id, example),
-    scenario: { ...asInTrials(model, scenario), measure: id, view: { drawnRun: example.index } },
+    scenario: { ...asInTrials(model, scenario, example.index), measure: id, view: { drawnRun: example.index } },
   }
 }
 
@@ -120,8 +121,9 @@ function describeChange({ scenario, isEdit }: SituationPair, id: string, { readi
   return [describeMove(scenario, { id, was, is }, earlier)]
 }
 
-/** The trials of a large system are reduced runs, and an exact one would have other figures. */
-function asInTrials(model: LabModel, scenario: Scenario): Scenario {
-  const isReduced = [0, 1].some((variant) => model.reductionOf?.(variantAlone(scenario, variant)))
+/** The trials of a large system or of a late case are reduced runs, and an exact one would have other figures. */
+function asInTrials(model: LabModel, scenario: Scenario, caseIndex: number): Scenario {
+  const ofCase = scenarioOfCase(model, scenario, caseIndex) ?? scenario
+  const isReduced = [0, 1].some((variant) => model.reductionOf?.(variantAlone(ofCase, variant)))
   return isReduced ? withDetail(scenario, 'reduced') : scenario
 }
