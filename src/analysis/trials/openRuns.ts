@@ -17,6 +17,11 @@ export class OpenRuns {
     private readonly firstByKind = new Map<string, Measurement | undefined>(),
   ) {}
 
+  /** Whether any run has needed its last timers. */
+  get hasRuns(): boolean {
+    return this.firstByKind.size > 0
+  }
+
   copy(): OpenRuns {
     return new OpenRuns(this.requirements, new Map(this.firstByKind))
   }

@@ -203,9 +203,9 @@ export class FailureTest extends CaseCheck {
 
   private *lastStage(): Experiment<FailureTest> {
     yield* this.runSample()
-    // A run in which a wait does not end is long, and no other run can be worse.
-    const isDone = (): boolean =>
-      this.statusFor() === 'fails' && (!this.findsWorstValues || this.endlessWait !== undefined)
+    // A run in which a wait outlasts the usual timers is long, and another run can hardly be worse.
+    const hasLongRun = (): boolean => this.endlessWait !== undefined || this.laterOutcomes.hasRuns
+    const isDone = (): boolean => this.statusFor() === 'fails' && (!this.findsWorstValues || hasLongRun())
     const fails = (): boolean => this.statusFor() === 'fails'
     const isOpen = this.required.some((_, n) => this.isUndecided(n))
     if (this.obstacle === undefined && isOpen) {
