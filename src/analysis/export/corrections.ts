@@ -56,6 +56,8 @@ const classicProtocol: Condition = (...all) => !consumerProtocol(...all)
 const hasBacklog: Condition = (_, { workload }) => 'backlog' in workload && Boolean(workload.backlog)
 const hasUnevenShares: Condition = (_, { nodes, workload }) =>
   'partitions' in workload && Number(workload.partitions) % nodes.length > 0
+const hitsEachConsumer: Condition = (_, { nodes, faults }) =>
+  nodes.every((_node, index) => faults.some(({ on, node }) => on && node === index))
 const hasCombinedNodes: Condition = (_, { workload }) => 'combinedNodes' in workload && Boolean(workload.combinedNodes)
 const mayLoseController = anyOf(
   hasCombinedNodes,
@@ -531,7 +533,7 @@ export const corrections: readonly Correction[] = [
     id: 'lag-without-consumers',
     text: 'If no consumer is left, the lag grows by all records that arrive.',
     labs: ['groups'],
-    needs: [hasFault('crash', 'close', 'close without leaving', 'pause', 'cut link', 'slow batch')],
+    needs: [hitsEachConsumer],
   },
   {
     id: 'timeout-of-connection-in-use',
