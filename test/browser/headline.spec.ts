@@ -30,7 +30,7 @@ for (const width of [1440, 1024, 390])
     page,
   }) => {
     await openLab(page, RETURN_ON_IDLE_LOG)
-    await setValue(page, 'Fetch timeout', '10 s')
+    await setValue(page, 'Fetch timeout', '9.2 s')
     await page.setViewportSize({ width, height: 900 })
     await expect(headline(page).locator('.tone-good')).toHaveText(/no\selections/)
     await framesLater(page)

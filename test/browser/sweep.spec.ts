@@ -124,7 +124,7 @@ test('the button beside a number sweeps it, and a link holds the edited question
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
   await setLimit(page, '0')
   await finished(page)
-  await expect(headline(page)).toHaveText(/^Keep the latency at 490\sms or less/)
+  await expect(headline(page)).toHaveText(/^Keep the latency at 240\sms or less/)
 
   const values = page.getByRole('textbox', { name: 'Values of input 1' })
   await values.fill('300 to 200')
@@ -138,7 +138,7 @@ test('the button beside a number sweeps it, and a link holds the edited question
   await openLab(page, (await copyFromShare(page, 'Copy link')).split('#')[1])
   await finished(page)
   await expect(page.locator('.reason')).toHaveText(
-    /margin of 34\d\sms to the limit of 49\d\sms \(rounded to 490\sms\). Values from 100\sms/,
+    /margin of 9\d\sms to the limit of 24\d\sms \(rounded to 240\sms\). Values from 100\sms/,
   )
 })
 

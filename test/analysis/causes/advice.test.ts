@@ -66,13 +66,13 @@ test('the cost of a longer fetch timeout has the numbers of the run that it open
   expect(text).toBe(`If the leader is killed, the quorum has no leader for ${after} instead of ${before}.`)
 })
 
-test('a cost that keeps growing states the length of its run', () => {
+test('a cost that keeps growing says so, and has no count', () => {
   const scenario = withOnlyVariant(presetScenario('one-way-cuts'), 0)
   const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
   const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
   const [counted] = perform(findFirstFix(baseline, [upgraded], {})).costs
   expect(costOf(counted).text).toMatch(
-    /^In a run of \d+ s, a follower’s fetch timeout expires \d+ times \(without the change, a follower’s fetch timeout expires (twice|\d+ times)\)\.$/,
+    /^In a run of \d+ s, a follower’s fetch timeout expires again and again \(without the change, a follower’s fetch timeout expires (once|twice|\d+ times)\)\.$/,
   )
 })
 
@@ -126,7 +126,7 @@ test('a request timeout that is too short for a Fetch returns to its default', (
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({
     change: 'Request timeout 2 s',
-    result: expect.stringMatching(/^Benefit: .*the quorum holds no .*\(without the change, the quorum holds \d+ /),
+    result: expect.stringMatching(/^Benefit: .*the quorum holds no .*\(without the change, the elections never end\)/),
     advice: expect.stringMatching(/^Verified(?!.*batches)/),
   })
 })

@@ -115,7 +115,7 @@ describe('advice', () => {
     }).variants
     expect(measures.elections.value).toBe(0)
     expect(changes[0].result).toMatch(
-      /^Benefit: .*the fetch timeout never expires \(without the change, a follower’s fetch timeout expires \d+ times/,
+      /^Benefit: .*the fetch timeout never expires \(without the change, a follower’s fetch timeout expires again and again/,
     )
   })
 

@@ -70,5 +70,5 @@ test('a connection that cannot carry the load is a backlog with a cause, and no 
   const [variant] = reportOf(analyzed(runScenario(file('advice/saturated-link')))).variants
   expect(JSON.stringify(variant)).not.toMatch(/a backoff|The cause was not found/)
   expect(JSON.stringify(variant)).toContain('25 s behind earlier requests')
-  expect(variant.cause).toEqual({ kind: 'setting', inputs: ['batch.size'] })
+  expect(variant.cause).toEqual({ kind: 'setting', inputs: ['batch.size', 'delivery.timeout.ms'] })
 })

@@ -68,12 +68,6 @@ test('a system stays that of the list with another client or value of its timeou
   expect(isListedSystem(edited(choice.key, 'nodes=5'), choice)).toBe(false)
 })
 
-test('on a slow link, the range of the delivery timeout names the record rate', () => {
-  const system = edited('request.timeout.ms', 'latency=25', 'rate=50')
-  const sides = readSides(system, { timeout: 'delivery.timeout.ms' })
-  expect(describeTestedSystem(system, sides)).toContain('a latency of 25 ms, 50 records per second')
-})
-
 // biome-ignore format: one line a case.
 test.each([
   [SESSION, [], 'Kafka 4.4, 3 Java consumers, the classic protocol and default settings'],

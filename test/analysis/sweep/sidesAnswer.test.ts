@@ -15,7 +15,7 @@ import { stateNeeds } from '../../../src/analysis/sweep/sides/answer/prompt.ts'
 import { readSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { mainRangeOf } from '../../../src/analysis/sweep/sides/suggestion.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
-import { fromFile } from '../../../src/base/scenario/file.ts'
+import { fromFile, fromValue } from '../../../src/base/scenario/file.ts'
 import { readableDuration } from '../../../src/base/scenario/inputs/readableValue.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
@@ -144,3 +144,15 @@ test('if max.block.ms would expire first, the answer raises it too, and both lin
   }
   expect([suggestion.applied.lines.slice(0, 1), suggestion.applied.lines].map(statusWith)).toEqual(['fails', 'holds'])
 })
+
+test.each([
+  [1, 0, /up to 1 records\/s\. A busier producer .* also held with 10 records\/s\./],
+  [60, 1000, /up to 60 records\/s\. With 600 records\/s, records fail even with the suggested value/],
+])(
+  'the range of the delivery timeout says up to which rate it holds, with %d records/s of %d bytes',
+  (rate, recordSize, text) => {
+    const { scenario } = fromValue({ lab: 'failover', world: { latency: 100, workload: { rate, recordSize } } })
+    const sweep = swept(scenario, { timeout: 'delivery.timeout.ms', delay: 40_000, limit: 90_000 })
+    expect(normalizeSpaces(sweepToText(sweep, OPTIONS)).replace(/\s+/g, ' ')).toMatch(text)
+  },
+)

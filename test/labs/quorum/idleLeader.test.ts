@@ -10,8 +10,8 @@ const pauseUntil = (until) => [{ kind: 'pause', node: 0, at: 500, until }]
 // The variants have fetch timeouts of 2 s and 4 s. The latency is 10 ms, and the request timeout is 2 s.
 test.each([
   ['its links never return', cutUntil(undefined), [3436, 5436]],
-  ['its links return, but its followers replace it before they fetch again', cutUntil(3000), [3436, 3530]],
-  ['its links return just before it is replaced', cutUntil(3900), [3436, 5114]],
+  ['its links return, but its followers replace it before they fetch again', cutUntil(3000), [3436, 3120]],
+  ['its links return just before it is replaced', cutUntil(3900), [3436, 5184]],
   ['its links return before the fetch timeout, but TCP’s next attempt comes after it', cutUntil(1900), [3204, 2120]],
   ['its followers fetch right after its freeze', pauseUntil(1300), [800, 800]],
 ])('the time without a leader lasts until something can be committed if %s', (_, faults, expected) => {

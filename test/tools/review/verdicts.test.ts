@@ -132,7 +132,7 @@ test('a loss that no run shows is not printed as 0', () => {
 })
 
 const crowd = { partitions: 300, consumers: 60, rate: 2000 }
-const saturated = { ...busy, recordSize: 1000, latency: 20 }
+const saturated = { ...busy, recordSize: 1000, latency: 15 }
 
 test.each([
   ['consumers-deployed', crowd, 590_000, 1],
