@@ -101,6 +101,7 @@ export const groupWordings = {
     },
   },
   'ends with lag': {
+    clauseIfGrowing: 'the lag keeps growing',
     clause: ({ amount }) => say`the group ends with a lag of ${amount}`,
     figure: ({ amount }) => say`lag of ${amount}`,
     pair: (a, b) => say`the group ends with a lag of ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,

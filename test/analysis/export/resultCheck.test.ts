@@ -133,6 +133,12 @@ test.each([
 ])('a group of %s with the protocol %s and a %s has the special corrections %j', (kafka, protocol, kind, ids) => {
   const variants = [{ kafka, config: protocol ? { 'group.protocol': protocol } : {} }]
   const group = fromValue({ lab: 'groups', world: { faults: [{ kind, node: 0, at: 1000 }] }, variants }).scenario
-  const general = ['steps-of-a-rebalance', 'group-timers', 'lag-after-backlog', 'first-partition-after-rebalance']
+  const general = [
+    'steps-of-a-rebalance',
+    'group-timers',
+    'lag-after-backlog',
+    'first-partition-after-rebalance',
+    'lag-growth-after-fault',
+  ]
   expect(correctionsSince(0, group).flatMap(({ id }) => (general.includes(id) ? [] : id))).toEqual(ids)
 })

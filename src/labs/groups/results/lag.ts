@@ -28,8 +28,9 @@ export function lagGrowthOf(run: GroupRun): number {
   if (!isOverloaded(world) && !keepsRebalancing(run)) return 0
 
   // A group can work off a part of its backlog first, and then get stuck. Its total gain would hide that, so with a
-  // backlog only the second half counts.
-  const { lagGained, gainedIn } = world.backlog > 0 ? measureSecondHalf(run) : run
+  // backlog only the second half counts. The same goes for the records that pile up once, until a fault is noticed.
+  const hasOneTimeLag = world.backlog > 0 || (world.faults.length > 0 && !keepsRebalancing(run))
+  const { lagGained, gainedIn } = hasOneTimeLag ? measureSecondHalf(run) : run
   const recordsPerArrival = world.partitions * (world.recordsAtOnce ?? 1)
   // The lag jumps each time that records arrive. So a lag of up to two such arrivals is not growth.
   const isGrowing = lagGained > 0 && lag > 2 * recordsPerArrival
