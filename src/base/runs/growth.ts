@@ -1,11 +1,11 @@
-// Marks what was still growing when a trial ended without having settled.
+// Marks what was still growing when a trial ended.
 //
 // For example, writes do not resume, and 126 records have failed when the trial ends at 140 s. With a shorter delivery
 // timeout, the trial ends at 80 s with 66. Neither count is final, so both get `countedUntil`, and are not compared. If
 // records still fail after all timers have had their time, the count also gets `isEndless`, and misses any limit.
 
-import type { Reading, Readings } from '../core/measure.ts'
-import { timeOf } from '../core/trace/trace.ts'
+import type { Progress, Reading, Readings } from '../core/measure.ts'
+import { type Trace, timeOf } from '../core/trace/trace.ts'
 import { outlastsTimers } from './lastTimers.ts'
 import { mapReadings, withLaterOutcome } from './laterOutcome.ts'
 import type { Attempt } from './outcome.ts'
@@ -17,9 +17,23 @@ const MIN_LENGTH_FACTOR = 3
 /** A value grows with the run if it grows at least half as fast. */
 const MIN_GROWTH_SHARE = 0.5
 
-/** Returns the readings of a trial that has not settled, with its growing counts marked. */
+/** Returns whether a count goes on in a system that has settled, as the timeouts of a Fetch that is always held too long do. */
+export function recursWhenSettled({ events = [] }: Reading, trace: Trace, progress: Progress): boolean {
+  if (!('settledAt' in progress) || events.length <= 1) return false
+  return timeOf(trace, events[events.length - 1]) > progress.settledAt
+}
+
+/** Returns the readings of a trial, with its growing counts marked. */
 export function withOpenCounts(attempt: Attempt, faultsEndAt: number): Readings {
   const [trace] = attempt.traces
+  const [progress] = attempt.progress
+  if ('settledAt' in progress)
+    return mapReadings(attempt.readings[0], (reading) =>
+      recursWhenSettled(reading, trace, progress)
+        ? { isEndless: true, countedUntil: attempt.until, ...reading }
+        : reading,
+    )
+
   const lateFrom = faultsEndAt + LATE_SHARE * (attempt.until - faultsEndAt)
   const hasOutlastedTimers = outlastsTimers(attempt, 0)
   return mapReadings(attempt.readings[0], (reading) => {
