@@ -555,9 +555,15 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'settled-failover',
-    text: 'An automatic run goes on while the producer’s queue grows or records still fail, and waits for a return to the preferred leader that is due within 60 s.',
+    text: 'An automatic run goes on while the producer’s queue grows or records still fail, and waits for a return to the preferred leader that is due within 60 s, or that a lasting fault of a link can make harmful.',
     labs: ['failover'],
     needs: [(_, __, until) => until === 'auto'],
+  },
+  {
+    id: 'lag-growth-after-fault',
+    text: 'The growth of an overloaded group’s lag leaves out the records that piled up only once, while a fault was being noticed.',
+    labs: ['groups'],
+    needs: [(_, { faults }) => faults.some(({ on }) => on)],
   },
 ]
 

@@ -33,6 +33,6 @@ export const engine: LabEngine = {
     outage: withRaceMarked(failoverRun(trace, input), readings.outage),
   }),
   progress: (trace, input: FailoverInput, ...rest) =>
-    withLeaderCheck(engineOf(input).progress(trace, input, ...rest), trace),
+    withLeaderCheck(engineOf(input).progress(trace, input, ...rest), trace, input),
   lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
 }

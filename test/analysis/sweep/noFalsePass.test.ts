@@ -105,6 +105,12 @@ function reviewAndRepeat([file, row]): boolean {
   return expectPassesToLast(check, check.required)
 }
 
+/** A long run would be reduced by default, which is only an estimate. So it gets the detail that its trial had. */
+function withDetailOfTrial(scenario) {
+  if (scenario.lab !== 'failover') return scenario
+  return withDetail(scenario, modelOf(scenario).reductionOf({ ...scenario, until: 'auto' }) ? 'reduced' : 'exact')
+}
+
 /** Tests the first cases, and repeats the worst run of each requirement that passes for longer. Returns whether any passed. */
 function expectPassesToLast(check, requirements): boolean {
   perform(runJobs(check.first()))
@@ -112,7 +118,7 @@ function expectPassesToLast(check, requirements): boolean {
   const passed = requirements.filter((_, n) => statusOfTally(check.tallyOf(n)) === 'holds')
   for (const requirement of passed) {
     const tested = check.tallyOf(requirements.indexOf(requirement)).worst.scenario()
-    const longer = { ...tested, until: LONGER * tested.until }
+    const longer = withDetailOfTrial({ ...tested, until: LONGER * tested.until })
     const canBeExact = (longer.world.workload.rate * longer.until) / 1000 <= MOST_EXACT_RECORDS
     for (const repeated of canBeExact ? [longer, withDetail(longer, 'exact')] : [longer]) {
       const { value } = runScenario(repeated, { extend: false, triesExact: false }).readings[0][requirement.id]
@@ -200,3 +206,44 @@ test.each([
     expect((await verify({ lab: 'quorum', variants, requirements: ['elections = 0'] })).status).toBe(status)
   },
 )
+
+test('a count that recurs in a cluster that has settled misses any limit', async () => {
+  const file = {
+    lab: 'failover',
+    world: { workload: { recordEvery: '5 s', consumers: 1 }, faults: [] },
+    variants: [{ config: { consumer: { 'request.timeout.ms': 400 } } }],
+    requirements: ['fetchTimeouts <= 5000', 'lost = 0'],
+  }
+  expect((await verify({ ...file, requirements: ['fetchTimeouts <= 5000'] })).status).toBe('fails')
+})
+
+test('an automatic run waits for the return of a leader whose link is slow for good', () => {
+  const file = {
+    lab: 'failover',
+    world: {
+      workload: { rate: 50, recordSize: 1000 },
+      faults: [
+        { kind: 'shut down', node: 0, at: '2 s', until: '20 s' },
+        { kind: 'slow link', node: 0, at: '30 s', slower: 200 },
+      ],
+    },
+    variants: [{ config: { producer: { 'max.in.flight.requests.per.connection': 1 } } }],
+    requirements: ['failed = 0'],
+  }
+  expect(run({ ...file, until: 'auto' }).variants[0].measures.failed.value).toBeGreaterThan(0)
+})
+
+test('the records that pile up after a crash are no steady growth of the lag', async () => {
+  const file = {
+    lab: 'groups',
+    world: {
+      nodes: 2,
+      workload: { partitions: 2, recordEvery: 200, timePerRecord: 102 },
+      faults: [{ kind: 'crash', node: 1, at: '10 s' }],
+    },
+    variants: [{ config: {} }],
+    requirements: ['lag <= 5000', 'rebalances <= 3', 'unread <= 50 s'],
+  }
+  expect((await verify({ ...file, requirements: ['lagGrowth <= 15'] })).status).toBe('holds')
+  expect((await verify({ ...file, requirements: ['lagGrowth <= 10'] })).status).toBe('fails')
+})

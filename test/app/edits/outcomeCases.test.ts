@@ -102,11 +102,11 @@ test('a group that falls behind in both variants says so', async () =>
       '#c1.e.my-crash.1&title=My+consumer+group&partitions=9&rate=50&timePerRecord=50&variants=2&v1.kafka=3.9&v1.name=Today&v2.kafka=3.9&v2.name=Proposal&v2.clients.consumers=librdkafka&v2.session.timeout.ms=6000&preset=new&range=1811,64713&question=unread,session,poll.9e54399b',
     ),
   ).toMatchInlineSnapshot(`
-    "Reading stops for 46 s today, and for 6.5 s with the proposal, but the group falls behind by 612 records per minute today, and by 604 with the proposal, which is about the same
+    "Reading stops for 46 s today, and for 6.5 s with the proposal, but the group falls behind by 600 records per minute in both variants
     The result is still not final after 2107 s: the lag keeps growing.
     Typical result and range in 11 runs:
     Outcome | Today | Proposal
-    Lag grows per minute | 610 (609 to 612) | 603 (602 to 604)
+    Lag grows per minute | 600 | 600
     Reading stops | 46 s (44 to 46 s) | 6.5 s, better (4.1 to 9 s)
     Processed twice | 39 (9 to 81) | 34 (2 to 80)
     Other consumers stop | 1.1 s (186 ms to 2.3 s) | 904 ms (4 ms to 1.8 s)

@@ -37,7 +37,8 @@ export function estimateExpiryAt(run: FailoverRun, from: number): number | undef
   // The first third can have the wait for a new connection, which would hide a small growth.
   const thirdMs = (trace.until - from) / 3
   const earlierMs = findLongestWait(run, from + thirdMs, from + 2 * thirdMs)
-  const latestMs = findLongestWait(run, from + 2 * thirdMs, trace.until)
+  // A queue that grows is longest at the very end. A single delay before that is no growth.
+  const latestMs = findLongestWait(run, trace.until - Math.min(thirdMs, usualWait), trace.until)
   // A wait varies by one request, depending on when its record arrives.
   const growthMs = latestMs - earlierMs
   const hasGrown = growthMs > usualWait / 4 && latestMs > usualWait
