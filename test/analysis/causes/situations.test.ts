@@ -207,3 +207,8 @@ test('elections that never end have no count, and are no better for being fewer'
   expect(linesOf(1000, 500)).toMatch(/Worse: If the leader pauses for 1 s, the elections never end/)
   expect(linesOf(400, 499)).not.toMatch(/Better: If the leader pauses[^.]*elections/)
 })
+
+test('a count that is still growing when its trial ends is a lower bound', () => {
+  const situations = situationsOf(propose(blankOf('failover'), 'min.insync.replicas', 3))
+  expect(textOf(situations)).toMatch(/If the leader is killed, [^.]*at least \d+ records/)
+})

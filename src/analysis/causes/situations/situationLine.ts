@@ -2,6 +2,7 @@
 //
 // The figures are those of one case, which the line's link draws. It is the middle one of the cases that show the difference.
 
+import type { Reading } from '../../../base/core/measure.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -110,7 +111,7 @@ function isSerious(scenario: Scenario, id: string, { readings: [, after] }: Pair
 }
 
 function describeChange({ scenario, isEdit }: SituationPair, id: string, { readings }: PairedCase): string[] {
-  const [was, is] = readings.map((each) => each[id])
+  const [was, is] = readings.map((each) => withLowerBound(each[id]))
   if (!was || !is) return []
   const measure = labOf(scenario).measures[id]
   const earlier = isEdit ? 'before' : 'today'
@@ -119,6 +120,11 @@ function describeChange({ scenario, isEdit }: SituationPair, id: string, { readi
   const isGone = measure.harm !== undefined && measure.unit === 'count' && is.value === 0 && !is.hasNothingToCount
   if (isGone) return [`${describeReading(scenario, id, is)} (${formatCounted(was)} ${earlier})`]
   return [describeMove(scenario, { id, was, is }, earlier)]
+}
+
+/** A count that was still growing when its trial ended is stated with "at least". */
+function withLowerBound(reading: Reading | undefined): Reading | undefined {
+  return reading?.countedUntil === undefined ? reading : { ...reading, atLeast: true }
 }
 
 /** The trials of a large system or of a late case are reduced runs, and an exact one would have other figures. */
