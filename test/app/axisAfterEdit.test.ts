@@ -70,7 +70,7 @@ function expectResultInView(): boolean {
 /** Returns the times of the closest misses that Why tells. */
 function expectMissesInView(): number[] {
   const compared = comparedIn(shown(), appState().view.chosen.compared)
-  const steps = compared.flatMap((n) => storyIn(shown(), compared, n).steps)
+  const steps = compared.flatMap((n) => storyIn(shown(), n).steps)
   const misses = steps.filter(({ role }) => role === 'miss').map(({ at }) => at)
   expect(misses.filter((at) => at < axis().from || at > axis().to)).toEqual([])
   return misses

@@ -1,8 +1,9 @@
 // After any edit, the command draws the page's picture from the page's link.
 
 import { beforeAll, expect, test, vi } from 'vitest'
+import { headlineText } from '../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../src/analysis/answer/lead.ts'
 import { toMarkdownCard } from '../../src/analysis/export/markdown.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { endGesture } from '../../src/app/state/edits.ts'
 import { comparedIn } from '../../src/app/state/results.ts'

@@ -2,8 +2,9 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { headlineText } from '../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../src/analysis/answer/lead.ts'
 import { normalizeSpaces } from '../../src/analysis/export/transcript.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { findUrgentNote } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'

@@ -1,7 +1,8 @@
 // Collects what a user reads about a result, and moves a scenario to other releases and clients.
 
+import { headlineText } from '../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../src/analysis/answer/lead.ts'
 import { writtenTextsOf } from '../../src/analysis/results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { resultLines } from '../../src/analysis/results/text/resultText.ts'

@@ -2,17 +2,19 @@
 
 import { expect } from 'vitest'
 import { drawChoice } from '../../src/analysis/answer/drawChoice.ts'
+import { chooseDrawnRun } from '../../src/analysis/answer/drawnRun.ts'
+import { headlineText } from '../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../src/analysis/answer/lead.ts'
 import { withAdvice } from '../../src/analysis/causes/advice.ts'
 import { sampleRun } from '../../src/analysis/causes/sampleRun.ts'
 import { testSampledRun, testTable } from '../../src/analysis/causes/testTable.ts'
 import { reasonOf } from '../../src/analysis/export/reason.ts'
 import { reportOf } from '../../src/analysis/export/report.ts'
 import { withOnlyTable } from '../../src/analysis/results/analysis.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { shortResultsOf } from '../../src/analysis/results/headline/shortResults.ts'
 import { chooseCompared, comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
-import { SECOND_RESULT, textsOf } from '../../src/analysis/results/notes/note.ts'
+import { textsOf } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import type { Compared } from '../../src/analysis/results/result.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
@@ -52,13 +54,14 @@ export function withTable(run: Run, compared: Compared = chooseCompared(run)): R
 export function testedReportOf(scenario: Scenario) {
   const ownRun = runScenario(scenario, { eventLimit: limits.eventsHeadless })
   const sampled = perform(sampleRun(ownRun))
-  const run = drawChoice({ ...ownRun, analysis: withOnlyTable(sampled.tableRuns) })
+  const tabled = { ...ownRun, analysis: withOnlyTable(sampled.tableRuns) }
+  const run = drawChoice(tabled, perform(chooseDrawnRun(tabled, comparedOf(tabled))))
   return reportOf({ ...run, analysis: perform(testSampledRun(run, comparedOf(run), sampled)).table })
 }
 
 /** The notes about the other measures of the drawn run. */
 export const otherResultsOf = (run: Run, compared: Compared): string[] =>
-  textsOf(notesOf(run, compared).filter(({ id }) => id === 'harm' || id === SECOND_RESULT))
+  textsOf(notesOf(run, compared).filter(({ id }) => id === 'harm' || id === 'loss'))
 
 /** The headline of a scenario with its other results, and its reason, as plain text. */
 export function headlineTextsOf(scenario: Scenario, compared?: Compared, eventLimit?: number) {

@@ -11,8 +11,8 @@ import { findComparedColumns } from '../results/comparison/ownComparison.ts'
 import { comparedOf } from '../results/mainMeasure.ts'
 import type { Run } from '../results/run.ts'
 import type { AnsweredRun } from './answer.ts'
-import { answerComparison, answerEdit, chooseDrawnSeed } from './compare.ts'
-import { drawCase } from './drawChoice.ts'
+import { answerComparison, answerEdit } from './compare.ts'
+import { chooseDrawnRun, type DrawnChoice } from './drawnRun.ts'
 import { findEditComparison } from './editComparison.ts'
 
 type AnalysisOptions = {
@@ -22,18 +22,17 @@ type AnalysisOptions = {
   onComparison?(run: AnsweredRun): boolean
 }
 
-/** Returns the run to show, with its analysis. `draw` gets the scenario's own run with its table, and returns that run. */
+/** Returns the run to show, with its analysis. `draw` gets the scenario's own run with its table and the choice of that, and returns the run. */
 export function* analyzeRun(
   ownRun: Run,
-  draw: (run: Run) => Run,
+  draw: (run: Run, choice: DrawnChoice) => Run,
   options: AnalysisOptions = {},
 ): Experiment<AnsweredRun> {
   const sampled = yield* sampleRun(ownRun)
-  let run: AnsweredRun = draw({ ...ownRun, analysis: withOnlyTable(sampled.tableRuns) })
+  const tabled = { ...ownRun, analysis: withOnlyTable(sampled.tableRuns) }
+  let run: AnsweredRun = draw(tabled, yield* chooseDrawnRun(tabled, comparedOf(tabled)))
   if (findComparedColumns(ownRun.scenario)) {
-    const comparison = yield* answerComparison(run)
-    const { index } = run.isClicked ? { index: 0 } : yield* chooseDrawnSeed(run, comparedOf(run))
-    run = { ...(index > 0 ? drawCase(run, index) : run), comparison }
+    run = { ...run, comparison: yield* answerComparison(run) }
     if (options.onComparison?.(run) === false) return run
   }
   const tested = yield* testSampledRun(run, comparedOf(run), sampled)

@@ -6,7 +6,6 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { findComparedColumns } from '../results/comparison/ownComparison.ts'
 import { asHeading, variantName } from '../results/headline/variantNames.ts'
-import { withWorstVariant } from '../results/headline/worstVariant.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { chooseMainMeasure, comparedOf } from '../results/mainMeasure.ts'
 import { isInMillis } from '../results/measures.ts'
@@ -21,6 +20,7 @@ import type { Run } from '../results/run.ts'
 import { describeSideEffects, listFacts, listValues } from './changes.ts'
 import { findDoubt } from './doubts.ts'
 import { rankCandidates, stateLine } from './gainAndCost.ts'
+import { leadOf } from './lead.ts'
 import type { JudgedLine } from './lines.ts'
 import { chooseMainLines, chooseMarkedLines, judgeLines } from './lines.ts'
 import { toAnswerLine } from './plainLine.ts'
@@ -73,9 +73,9 @@ export const answerOf = (run: Run, variants: readonly number[]): Answer => {
 /** Returns the answer of a run for an output with room for all variants. The one that the page compares with comes first. */
 export function answerOfAllVariants(run: AnsweredRun): Answer {
   if (run.comparison) return run.comparison
-  const [reference] = orderForTable(run, withWorstVariant(run, comparedOf(run)))
+  const [reference] = orderForTable(run, comparedOf(run))
   const answer = answerOf(run, [reference, ...[...run.traces.keys()].filter((variant) => variant !== reference)])
-  return run.edit ? { ...answer, edit: run.edit.answer } : answer
+  return { ...answer, lead: leadOf(run, comparedOf(run)), ...(run.edit && { edit: run.edit.answer }) }
 }
 
 export function subjectOf(run: Run, shownVariants: readonly number[]): TableSubject {

@@ -2,18 +2,13 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { findComparedColumns } from '../results/comparison/ownComparison.ts'
-import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { rowNameOf } from '../results/outcomes/rowNames.ts'
-import { withOwnRun } from '../results/outcomes/tableRuns.ts'
-import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { buildAnswer, linesOf, ownRunsOf, subjectOf, type TableSubject } from './answer.ts'
+import { buildAnswer, ownRunsOf, subjectOf, type TableSubject } from './answer.ts'
 import { runSituation, type SituationRuns } from './situationRuns.ts'
 import { listSituations } from './situations.ts'
 import { withStatedTexts } from './statedTexts.ts'
 import type { Answer } from './types.ts'
-import { chooseSeed, type DrawnSeed } from './typicalRun.ts'
 import { withWhy } from './why.ts'
 
 /** The events that each column may take in all situations together. A cluster of the usual size needs a third to a half of them. */
@@ -63,16 +58,4 @@ function* completeAnswer(
   const answer = withStatedTexts(subject.scenario, buildAnswer(subject, tested))
   onAnswer?.(answer)
   return subject.kind === 'edit' ? answer : yield* withWhy(subject, answer)
-}
-
-/** Returns the seed that shows the measure of a comparison's picture as its table has it. `run` must have the runs of that table. */
-export function* chooseDrawnSeed(run: Run, compared: Compared): Experiment<DrawnSeed> {
-  const ownRun = withOwnRun(run)
-  const columns = findComparedColumns(ownRun.scenario) ?? []
-  const column = columns.findLastIndex((variant) => compared.includes(variant))
-  if (column < 1 || !compared.includes(columns[0])) return { index: 0 }
-  const subject = subjectOf(run, [])
-  const line = linesOf(ownRunsOf(run, subject), subject).find(({ id }) => id === chooseMainMeasure(run))
-  if (!line || subject.doubts[column]) return { index: 0 }
-  return yield* chooseSeed(ownRun, line, column, [columns[0], columns[column]])
 }

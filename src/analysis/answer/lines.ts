@@ -110,7 +110,7 @@ function withScopes(line: JudgedLine): JudgedLine {
   return { ...line, cells }
 }
 
-const hasDirection = (cell: JudgedCell | undefined): boolean => cell?.mark === 'better' || cell?.mark === 'worse'
+export const hasDirection = (cell: JudgedCell | undefined): boolean => cell?.mark === 'better' || cell?.mark === 'worse'
 
 /** Returns the ways in which a line points in some columns, such as `1 worse` for the first option. */
 export const listDirections = (line: JudgedLine, columns = listMarkedColumns(line)): string[] =>

@@ -20,9 +20,48 @@ export type Answer = {
   readonly settings: readonly { readonly key: string; readonly text: string }[]
   /** The values that the answer depends on, even if they are defaults: `acks=all`. */
   readonly facts: readonly string[]
+  /** What the headline says. A comparison has none. */
+  readonly lead?: AnswerLead
   /** For an edited example: the comparison of one variant before and after the edits. */
   readonly edit?: Answer
 }
+
+/** One measure in the run that is drawn. */
+export type AnswerLead = {
+  /** The id of the measure. */
+  readonly measure: string
+  /** One for each compared variant that has the measure. */
+  readonly results: readonly AnswerResult[]
+  /** The scenario has no other variants than the compared ones. */
+  readonly areAll: boolean
+  /** For a count that keeps growing: the length of the run, such as `10 s`. */
+  readonly period?: string | undefined
+  /** Says why the run has no result that can be stated. `results` is then empty. */
+  readonly doubt?: HeadlineWords
+}
+
+export type AnswerResult = {
+  readonly variant: number
+  /** How a sentence refers to the variant: `with Kafka 2.6`. It is empty if no other one is compared. */
+  readonly phrase: string
+  /** The id of the lab's templates. The next fields are what those can insert. */
+  readonly wording: string
+  /** A count, or a time in ms. */
+  readonly value: number
+  readonly occurs: boolean
+  /** `3 elections`, `20 s`. */
+  readonly amount: string
+  readonly count?: { readonly noun: string; readonly text: string } | undefined
+  readonly name?: string | undefined
+  readonly detail?: string | undefined
+  readonly tone: AnswerTone
+}
+
+/** The color of a result: what ended the wait, or whether the outcome is good. */
+export type AnswerTone = 'kernel' | 'setting' | 'good' | 'bad' | 'plain'
+
+/** A sentence without its period. The objects are the highlighted results. */
+export type HeadlineWords = readonly (string | { readonly text: string; readonly tone: AnswerTone })[]
 
 /** `variant` is an index among the scenario's variants. In an edit, it is 0 for Before and 1 for After. */
 export type AnswerColumn = { readonly variant: number; readonly name: string }

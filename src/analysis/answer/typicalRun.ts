@@ -4,13 +4,13 @@
 // that loses about 100. The user's faults stay at their times. A case with later faults is drawn only on request.
 
 import type { Reading } from '../../base/core/measure.ts'
+import { sum } from '../../base/core/sum.ts'
 import { lengthOfCases } from '../../base/runs/caseLength.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { variantAlone } from '../../base/scenario/variantWorld.ts'
 import { amountsDiffer, thresholds } from '../results/compare.ts'
 import { amountOf } from '../results/outcomes/amount.ts'
-import { areApart } from '../results/outcomes/drawnCase.ts'
 import type { Run } from '../results/run.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { indexOfSeed, seedOfIndex } from '../trials/sharedCases.ts'
@@ -26,11 +26,16 @@ const FAR = 0.5
 const SEEDS_PER_BATCH = 5
 const SEED_SEARCH_EVENTS = 300_000
 
+/** A scenario with one variant has only the first column. */
+const listSides = (column: number): number[] => [...new Set([0, column])]
+
 /** Returns how far the readings of today and of a column are from the figures of a line. */
 function measureDistance(line: JudgedLine, column: number, readings: readonly (Reading | undefined)[]): number {
   // A picture cannot set two waits beside each other if they are in different steps of a rolling restart.
   let distance = areApart(readings[0], readings[1]) ? FAR : 0
-  for (const [side, cell] of [line.cells[0], line.cells[column]].entries()) {
+  for (const [side, cell] of listSides(column)
+    .map((each) => line.cells[each])
+    .entries()) {
     if (!cell) continue
     const [target, amount] = [pickMarkedRun(line, column, cell), amountOf(line.measure, readings[side])]
     // The amounts of what does not end are only the lengths of the runs.
@@ -43,6 +48,11 @@ function measureDistance(line: JudgedLine, column: number, readings: readonly (R
       distance += Math.abs(amount.value - target.value) / Math.max(amount.value, target.value)
   }
   return distance
+}
+
+function areApart(a: Reading | undefined, b: Reading | undefined): boolean {
+  if (a?.startsAt === undefined || b?.startsAt === undefined) return false
+  return a.startsAt + a.value < b.startsAt || b.startsAt + b.value < a.startsAt
 }
 
 /** Returns the index of the case that shows a line best in a column and in today's. The first stays if it is close. */
@@ -68,15 +78,21 @@ function chooseClosest(candidates: readonly Candidate[]): Candidate | undefined 
 }
 
 /** The run to draw for a line. If it is far from the line, `typicalIndex` names a case that shows it. */
-export type DrawnSeed = { readonly index: number; readonly typicalIndex?: number | undefined }
+export type DrawnSeed = {
+  readonly index: number
+  readonly typicalIndex?: number | undefined
+  /** The run has the harm if the line has it, and its wait ends in the same way. */
+  readonly showsEnding: boolean
+}
 
-/** Returns the seed with which the user's own run comes closest to a line. `variants` are those of today and of `column`. */
+/** Returns the seed with which the user's own run comes closest to a line. `ofColumns` has the variant of each column. */
 export function* chooseSeed(
   ownRun: Run,
   line: JudgedLine,
   column: number,
-  variants: readonly number[],
+  ofColumns: readonly number[],
 ): Experiment<DrawnSeed> {
+  const variants = listSides(column).map((each) => ofColumns[each])
   const { model, scenario, readings, events } = ownRun
   const ownReadings = variants.map((variant) => readings[variant][line.id])
   let best: Candidate = { index: 0, distance: measureDistance(line, column, ownReadings) }
@@ -85,7 +101,7 @@ export function* chooseSeed(
     model.verification &&
     !model.forcedChoiceIn?.(scenario) &&
     scenario.variants.every(({ world }) => world?.seed === undefined)
-  const affordableCount = Math.floor(SEED_SEARCH_EVENTS / (events[variants[0]] + events[variants[1]]))
+  const affordableCount = Math.floor(SEED_SEARCH_EVENTS / sum(variants.map((variant) => events[variant])))
   const seedCount = hasOtherSeeds ? Math.min(limits.otherSeeds, affordableCount) : 0
   const systems = variants.map((variant) => ({
     scenario: variantAlone(scenario, variant),
@@ -105,12 +121,15 @@ export function* chooseSeed(
       ),
     )
     for (const [position, index] of indexes.entries()) {
-      const pair = results.slice(2 * position, 2 * position + 2).map(({ measured }) => measured?.readings[line.id])
+      const pair = results
+        .slice(systems.length * position, systems.length * (position + 1))
+        .map(({ measured }) => measured?.readings[line.id])
       const distance = measureDistance(line, column, pair)
       // A picture that changes by itself must get clearly better.
       const neededLead = best.index === 0 ? CLOSE / 2 : 0
       if (distance < best.distance - neededLead) best = { index, distance }
     }
   }
-  return { index: best.index, typicalIndex: best.distance >= FAR ? chooseTypicalCase(line, column) : undefined }
+  const typicalIndex = best.distance >= FAR ? chooseTypicalCase(line, column) : undefined
+  return { index: best.index, typicalIndex, showsEnding: best.distance < UNLIKE }
 }

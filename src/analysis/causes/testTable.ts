@@ -8,9 +8,9 @@ import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
 import { withOnlyTable } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
-import { topicsOf } from '../results/headline/topics.ts'
-import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
-import { isBad } from '../results/measures.ts'
+import { nameVariants, stateMeasure } from '../results/headline/statements.ts'
+import { chooseMainMeasure } from '../results/mainMeasure.ts'
+import { gradeDifference, isBad, NOT_DIFFERENT } from '../results/measures.ts'
 import { findDistrust } from '../results/notes/distrust.ts'
 import { pairCases } from '../results/outcomes/beyondChance.ts'
 import { isBlink } from '../results/outcomes/distribution.ts'
@@ -53,7 +53,7 @@ export function* testSampledRun(
   onPart?: (analysis: Analysis) => void,
 ): Experiment<TestedTable> {
   const { model, until } = run
-  const variants = headlineVariantsOf(run, compared)
+  const variants = nameVariants(run.scenario, compared)
   const indexes = variants.map(({ index }) => index)
   const shareOf = (index: number): number => (indexes.includes(index) ? 1 / indexes.length : OTHER_SHARE)
 
@@ -78,8 +78,9 @@ export function* testSampledRun(
   )
   const cost = Math.max(1, ...sides.map(({ subject }) => subject.cost))
   const tester = new Tester(model, { until, extend: false }, cost, Math.max(GAP_BUDGET, LEAST_GAP_RUNS * cost))
-  const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
-  const gap = contrasted === undefined ? undefined : yield* gapOf(tabledRun, sides, contrasted, tester)
+  const mainId = chooseMainMeasure(run)
+  const gap =
+    sides.length === 2 && differIn(run, mainId, indexes) ? yield* gapOf(tabledRun, sides, mainId, tester) : undefined
   const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
   const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap)
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
@@ -146,8 +147,7 @@ function variantAnswerOf(
     [...decidingInputs, limit].flatMap((each) => each?.key ?? []),
   )
   const other = compared[1 - side] ?? compared[0]
-  // The note stands beside the headline's figure, so it is left out if only another measure differs.
-  const differences = side === own?.worse && own.measure === topicsOf(run, compared)?.main ? own.differences : []
+  const differences = side === own?.worse ? own.differences : []
   const notes = [
     ...releaseNoteOf(run, test.subject, other, own?.differences ?? [], keys),
     ...differences.flatMap((each) => differenceNoteOf(run.scenario, index, other, each, keys)),
@@ -197,4 +197,12 @@ function describeScope(testers: readonly Tester[]): string {
   return skipped > runs / 10
     ? `The scenario is large, so only ${runs} of ${runs + skipped} planned runs were made.`
     : ''
+}
+
+/** Returns whether two variants have results in a measure that read differently, by more than a little. */
+function differIn(run: Run, id: string, variants: readonly number[]): boolean {
+  const [first, second] = variants.map((variant) => run.readings[variant][id])
+  if (!first || !second || gradeDifference(first, second) === NOT_DIFFERENT) return false
+  const [ofFirst, ofSecond] = variants.map((variant) => stateMeasure(run, id, [variant]))
+  return ofFirst !== ofSecond
 }

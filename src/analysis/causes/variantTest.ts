@@ -5,8 +5,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
-import { statedMeasures } from '../results/headline/topics.ts'
-import { comparedOf } from '../results/mainMeasure.ts'
+import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isBad, rankSeverity } from '../results/measures.ts'
 import { isStopped, type Run } from '../results/run.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
@@ -122,12 +121,11 @@ export class VariantTest {
     const drawnIndex = this.run.chosenCase?.index ?? 0
     const others = firstSamples.filter(({ index }) => index > 0 && index !== drawnIndex)
     const drawnReadings = this.run.readings[this.subject.index]
-    const stated = statedMeasures(this.run, comparedOf(this.run))
+    const mainId = chooseMainMeasure(this.run)
     for (const subject of this.subjects.values()) {
       const { measure } = subject
       if (this.findings.has(measure)) continue
-      const isMain =
-        subject === this.subject || stated.includes(measure) || missesRequirement(this.run.scenario, subject)
+      const isMain = subject === this.subject || measure === mainId || missesRequirement(this.run.scenario, subject)
       if (!isMain && isMinorWait(subject)) continue
       const same = [...this.subjects.values()].find(
         (other) => this.findings.has(other.measure) && isSameWait(subject, other),

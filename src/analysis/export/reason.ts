@@ -12,7 +12,7 @@ import { asSentence, type RichText, toPlainText } from '../../base/core/text/ric
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { type Explanation, nameOf } from '../results/analysis.ts'
-import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
+import { nameVariants } from '../results/headline/statements.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isCaveat, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
@@ -25,11 +25,11 @@ import { problemCausesOf, stateCause } from '../results/text/decidedBy.ts'
 type CauseTexts = { readonly main: string; readonly rest: string }
 
 /** The ids of the notes that the text leaves out: those about other outcomes and runs, and those that ask for a fault or a longer run. */
-const OMITTED_NOTE_IDS = ['harm', 'odds', 'drawn', 'no fault', 'unproven', 'length']
+const OMITTED_NOTE_IDS = ['loss', 'harm', 'drawn', 'no fault', 'unproven', 'length']
 
 /** Returns the faults, what decides each problem, and the caveats. */
 export function reasonOf(run: Run, compared: Compared): string {
-  const variants = headlineVariantsOf(run, compared)
+  const variants = nameVariants(run.scenario, compared)
   const causes = run.analysis ? describeAllCauses(run, variants) : ['The cause was not tested.']
   const caveats = notesOf(run, compared).filter((note) => isCaveat(note) && !OMITTED_NOTE_IDS.includes(note.id))
   const sentences = [describeSharedFaults(run, variants), ...causes, run.analysis?.difference, ...textsOf(caveats)]

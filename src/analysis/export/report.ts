@@ -7,6 +7,8 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type AnsweredRun, answerOfAllVariants } from '../answer/answer.ts'
+import { headlineText } from '../answer/headline.ts'
+import { headlineOf } from '../answer/lead.ts'
 import type { Answer } from '../answer/types.ts'
 import { formatVerdicts } from '../answer/words.ts'
 import {
@@ -18,7 +20,6 @@ import {
   withRunHeld,
 } from '../results/analysis.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { shortResultsOf } from '../results/headline/shortResults.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import { chooseMainMeasure, comparedOf } from '../results/mainMeasure.ts'
@@ -89,6 +90,7 @@ export function reportOf(drawnRun: AnsweredRun, { events }: ReportOptions = {}):
         index,
         measureReportsOf(scenario, withOpenCounts(run, index), run.analysis?.answers[index]),
       ),
+      ...(drawnRun.chosenCase && { drawnMeasures: measureReportsOf(scenario, withOpenCounts(drawnRun, index)) }),
       ...statusReportOf(run, index),
       ...(run.analysis && analysisReportOf(run.analysis, index, findSpread(run, index, chooseMainMeasure(run)))),
       settled: isOutcomeKnown(run, index),

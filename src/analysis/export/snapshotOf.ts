@@ -158,7 +158,7 @@ function chooseCursorTime(
   const isUsersEvent = storedEvent !== undefined && !selectsOtherStory(run, compared, storedEvent)
   // In a lab that counts steps instead of time, the cursor stays at the selected event.
   const followsStory = !isUsersEvent && !isStepBased(run.scenario)
-  const storyEvent = followsStory ? storyMomentOf(run, compared, selectedEvent.variant)?.event : undefined
+  const storyEvent = followsStory ? storyMomentOf(run, selectedEvent.variant)?.event : undefined
   const { variant, event } = storyEvent ?? selectedEvent
   return timeOf(run.traces[variant], event)
 }

@@ -2,10 +2,11 @@
 
 import { code, type RichText } from '../../base/core/text/richText.ts'
 import { type ChangedValue, changedValuesOf } from '../../base/scenario/inputs/changedValues.ts'
+import { headlineText } from '../answer/headline.ts'
+import { headlineOf } from '../answer/lead.ts'
 import { formatVerdicts } from '../answer/words.ts'
 import { titleWithChanges } from '../results/comparison/proposal.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { variantNamesOf } from '../results/headline/variantNames.ts'
 import { isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'

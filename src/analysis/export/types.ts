@@ -120,6 +120,8 @@ export type VariantReport = {
   }
   /** With an analysis: the settings that are within 20% of a value at which `measure` shows harm. */
   readonly nearMisses?: readonly { readonly key: string; readonly margin: number; readonly measure: string }[]
+  /** Present with `drawnRun`: the measures of the run that the texts are about. */
+  readonly drawnMeasures?: MeasureReports
   /** Whether the outcome was known when the run ended. */
   readonly settled: boolean
   /** Present if the scenario has a fixed length that ends too early for a variant. `until` is in ms. */

@@ -9,11 +9,12 @@ import { lengthOf, type Range } from '../../base/core/range.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { invitationAt, isLive } from '../../base/scenario/findPreset.ts'
-import { headlineOf, headlineText } from '../results/headline/headline.ts'
+import { headlineText } from '../answer/headline.ts'
+import { headlineOf } from '../answer/lead.ts'
 import { asHeading, variantName } from '../results/headline/variantNames.ts'
+import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { isExactIn } from '../results/measures.ts'
 import type { Compared } from '../results/result.ts'
-import { storyMeasureOf } from '../results/story/story.ts'
 import { formatInstantColumn, isStepBased } from '../results/text/instantText.ts'
 import { initialRange, type ShownRun } from '../results/view.ts'
 import { extentOf } from '../results/waits/extent.ts'
@@ -49,7 +50,7 @@ type Picture = { readonly compared: Compared; readonly tab?: Tab; readonly range
 /** A sweep is the answer, so the story before it is on the timeline. Cluster shows one instant, so its answer is there too. */
 export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: kept }: Picture): AutomaticStep[] {
   const variants = compared.filter((variant) => variant !== undefined)
-  const measure = storyMeasureOf(run, compared)
+  const measure = chooseMainMeasure(run)
   const tab = opened === 'sweep' ? undefined : opened
   const usual = kept ?? initialRange(run, compared) ?? { from: 0, to: run.until }
   const events = variants.map((variant) => toldEventsOf(run, variant, measure, usual.to))

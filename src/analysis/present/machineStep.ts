@@ -13,7 +13,7 @@ type MachineStepWords = { readonly caption: string; readonly text: string; reado
 export function machineStepOf(run: ShownRun, compared: Compared): MachineStepWords | undefined {
   const playhead = contrastMomentOf(run, compared)
   if (playhead === undefined || compared[1] === undefined) return undefined
-  const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, compared, variant, playhead))
+  const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, variant, playhead))
   if (!first || !second || first.state !== second.state || first.timeout === second.timeout) return undefined
   return {
     caption: `The connection’s state machine · at ${formatShortInstant(run.scenario, playhead)}`,
@@ -28,8 +28,8 @@ type Exit = { readonly name: string; readonly state: string; readonly timeout: s
  * Returns the state that a variant leaves in its story. Undefined unless a connection is in that state at a time in ms,
  * and it is left by the timeout that the diagram names.
  */
-function exitOf(run: ShownRun, compared: Compared, variant: number, at: number): Exit | undefined {
-  const { machine, step } = storyMomentOf(run, compared, variant) ?? {}
+function exitOf(run: ShownRun, variant: number, at: number): Exit | undefined {
+  const { machine, step } = storyMomentOf(run, variant) ?? {}
   if (!machine || !step?.from || !step.isUsualTimeout) return undefined
   if (!machinesIn(run, variant).some((each) => stepAt(each, at).state === step.from)) return undefined
   const timeout = machine.diagram[step.from][step.state]

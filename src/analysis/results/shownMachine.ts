@@ -24,7 +24,7 @@ import {
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import type { Machine, MachineStep } from './machine.ts'
-import type { Compared, EventRef } from './result.ts'
+import type { EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { type Story, type StoryStep, storyIn } from './story/story.ts'
 import { isStepBased } from './text/instantText.ts'
@@ -157,9 +157,9 @@ function listActiveFaults({ scenario, traces }: Run, variant: number, at: number
  * Returns where the page and its images open the story of a variant, which is the few events that lead to its result.
  * Returns undefined if the variant has no state machine.
  */
-export function storyMomentOf(run: ShownRun, compared: Compared, variant: number): MachineAtStep | undefined {
+export function storyMomentOf(run: ShownRun, variant: number): MachineAtStep | undefined {
   if (machinesIn(run, variant).length === 0) return undefined
-  return findStoryMomentOnce(storyIn(run, compared, variant), run, variant)
+  return findStoryMomentOnce(storyIn(run, variant), run, variant)
 }
 
 const findStoryMomentOnce = memoize(findStoryMoment)

@@ -11,9 +11,8 @@ import { asSentence, type RichText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Spread } from './analysis.ts'
 import { chooseResultTone } from './headline/resultTone.ts'
-import { topicsOf } from './headline/topics.ts'
 import { variantNamesOf } from './headline/variantNames.ts'
-import { chooseMainMeasure, comparedOf, isChosenMeasure } from './mainMeasure.ts'
+import { chooseMainMeasure, isChosenMeasure } from './mainMeasure.ts'
 import {
   columnNameOf,
   formatCounted,
@@ -74,10 +73,7 @@ export function tableOf(run: Run, addedIds?: readonly string[]): Table {
 /** Returns the ids of the columns: the lab's fixed ones, then the headline's measures, the problems, and `addedIds`. */
 export function columnIdsOf(results: Results, addedIds: readonly string[] = []): string[] {
   const { measures } = labOf(results.scenario)
-  const comparedVariants = comparedOf(results).filter((variant) => variant !== undefined)
-  // Besides its main measure, the headline can name another one in which the variants differ.
-  const contrastedId = topicsOf(results, comparedVariants)?.contrasted
-  const wantedIds = [chooseMainMeasure(results), contrastedId, ...addedIds]
+  const wantedIds = [chooseMainMeasure(results), ...addedIds]
 
   function needsColumn(id: string, readings: Results['readings'][number]): boolean {
     const reading = readings[id]

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
-import { headlineText } from '../results/headline/headline.ts'
+import { headlineText } from '../answer/headline.ts'
 import {
   describeOwnValue,
   describeRange,

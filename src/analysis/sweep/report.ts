@@ -2,9 +2,9 @@
 
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { headlineText } from '../answer/headline.ts'
 import { formatRow } from '../export/csv.ts'
 import { version } from '../export/version.ts'
-import { headlineText } from '../results/headline/headline.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { statusOfTally } from '../trials/tally.ts'
 import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'

@@ -1,7 +1,7 @@
 // The last picture of a lesson about a timeout: the chart for choosing it, with the value that the learner set in the task.
 
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { headlineText } from '../../analysis/results/headline/headline.ts'
+import { headlineText } from '../../analysis/answer/headline.ts'
 import { ownPositionOf } from '../../analysis/sweep/axis.ts'
 import { readSweepQuestion } from '../../analysis/sweep/question.ts'
 import { type SidesAnswer, sidesAnswersOf } from '../../analysis/sweep/sides/answer/answer.ts'

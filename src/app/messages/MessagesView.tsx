@@ -9,7 +9,6 @@ import { axisLayoutOf, axisOf } from '../../drawing/timeline/axis/axis.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
 import { VariantSwitch } from '../picture/VariantSwitch.tsx'
-import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { useIsPresenting } from '../state/shownRoute.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
@@ -49,7 +48,6 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const showsOne = columns === 1 && drawn.length > 1
   const variants = useMemo(() => (showsOne ? [onlyVariant] : drawn), [showsOne, onlyVariant, drawn])
 
-  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const showsAll = useAppState((state) => state.view.chosen.allMessages)
   // The story does not depend on the range, which playback can move in each frame.
   const range = useAppState((state) => (showsAll ? state.view.chosen.range : undefined))
@@ -62,11 +60,11 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
       const { maxLifelines } = arrange(1, width)
       const excerpts = variants.map((variant) => {
         const selectedEvent = selected?.variant === variant ? selected.event : undefined
-        return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedEvent })
+        return excerptOf(run, historyIn(run, variant), { maxLifelines, allWithin, selectedEvent })
       })
       return layOutDiagrams(excerpts, Math.floor(width), height)
     })
-  }, [run, variants, compared, showsAll, range, selected, roomWidth, roomHeight, columns, isPresenting])
+  }, [run, variants, showsAll, range, selected, roomWidth, roomHeight, columns, isPresenting])
   useEffect(() => reportDrawn(run), [run])
   useEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector)

@@ -1,4 +1,4 @@
-import { headlineVariantsOf } from '../../analysis/results/headline/worstVariant.ts'
+import { nameVariants } from '../../analysis/results/headline/statements.ts'
 import { chooseMainMeasure, comparedOf } from '../../analysis/results/mainMeasure.ts'
 import { columnNameOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
@@ -18,7 +18,7 @@ export type CardResult = {
 
 export function cardResultOf(run: Run): CardResult {
   const id = chooseMainMeasure(run)
-  const variants = headlineVariantsOf(run, comparedOf(run))
+  const variants = nameVariants(run.scenario, comparedOf(run))
   const amountIn = (variant: number): number => run.readings[variant][id]?.value ?? 0
   const most = Math.max(1, ...variants.map(({ index }) => amountIn(index)))
   return {

@@ -3,13 +3,9 @@ import type { Headline } from '../../analysis/results/result.ts'
 import { joinWords } from '../../base/core/wording.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 
-export function HeadlineView({ sentence, isProvisional }: Headline & { readonly isProvisional?: boolean }) {
+export function HeadlineView({ sentence }: Headline) {
   return (
-    <h1
-      data-provisional={isProvisional ? '' : undefined}
-      title={isProvisional ? 'This is the result of one run. More runs follow.' : undefined}
-      style={{ '--characters': joinWords(sentence).length } as CSSProperties}
-    >
+    <h1 style={{ '--characters': joinWords(sentence).length } as CSSProperties}>
       {sentence.map((piece, index) =>
         typeof piece === 'string' ? (
           <PlainPart key={index} text={piece} />

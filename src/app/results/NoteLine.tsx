@@ -1,7 +1,6 @@
-// The notes around the picture. Only one that says "do not trust this" or "this has a serious harm" stands above it.
+// The notes around the picture. At most one line stands above it (useNotes.ts).
 
-import { isAlarming, type Note, SECOND_RESULT } from '../../analysis/results/notes/note.ts'
-import { isStepBased } from '../../analysis/results/text/instantText.ts'
+import { isAlarming, type Note } from '../../analysis/results/notes/note.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
@@ -9,13 +8,14 @@ import { showsSafeRange } from '../state/sweepTab.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import { NoteView, TableLink } from './NoteView.tsx'
 import { usePlacedNotes } from './useNotes.ts'
+import { EditCost } from './Verdicts.tsx'
 
 type Props = { readonly run: StoredRun; readonly isEditable: boolean }
 
 /** The line below the headline. */
 export function NoteLine({ run, isEditable }: Props) {
   const { above } = usePlacedNotes(run)
-  return above && <Line {...{ run, isEditable }} note={above} />
+  return above ? <Line {...{ run, isEditable }} note={above} /> : <EditCost isEditable={isEditable} />
 }
 
 /** The notes below the picture. An embedded or presented answer has no table of results, so it has all of them here. */
@@ -27,11 +27,9 @@ export function NotesBelow({ isEditable = true }: { readonly isEditable?: boolea
 function LinesBelow({ run, isEditable }: Props) {
   const { below, others } = usePlacedNotes(run)
   const warningCount = others.filter(({ level }) => level === 'warning').length
-  // In a table of steps, the head of each variant has all of its results.
-  const isRepeated = below?.id === SECOND_RESULT && isStepBased(run.scenario)
   return (
     <>
-      {below && !isRepeated && <Line {...{ run, isEditable }} note={below} />}
+      {below && <Line {...{ run, isEditable }} note={below} />}
       {!isEditable && others.map((note) => <Line key={toPlainText(note.text)} {...{ run, note, isEditable }} />)}
       {isEditable && warningCount > 0 && <TableLink>{formatCount(warningCount, 'more warning')}</TableLink>}
     </>

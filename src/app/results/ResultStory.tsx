@@ -1,5 +1,5 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { storyMeasureOf } from '../../analysis/results/story/story.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -32,7 +32,7 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   )
 
   const race = useAnalysis((state) => state.analysis?.tested?.race)
-  const primer = labOf(run.scenario).measures[storyMeasureOf(run, compared)]?.primer
+  const primer = labOf(run.scenario).measures[chooseMainMeasure(run)]?.primer
   return (
     <>
       {primer && <p className="story-remark">{primer}</p>}

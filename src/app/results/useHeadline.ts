@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { headlineOf } from '../../analysis/results/headline/headline.ts'
+import { headlineOf } from '../../analysis/answer/lead.ts'
 import type { Headline } from '../../analysis/results/result.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
@@ -10,10 +10,6 @@ import { hidesFuture } from '../state/view/hiddenFuture.ts'
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => (hidesFuture(state) ? undefined : state.run))
   const compared = useAppState((state) => state.view.chosen.compared)
-  const was = useAppState((state) => state.baselineRun)
   const analysis = useAnalysis((state) => state.analysis)
-  return useMemo(
-    () => run && headlineOf({ ...run, was, analysis }, comparedIn(run, compared)),
-    [run, was, analysis, compared],
-  )
+  return useMemo(() => run && headlineOf({ ...run, analysis }, comparedIn(run, compared)), [run, analysis, compared])
 }

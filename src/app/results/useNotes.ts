@@ -1,5 +1,5 @@
-// Divides the notes of the page's run. The line above the picture and the one below it each have the note that matters most
-// there, and the others stand below the table of results.
+// Divides the notes of the page's run. The one line below the headline has a harm or a doubt, else the cost of an edit,
+// else the typical figures. The next note stands below the picture, and the others below the table of results.
 
 import { useMemo } from 'react'
 import type { Analysis } from '../../analysis/results/analysis.ts'
@@ -12,11 +12,13 @@ import {
   isMethod,
 } from '../../analysis/results/notes/note.ts'
 import { notesOf } from '../../analysis/results/notes/notes.ts'
+import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { nearestToExpiryOf } from '../../analysis/results/picture/shownPeriods.ts'
 import type { Compared } from '../../analysis/results/result.ts'
+import { isUnchangedPreset } from '../../base/scenario/findPreset.ts'
 import { useAnalysis } from '../state/analysis.ts'
-import { isComparison } from '../state/answer.ts'
+import { editComparisonIn, isComparison } from '../state/answer.ts'
 import { comparedIn } from '../state/results.ts'
 import type { StoredRun } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
@@ -30,8 +32,11 @@ type PlacedNotes = {
 
 export function usePlacedNotes(run: StoredRun): PlacedNotes {
   const notes = useNotes(run)
-  const above = findUrgentNote(notes.filter(isAlarming))
-  const calmNotes = notes.filter((note) => !isAlarming(note))
+  const hasCost = useAppState((state) => editComparisonIn(state) !== undefined)
+  // An example as it was written has nothing between its headline and its picture.
+  const hasRoom = !hasCost && !isUnchangedPreset(ownRunOf(run).scenario)
+  const above = findUrgentNote(notes.filter((note) => isAlarming(note) || hasRoom))
+  const calmNotes = notes.filter((note) => note !== above && !isAlarming(note))
   const below = findUrgentNote(calmNotes) ?? findOrdinaryNote(calmNotes)
   // The head of the table says what a proposal is.
   const isBesideTable = ({ id }: Note): boolean => id === COMPARISON

@@ -5,6 +5,7 @@ import type { SampledRun } from '../../analysis/causes/sampleRun.ts'
 import type { TestedTable } from '../../analysis/causes/testTable.ts'
 import type { Analysis, TableRuns } from '../../analysis/results/analysis.ts'
 import { withOnlyTable } from '../../analysis/results/analysis.ts'
+import { isOwnScenario } from '../../analysis/results/comparison/ownComparison.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import type { Run } from '../../analysis/results/run.ts'
@@ -12,8 +13,8 @@ import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { type Experiment, performWith, type Trial, type TrialResult } from '../../base/runs/trial.ts'
 import { answerOnce, isComparison, stopAnswer } from './answer.ts'
-import { findSeed } from './drawLine.ts'
-import { findTableChoice, followTable } from './followTable.ts'
+import { findDrawnChoice } from './drawLine.ts'
+import { followTable } from './followTable.ts'
 import { usePanels } from './panels.ts'
 import { runWhilePaused } from './pausedTrials.ts'
 import { comparedIn } from './results.ts'
@@ -133,11 +134,8 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
     return runWhilePaused(trials, signal)
   }
   const show = (analysis: Analysis): void => useAnalysis.setState({ analysis })
-  /** The table appears together with the run that it chooses, whose arrival starts another analysis. */
   function showTable(tableRuns: TableRuns): void {
-    if (signal.aborted || redrawing.has(run)) return
-    if (!isComparison(run) && followTable(tableRuns)) redrawing.add(run)
-    else if (!useAnalysis.getState().analysis) show(withOnlyTable(tableRuns))
+    if (!signal.aborted && !useAnalysis.getState().analysis) show(withOnlyTable(tableRuns))
   }
   try {
     await stateWhere((state) => (!state.playing && !awaitsCurve(state)) || signal.aborted)
@@ -149,7 +147,10 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
     if (!known) showTable(sampled.tableRuns)
     if (signal.aborted || redrawing.has(run)) return
     // The table of a comparison matters more than its causes. For the edit of an example, it is the other way round.
-    if (isComparison(run) && !known) await completeComparison(run, compared, sampled.tableRuns, signal)
+    if (!known) {
+      const answering = isComparison(run) && answerOnce(sampled.tableRuns)
+      await Promise.all([drawTableChoice(run, compared, sampled.tableRuns, signal), answering])
+    }
     if (signal.aborted || redrawing.has(run)) return
     // The causes and the advice are about the user's own faults.
     const ofOwnFaults = run.chosenCase?.situation ? ownRunOf(run) : run
@@ -169,19 +170,16 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
   }
 }
 
-/** Fills in the other situations, and meanwhile draws the seed that shows the table. That redraws the run, which ends this analysis. */
-async function completeComparison(
+/** Draws the measure and the seed that show the table of the user's own scenario. The new run starts another analysis. */
+async function drawTableChoice(
   run: StoredRun,
   compared: Compared,
   tableRuns: TableRuns,
   signal: AbortSignal,
 ): Promise<void> {
-  async function drawSeed(): Promise<void> {
-    if (run.chosenCase?.situation) return
-    const index = await findSeed(run, tableRuns, findTableChoice(run, tableRuns).measure, compared, signal)
-    if (!signal.aborted && followTable(tableRuns, index)) redrawing.add(run)
-  }
-  await Promise.all([drawSeed(), answerOnce(tableRuns)])
+  if (run.chosenCase?.situation || !isOwnScenario(ownRunOf(run).scenario, compared)) return
+  const choice = await findDrawnChoice(run, tableRuns, compared, signal)
+  if (!signal.aborted && followTable(tableRuns, choice)) redrawing.add(run)
 }
 
 /** Samples a run, unless that was done before. `onTable` gets the runs of the table as soon as they are complete. */

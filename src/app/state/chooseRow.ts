@@ -1,14 +1,14 @@
 // What a click in the table of results does. It changes only the view, so the scenario and the table's figures stay.
 
 import { inCase } from '../../analysis/results/analysis.ts'
-import { askAbout } from '../../analysis/results/mainMeasure.ts'
+import { isOwnScenario } from '../../analysis/results/comparison/ownComparison.ts'
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import type { NoteAction } from '../../analysis/results/notes/note.ts'
-import { followsTable } from '../../analysis/results/outcomes/drawnCase.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import { useAnalysis } from './analysis.ts'
+import { drawOwnFaults } from './drawLine.ts'
 import { edit } from './edits.ts'
-import { findTableChoice } from './followTable.ts'
 import { comparedIn } from './results.ts'
 import { redraw } from './run.ts'
 import type { StoredRun } from './state.ts'
@@ -27,11 +27,11 @@ export function chooseRow(measure: string): void {
   // Choosing the row that is drawn already only makes it stay.
   const isDrawn = run.question?.measure === measure
   const situation = run.chosenCase?.situation
-  if (isDrawn || situation || !tableRuns || !followsTable(run, compared)) {
+  if (isDrawn || situation || !tableRuns || !isOwnScenario(ownRunOf(run).scenario, compared)) {
     redraw({ index: drawnIndexOf(run), situation, isClicked: view.chosen.drawnRun !== undefined, ask })
     return
   }
-  redraw({ index: findTableChoice(askAbout(ownRunOf(run), measure), tableRuns).index, isClicked: false, ask })
+  drawOwnFaults(run, tableRuns, { measure, compared, ask })
 }
 
 /** Draws the run of the table with this index. */
@@ -49,8 +49,8 @@ export function drawUsualRun(): void {
     redraw({ index: 0, isClicked: false, ask })
     return
   }
-  const askedRun = askAbout(ownRunOf(run), run.question?.measure ?? '')
-  redraw({ index: findTableChoice(askedRun, useAnalysis.getState().analysis?.tableRuns).index, isClicked: false })
+  const compared = comparedIn(run, appState().view.chosen.compared)
+  drawOwnFaults(run, useAnalysis.getState().analysis?.tableRuns, { measure: chooseMainMeasure(run), compared })
 }
 
 /** Draws another run of the table, and the measure that is to be seen in it. */

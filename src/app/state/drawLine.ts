@@ -2,9 +2,11 @@
 // So the scenario, the table, and Gain and Cost stay.
 
 import { create } from 'zustand'
+import type { DrawnChoice } from '../../analysis/answer/drawnRun.ts'
 import { OWN } from '../../analysis/answer/situations.ts'
 import type { Answer } from '../../analysis/answer/types.ts'
 import { type TableRuns, withOnlyTable } from '../../analysis/results/analysis.ts'
+import { isOwnScenario } from '../../analysis/results/comparison/ownComparison.ts'
 import { askAbout } from '../../analysis/results/mainMeasure.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import type { Compared } from '../../analysis/results/result.ts'
@@ -18,6 +20,7 @@ import { redraw } from './run.ts'
 import { appState, type StoredRun } from './state.ts'
 import { changeView } from './view/changeView.ts'
 import { pinMeasure } from './view/question.ts'
+import type { Redraw } from './view/redraw.ts'
 
 /** A line of the table, and the position of an option among its columns. */
 export type LinePlace = { readonly situation: string; readonly measure: string; readonly column: number }
@@ -25,13 +28,14 @@ export type LinePlace = { readonly situation: string; readonly measure: string; 
 /** If no seed shows the line that the picture is about: the index of a case of the table that does. */
 export const useTypicalCase = create<number | undefined>()(() => undefined)
 
-let lastPlace: LinePlace | undefined
+/** What the last click has asked for. The search for a seed takes time, and a later click overrules it. */
+let lastClick: LinePlace | OwnPicture | undefined
 
 export function drawLine({ columns, situations }: Answer, place: LinePlace, tableRuns: TableRuns | undefined): void {
   const { situation, measure, column } = place
   const { run } = appState()
   if (!run) return
-  lastPlace = place
+  lastClick = place
   const [today, option] = [columns[0].variant, columns[column].variant]
   const compared: Compared = [Math.min(today, option), Math.max(today, option)]
   // Other faults need other timers.
@@ -44,29 +48,37 @@ export function drawLine({ columns, situations }: Answer, place: LinePlace, tabl
     redraw({ situation, index: line?.cells[column].run ?? 0, isClicked: true, compared, ask })
     return
   }
-  function drawSeed(index: number): void {
-    const isStillWanted = lastPlace === place && appState().run === run
-    if (isStillWanted) redraw({ index, isClicked: false, compared, ask })
-  }
-  if (tableRuns) findSeed(run, tableRuns, measure, compared).then(drawSeed, reportLoadError)
-  else drawSeed(0)
+  drawOwnFaults(run, tableRuns, { measure, compared, ask })
 }
 
-/** Returns the index of the run with the user's faults that shows a measure as the table has it. Rejects if a run fails. */
-export async function findSeed(
+type OwnPicture = Pick<Redraw, 'ask'> & { readonly measure: string; readonly compared: Compared }
+
+/** Draws a measure with the user's own faults, and with the seed that shows it as the table has it. */
+export function drawOwnFaults(run: StoredRun, tableRuns: TableRuns | undefined, picture: OwnPicture): void {
+  const { measure, ...wanted } = picture
+  lastClick = picture
+  function draw({ index }: { readonly index: number }): void {
+    const isStillWanted = lastClick === picture && appState().run === run
+    if (isStillWanted) redraw({ ...wanted, index, isClicked: false })
+  }
+  const ownRun = askAbout(ownRunOf(run), measure)
+  if (tableRuns && isOwnScenario(ownRun.scenario, picture.compared))
+    findDrawnChoice(ownRun, tableRuns, picture.compared).then(draw, reportLoadError)
+  else draw({ index: 0 })
+}
+
+/** Returns the measure and the seed that the table chooses for a run. Rejects if a run fails. */
+export async function findDrawnChoice(
   run: StoredRun,
   tableRuns: TableRuns,
-  measure: string,
   compared: Compared,
   signal?: AbortSignal,
-): Promise<number> {
-  const { chooseDrawnSeed } = await import('../../analysis/answer/compare.ts')
-  const asked = { ...askAbout(ownRunOf(run), measure), analysis: withOnlyTable(tableRuns) }
-  const { index, typicalIndex } = await performWith(chooseDrawnSeed(asked, compared), (trials) =>
-    pool.runTrials(trials, signal),
-  )
-  useTypicalCase.setState(typicalIndex, true)
-  return index
+): Promise<DrawnChoice> {
+  const { chooseDrawnRun } = await import('../../analysis/answer/drawnRun.ts')
+  const tabled = { ...ownRunOf(run), analysis: withOnlyTable(tableRuns) }
+  const choice = await performWith(chooseDrawnRun(tabled, compared), (trials) => pool.runTrials(trials, signal))
+  useTypicalCase.setState(choice.typicalIndex, true)
+  return choice
 }
 
 /** Gives the user's scenario the faults that are drawn, in place of its own. This is an edit, so it can be undone. */

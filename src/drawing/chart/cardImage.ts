@@ -1,6 +1,6 @@
 // The review card of a sweep, or a curve, as a self-contained SVG image.
 
-import { headlineText } from '../../analysis/results/headline/headline.ts'
+import { headlineText } from '../../analysis/answer/headline.ts'
 import { sweepHeadlineOf } from '../../analysis/sweep/answer.ts'
 import { type CardOptions, cardOf } from '../../analysis/sweep/card.ts'
 import { CURVE_CAVEAT, type Curve } from '../../analysis/sweep/curve.ts'

@@ -1,11 +1,11 @@
 // A figure of Learn as an SVG image.
 
+import { headlineText } from '../../analysis/answer/headline.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { snapshotOf } from '../../analysis/export/snapshotOf.ts'
 import { contentsOf } from '../../analysis/learn/figures/figure.ts'
 import { headlineOfFigure } from '../../analysis/learn/figures/headline.ts'
 import type { FigureState } from '../../analysis/learn/figures/state.ts'
-import { headlineText } from '../../analysis/results/headline/headline.ts'
 import { timelineLanesOf } from '../../analysis/results/picture/timelineLanes.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
 import { gap } from './block.ts'

@@ -1,5 +1,6 @@
 // The top of an image, as in the page: the situation, the headline, a note that it must not hide, and the user's changes.
 
+import { headlineOf } from '../../analysis/answer/lead.ts'
 import {
   describePicture,
   formatVerdictLabel,
@@ -10,7 +11,6 @@ import {
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
 import { placeExplanations } from '../../analysis/results/explanations/lines.ts'
-import { headlineOf } from '../../analysis/results/headline/headline.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isAlarming, isMethod, type Note } from '../../analysis/results/notes/note.ts'
 import { delayOfFault } from '../../analysis/results/outcomes/tableRuns.ts'

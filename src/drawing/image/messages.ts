@@ -38,11 +38,10 @@ export const historiesOf = (snapshot: Snapshot): MessageHistory[] =>
 
 /** Returns what the diagram of each drawn variant shows in an image of this width. */
 export function excerptsOf(snapshot: Snapshot, histories: readonly MessageHistory[], width: number): Excerpt[] {
-  const { range, compared, allMessages } = snapshot
+  const { range, allMessages } = snapshot
   const { maxLifelines } = arrange(histories.length, width)
   return histories.map((history) =>
     excerptOf(snapshot, history, {
-      compared,
       maxLifelines,
       allWithin: allMessages ? range : undefined,
       selectedEvent: markedEventIn(snapshot, history.variant),

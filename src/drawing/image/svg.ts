@@ -1,8 +1,8 @@
 // A run as a self-contained SVG image. It needs no DOM, so the page and the CLI write the same file.
 
+import { headlineText } from '../../analysis/answer/headline.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { type Summary, summaryOf } from '../../analysis/export/summary.ts'
-import { headlineText } from '../../analysis/results/headline/headline.ts'
 import { isCoverage, textsOf } from '../../analysis/results/notes/note.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { hasSteps, type StepRun } from '../../analysis/results/steps/stepRun.ts'

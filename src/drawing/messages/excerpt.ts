@@ -1,8 +1,8 @@
 // Decides what the diagram of one variant shows: its participants, arrows, bars and notes. Times are in ms.
 
+import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { isExactIn } from '../../analysis/results/measures.ts'
-import type { Compared } from '../../analysis/results/result.ts'
-import { remarkOnWholeRun, type Story, storyIn, storyMeasureOf } from '../../analysis/results/story/story.ts'
+import { remarkOnWholeRun, type Story, storyIn } from '../../analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { askedEventsOf } from '../../analysis/results/values.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
@@ -37,7 +37,6 @@ export type Excerpt = {
 }
 
 export type ExcerptOptions = {
-  readonly compared: Compared
   readonly maxLifelines: number
   /** The range in which all messages are drawn. Without it, only those of the story are. */
   readonly allWithin?: Range | undefined
@@ -49,13 +48,11 @@ export type ExcerptOptions = {
 const MAX_MESSAGES = 300
 
 export function excerptOf(run: ShownRun, history: MessageHistory, options: ExcerptOptions): Excerpt {
-  const { compared, maxLifelines, allWithin, selectedEvent } = options
+  const { maxLifelines, allWithin, selectedEvent } = options
   const asked = askedEventsOf(run, history.variant)
   // A claim that names messages is only about those.
   const isClaim = asked.some((event) => history.messagesByEvent.has(event))
-  const told = isClaim
-    ? selectEvents(run, history, asked)
-    : selectStory(history, storyToDraw(run, compared, history.variant))
+  const told = isClaim ? selectEvents(run, history, asked) : selectStory(history, storyToDraw(run, history.variant))
   const selection = withEvent(run, history, withAbsentTimer(history, told), selectedEvent)
   const inRange = allWithin ? sentWithin(history, allWithin) : []
   const arrows = allWithin
@@ -87,11 +84,11 @@ export function excerptOf(run: ShownRun, history: MessageHistory, options: Excer
  * Returns the steps of a variant's story that lead to its result. If they end with a timer that stops in time, the remark
  * says that the whole run is like that.
  */
-function storyToDraw(run: ShownRun, compared: Compared, variant: number): Story {
-  const whole = storyIn(run, compared, variant)
+function storyToDraw(run: ShownRun, variant: number): Story {
+  const whole = storyIn(run, variant)
   const story = { ...whole, steps: whole.steps.filter(({ alike }) => !alike[0].isAside) }
   if (story.remark || story.outcome || story.steps.at(-1)?.role !== 'miss') return story
-  return { ...story, remark: remarkOnWholeRun(run, variant, storyMeasureOf(run, compared)) }
+  return { ...story, remark: remarkOnWholeRun(run, variant, chooseMainMeasure(run)) }
 }
 
 /** Adds an event as a message or a note, unless the selection has it. */

@@ -8,6 +8,7 @@
 //   That lane shows how the system is doing at each time, so it should not stop in the middle of the picture.
 
 import { clickedIndexOf, drawChoice, drawSituation } from '../../analysis/answer/drawChoice.ts'
+import type { DrawnChoice } from '../../analysis/answer/drawnRun.ts'
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { snapshotOf, withViewQuestion } from '../../analysis/export/snapshotOf.ts'
@@ -86,15 +87,14 @@ export function withPageQuestion(run: Run): Run {
 }
 
 /**
- * Returns the run that the page would draw for a scenario's own run, which has its table if there is one. `baseline` is the
- * scenario before the user's edits. Without `hasPicture`, the events that the view selects do not matter.
+ * Returns the run that the page would draw for a scenario's own run. `choice` is that of its table, if there is one.
+ * Without `hasPicture`, the events that the view selects do not matter.
  */
-export function drawAsPage(ownRun: Run, baseline: Scenario | undefined, hasPicture = false): Run {
-  const { scenario, analysis } = ownRun
+export function drawAsPage(ownRun: Run, choice?: DrawnChoice, hasPicture = false): Run {
+  const { scenario } = ownRun
   const { selected, playhead } = scenario.view ?? {}
   const drawnRun = clickedIndexOf(scenario)
-  const was = analysis && baseline && runScenario(baseline)
-  if (!hasPicture) return drawChoice(ownRun, { clickedIndex: drawnRun, was })
+  if (!hasPicture) return drawChoice(ownRun, choice)
 
   const selection = selected && { variant: selected[0], event: selected[1] }
   const holdsFirstRun = hasChosenMoment(ownRun, comparedOf(ownRun), { selected: selection, playhead })
@@ -102,7 +102,7 @@ export function drawAsPage(ownRun: Run, baseline: Scenario | undefined, hasPictu
     const groups = addLanes(run).variants.map(({ group }) => group)
     return chooseQuestionOfOutcome({ ...run, question: ownRun.question }, groups, comparedOf(ownRun), measure)
   }
-  return drawChoice(ownRun, { clickedIndex: drawnRun ?? (holdsFirstRun ? 0 : undefined), was, ask })
+  return drawChoice(ownRun, choice, { clickedIndex: drawnRun ?? (holdsFirstRun ? 0 : undefined), ask })
 }
 
 /**

@@ -10,16 +10,11 @@ import {
 } from '../../base/core/wording.ts'
 import { sharedGroupWordings } from '../shared/group/wordings.ts'
 
-/** Compares the times. If those read the same, the variants differ in the number of partitions, so it compares that. */
-function compareGaps(a: PairSlots, b: PairSlots): ResultWords {
-  if (a.amount.text === b.amount.text)
-    return say`reading stops for ${a.amount} on ${a.detail} ${a.variant}, and on ${b.detail} ${b.variant}`
-  return say`reading stops for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`
-}
+const compareGaps = (a: PairSlots, b: PairSlots): ResultWords =>
+  say`reading stops for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`
 
-/** `detail` is the number of unread partitions: `2 partitions`, or `the slowest of 6 affected partitions`. */
 const readingStops: Wording = {
-  clause: ({ amount, detail }) => say`reading stops for ${amount} on ${detail}`,
+  clause: ({ amount }) => say`reading stops for ${amount}`,
   pair: compareGaps,
   pairWith: {
     'reading stops': compareGaps,
@@ -29,6 +24,7 @@ const readingStops: Wording = {
   },
 }
 
+/** `detail` is the number of unread partitions: `2 partitions`. */
 const neverResumesOrStops = (a: PairSlots, b: PairSlots): ResultWords =>
   say`reading ${a.mark('never resumes')} on ${a.detail} ${a.variant}, and stops for ${b.amount} ${b.variant}`
 

@@ -1,10 +1,10 @@
 // A claim shows itself: its picture has the figures of its verdict, and its moment, timers and messages.
 
 import { describe, expect, test } from 'vitest'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
 import { documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
 import { firstSupported } from '../../../src/analysis/results/explanations/presetAnswer.ts'
-import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
 import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { questionAfterEdit, readQuestion } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'

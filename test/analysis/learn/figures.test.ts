@@ -2,12 +2,12 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { parseFigureAddress } from '../../../src/analysis/learn/figures/address.ts'
 import { contentsOf, releasesOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../../src/analysis/learn/figures/headline.ts'
 import { editedFigure } from '../../../src/analysis/learn/figures/state.ts'
-import { headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { hasAmount } from '../../../src/analysis/results/headline/readingWords.ts'
 import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'

@@ -1,8 +1,10 @@
 // The headline keeps its measure after an edit, and adds what would make that measure alone misleading.
 
 import { describe, expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
-import { headlineOf, headlineText, statementOf } from '../../../src/analysis/results/headline/headline.ts'
+import { statementOf } from '../../../src/analysis/results/headline/headline.ts'
 import { measuresBySeverity } from '../../../src/analysis/results/measures.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { automaticStepsOf, indexOfPlace } from '../../../src/analysis/present/automaticSteps.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
-import { storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'
+import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
 import { allPresets, questionsOf } from '../../../src/base/scenario/findPreset.ts'
@@ -37,7 +38,7 @@ function presented(scenario, tab = scenario.view?.tab) {
 test.each(cases)('$name is told in order, with no result before its step', ({ scenario, tab }) => {
   linkFailuresTo(scenario)
   const { run, compared, steps } = presented(scenario, tab)
-  const measure = storyMeasureOf(run, compared)
+  const measure = chooseMainMeasure(run)
   const told = steps.slice(1, -1).filter(({ kind }) => kind !== 'machine')
   expect(steps[0]).toMatchObject({ kind: 'situation', text: expect.stringMatching(/\?$/) })
   expect(steps[0].shownUntil.toSpliced(compared[0], 1)).toEqual(run.traces.slice(1).map(() => -1))

@@ -28,7 +28,7 @@ test.each([
 ])('Why in %s has “%s”', (link, words) => {
   expect(
     normalizeSpaces(
-      storyIn(runOf(link), [0, 1], 0)
+      storyIn(runOf(link), 0)
         .steps.map(({ text }) => text)
         .join(' '),
     ),

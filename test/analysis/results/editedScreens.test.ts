@@ -1,8 +1,9 @@
 // After an edit, the names, notes, bar, timers and story of an example agree with each other.
 
 import { expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { explanationLinesOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'

@@ -1,8 +1,9 @@
 // The forms of a headline, and the words around it: causes, faults, measures and inputs.
 
 import { assert, describe, expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { nameCompared } from '../../../src/analysis/results/headline/comparedNames.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isOfHeadline, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'

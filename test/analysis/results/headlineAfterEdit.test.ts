@@ -1,8 +1,9 @@
 // The headline, its sentence and the title stay true after edits.
 
 import { expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { describeUnequalLengths } from '../../../src/analysis/results/notes/faultLengths.ts'
 import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'

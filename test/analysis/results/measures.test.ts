@@ -1,8 +1,9 @@
 // The measure that variants are compared on, their names, and the grammar of headlines.
 
 import { assert, beforeAll, describe, expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { shortResultsOf } from '../../../src/analysis/results/headline/shortResults.ts'
 import { formatVariants, variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { chooseCompared } from '../../../src/analysis/results/mainMeasure.ts'

@@ -1,7 +1,8 @@
 // "Never" needs a run that outlasts each timer that could end the wait.
 
 import { expect, test } from 'vitest'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { runLengthNote } from '../../../src/analysis/results/notes/runLengthNote.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { reachesLimit } from '../../../src/base/runs/outcome.ts'

@@ -1,10 +1,11 @@
 // What the headline and the lines below it say about a comparison that the user has made.
 
 import { describe, expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { changePrefix } from '../../../src/analysis/results/headline/earlierFigure.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { formatMeasureAmount, measuresBySeverity } from '../../../src/analysis/results/measures.ts'
 import { COMPARISON, findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'

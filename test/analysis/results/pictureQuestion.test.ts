@@ -2,7 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
 import { statedMeasures } from '../../../src/analysis/results/headline/topics.ts'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'

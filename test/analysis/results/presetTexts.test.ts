@@ -1,8 +1,9 @@
 // The wording of results and events, on the presets. test/stories has their data.
 
 import { expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
 import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'

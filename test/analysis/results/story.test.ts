@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { chooseCompared } from '../../../src/analysis/results/mainMeasure.ts'
+import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { isExactIn } from '../../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyMomentOf } from '../../../src/analysis/results/shownMachine.ts'
-import { maxStepsIn, storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'
+import { maxStepsIn, storyOf } from '../../../src/analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../../src/analysis/results/text/instantText.ts'
 import { collectCauseEvents, initialEvent } from '../../../src/analysis/results/view.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
@@ -27,7 +27,7 @@ const ROUTINE = ['SEND', 'SENT', 'ARRIVED', 'RECEIVE', 'REQUEST', 'POLL', 'WAIT'
 test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_, scenario) => {
   linkFailuresTo(scenario)
   const run = withLanes(runOf(scenario))
-  const measure = storyMeasureOf(run, chooseCompared(run))
+  const measure = chooseMainMeasure(run)
   for (const [variant, trace] of run.traces.entries()) {
     const { steps, outcome } = storyOf(run, variant, measure)
     // A timer can end without an event, and the event of a closest miss is routine.
@@ -77,8 +77,8 @@ function opening(link: string) {
   const run = withLanes(runOf(allPresets().find((preset) => preset.link === link).scenario))
   const compared = chooseCompared(run)
   const { variant } = initialEvent(run, compared)
-  const story = storyOf(run, variant, storyMeasureOf(run, compared))
-  return { lines: story.steps.map(({ tone, text }) => `${tone}: ${text}`), ...storyMomentOf(run, compared, variant) }
+  const story = storyOf(run, variant, chooseMainMeasure(run))
+  return { lines: story.steps.map(({ tone, text }) => `${tone}: ${text}`), ...storyMomentOf(run, variant) }
 }
 
 test('the first screen tells both attempts', () =>
@@ -94,7 +94,7 @@ test('faults that start in one step also end in one', () => {
   const { scenario } = allPresets().find(({ link }) => link === 'offline')
   const faults = scenario.world.faults.map((fault) => ({ ...fault, until: 135_000 }))
   const run = withLanes(runOf({ ...scenario, world: { ...scenario.world, faults } }))
-  const { steps } = storyOf(run, 0, storyMeasureOf(run, chooseCompared(run)))
+  const { steps } = storyOf(run, 0, chooseMainMeasure(run))
   expect(steps.filter(({ role }) => role === 'repair')).toMatchObject([
     { at: 135_000, text: 'The outage ends for broker 1 and broker 2.' },
   ])
@@ -128,7 +128,7 @@ test('the last step leaves the length of a record’s wait to the headline', () 
 function stepsIn(link: string, variant: number, values = {}) {
   const { id, picture } = allPresets().find((preset) => preset.link === link)
   const run = withLanes(runOf(editedPreset(id, values)))
-  return storyOf(run, variant, picture?.measure ?? storyMeasureOf(run, chooseCompared(run))).steps
+  return storyOf(run, variant, picture?.measure ?? chooseMainMeasure(run)).steps
 }
 
 test.each([

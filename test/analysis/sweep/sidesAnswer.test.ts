@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
-import { headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { sweepToText } from '../../../src/analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../src/analysis/sweep/markdown.ts'

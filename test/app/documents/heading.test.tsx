@@ -2,9 +2,10 @@
 
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
 import { claimResults, documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { openClaims, useOpenClaim } from '../../../src/app/documents/useOpenClaim.ts'
 import { Answer } from '../../../src/app/results/Answer.tsx'
 import { Sliders } from '../../../src/app/scenario/inputs/Sliders.tsx'

@@ -1,7 +1,8 @@
 // Which measure the page draws while the user builds a comparison.
 
 import { beforeEach, expect, test } from 'vitest'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { edit, endGesture } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { redo, replaceScenario, undo } from '../../../src/app/state/undo.ts'

@@ -1,7 +1,8 @@
 // The headline claims no more than the runs show: about chance, about partitions, and about a run that ends early.
 
 import { assert, describe, expect, test } from 'vitest'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
 import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'

@@ -1,17 +1,18 @@
 // What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
 
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { findOwnComparison } from '../../../src/analysis/results/comparison/ownComparison.ts'
 import { chooseExplainedMeasure } from '../../../src/analysis/results/explanations/lines.ts'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
-import { headlineOf, statementOf } from '../../../src/analysis/results/headline/headline.ts'
+import { statementOf } from '../../../src/analysis/results/headline/headline.ts'
 import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
 import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
 import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
 import { changesDifferences } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { storyMeasureOf } from '../../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
 import { isEqual } from '../../../src/base/core/isEqual.ts'
 import { joinRanges, totalLengthOf } from '../../../src/base/core/range.ts'
@@ -50,7 +51,7 @@ function measureChanges(before: Screen, after: Screen): string[] {
   // A new difference between the user's own variants gets a measure that shows it (comparison.test.ts).
   const { scenario } = after.run
   if (findOwnComparison(scenario, after.compared) && changesDifferences(before.run.scenario, scenario)) return []
-  const shown = [after.run.question.measure, storyMeasureOf(after.run, after.compared)]
+  const shown = [after.run.question.measure, chooseMainMeasure(after.run)]
   return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
 }
 
@@ -100,7 +101,7 @@ const triedSentences = new Set<string>()
 
 function settingsWithoutEffect(screen: Screen): string[] {
   const { run } = screen
-  const measure = storyMeasureOf(run, screen.compared)
+  const measure = chooseMainMeasure(run)
   return drawnVariantsOf(screen).flatMap((variant) => {
     const { endedBy, text } = writtenExplanationOf(run, variant, measure) ?? {}
     if (!endedBy) return []

@@ -3,9 +3,10 @@
 
 import { expect, test } from 'vitest'
 import { drawChoice } from '../../../src/analysis/answer/drawChoice.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { formatVerdictText, listVerdictLines } from '../../../src/analysis/answer/words.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { findOrdinaryNote, findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { edit } from '../../../src/app/state/edits.ts'

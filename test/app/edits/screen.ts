@@ -1,7 +1,8 @@
 // Reads what the page says about its run, with the functions that its components call.
 
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { explanationLinesOf, formatExplanationLine } from '../../../src/analysis/results/explanations/lines.ts'
-import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { asHeading, variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { isMethod } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
@@ -61,3 +62,5 @@ export function formatScreen(heading: string, { run, title, headline, explanatio
   }
   return `${lines.join('\n').replace(/[\u00a0\u202f]/g, ' ')}\n`
 }
+
+export const headlineWordsOf = (run, compared) => headlineOf(run, compared).sentence

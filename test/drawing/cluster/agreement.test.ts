@@ -1,7 +1,7 @@
 // The headline, the cards, the fault's sentence and the state machine of a running system agree with each other.
 
 import { describe, expect, test } from 'vitest'
-import { headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { actingMachine } from '../../../src/analysis/results/shownMachine.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { memoizeByValue } from '../../../src/base/core/memoize.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { actingMachine } from '../../../src/analysis/results/shownMachine.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'

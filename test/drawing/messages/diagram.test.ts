@@ -67,7 +67,7 @@ describe.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(
     const run = snapshotOfPreset(preset)
     for (const [n, { rows, excerpt }] of diagramsOf(run).entries()) {
       const instants = rows.map(({ entry }) => entry.at)
-      const steps = storyIn(run, run.compared, run.drawn[n]).steps.filter(({ alike }) => !alike[0].isAside)
+      const steps = storyIn(run, run.drawn[n]).steps.filter(({ alike }) => !alike[0].isAside)
       for (const { at } of steps) expect(instants).toContain(at)
       expect(excerpt.arrows.length + excerpt.bars.length).toBeGreaterThan(0)
     }

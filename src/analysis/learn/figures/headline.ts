@@ -4,7 +4,7 @@
 //   Reading stops for 47 s on 2 partitions. Most of that is the session timeout
 
 import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
-import { headlineOf } from '../../results/headline/headline.ts'
+import { headlineOf } from '../../answer/lead.ts'
 import type { Headline } from '../../results/result.ts'
 import type { Run } from '../../results/run.ts'
 import { measuredPartsOf } from '../../results/waits/measuredParts.ts'

@@ -13,14 +13,13 @@
 
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { changesBetween } from '../comparison/changes.ts'
-import { findOwnComparison, isOwnScenario } from '../comparison/ownComparison.ts'
+import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
-import { findHarm } from '../headline/harm.ts'
-import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
-import { gradeDifference, isBad, measuresBySeverity, NOT_DIFFERENT, rankSeverity } from '../measures.ts'
+import { nameVariants } from '../headline/statements.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { measuresBySeverity } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
-import { storyMeasureOf } from '../story/story.ts'
 import { answerOf, answerWithQuestionOf } from './presetAnswer.ts'
 import type { ResultExplanation } from './reasons.ts'
 import type { WrittenExplanation } from './table.ts'
@@ -66,9 +65,9 @@ export function writtenTextsOf(run: Run, compared: Compared): string[] {
 function listWrittenLines(run: Run, compared: Compared): ExplanationLine[] {
   const shared = findSharedExplanation(run, compared)
   if (shared) return [shared]
-  const lines = headlineVariantsOf(run, compared).map((variant) => ({
+  const lines = nameVariants(run.scenario, compared).map((variant) => ({
     text: '',
-    ...explainHeadlineIn(run, compared, variant.index),
+    ...explainHeadlineIn(run, variant.index),
     variant,
   }))
   // Empty lines are dropped last, so that a text about only one of two variants keeps that variant's name.
@@ -78,13 +77,13 @@ function listWrittenLines(run: Run, compared: Compared): ExplanationLine[] {
 /** Returns the lab's explanations that those lines consist of, so that the rest of a report need not repeat them. */
 export function listToldExplanations(run: Run, compared: Compared): string[] {
   if (answerOf(run, compared)) return []
-  const texts = headlineVariantsOf(run, compared).map(({ index }) => explainHeadlineIn(run, compared, index)?.text)
+  const texts = nameVariants(run.scenario, compared).map(({ index }) => explainHeadlineIn(run, index)?.text)
   return texts.filter((text) => text !== undefined)
 }
 
 /** Returns the explanation that both of the user's variants get if the lab leaves out the values of the compared times. */
 function findSharedExplanation(run: Run, compared: Compared): WrittenExplanation | undefined {
-  const pair = findOwnComparison(run.scenario, withWorstVariant(run, compared))
+  const pair = findOwnComparison(run.scenario, compared)
   if (!pair) return undefined
   const comparedKeys: string[] = []
   for (const change of changesBetween(run.scenario, pair)) {
@@ -92,46 +91,23 @@ function findSharedExplanation(run: Run, compared: Compared): WrittenExplanation
     comparedKeys.push(change.id, change.input.keyIn?.(run.scenario, pair[1]) ?? change.id)
   }
   if (comparedKeys.length === 0) return undefined
-  const [first, second] = pair.map((variant) => explainHeadlineIn(run, compared, variant, comparedKeys))
+  const [first, second] = pair.map((variant) => explainHeadlineIn(run, variant, comparedKeys))
   return first?.text === second?.text ? first : undefined
 }
 
-/** Returns the explanation of what the headline says about one variant, or undefined if the lab's table has none. */
+/** Returns the explanation of the headline's measure in one variant, or undefined if the lab's table has none. */
 function explainHeadlineIn(
   run: Run,
-  compared: Compared,
   variant: number,
   comparedKeys: readonly string[] = [],
 ): ResultExplanation | undefined {
-  return writtenExplanationOf(run, variant, chooseExplainedMeasure(run, compared, variant), comparedKeys)
+  return writtenExplanationOf(run, variant, chooseExplainedMeasure(run, variant), comparedKeys)
 }
 
-/**
- * Returns the measure that the headline starts with, unless it goes on with a worse problem. In "The group has no rebalances,
- * but reading never resumes", the second half needs the explanation.
- */
-export function chooseExplainedMeasure(run: Run, compared: Compared, variant: number): string {
-  const measureId = storyMeasureOf(run, compared)
-  const readings = run.readings[variant]
-  const main = readings[measureId]
-  const [worstId = measureId] = measuresBySeverity(run, [variant])
-  if (!main) return worstId
-  // The user's own scenario leads with its most serious outcome anyway, and a chosen row must get its own explanation.
-  if (run.question?.isPinned || isOwnScenario(run.scenario, compared)) return measureId
-  const isLongWait = main.noun === undefined && isBad(main)
-  // If no write succeeds, the headline says that first.
-  if (isLongWait || Object.values(readings).some((reading) => reading?.hasNothingToCount)) return measureId
-
-  const pair = withWorstVariant(run, compared)
-  // The headline always states a wait that does not end.
-  const harm = readings[worstId]?.atLeast ? { id: worstId, variants: [variant] } : findHarm(run, pair)
-  if (!harm?.variants.includes(variant) || rankSeverity(readings[harm.id]) <= rankSeverity(main)) return measureId
-
-  // A difference between the variants is the point of the headline, unless only the better one has to pay for it.
-  const [first, second = first] = pair
-  const differs = gradeDifference(run.readings[first][measureId], run.readings[second][measureId]) !== NOT_DIFFERENT
-  const isOwnDrawback = harm.variants.length === 1 && main.value === 0
-  return differs && !isOwnDrawback ? measureId : harm.id
+/** Returns the headline's measure. A variant to which that does not apply has its most serious one. */
+export function chooseExplainedMeasure(run: Run, variant: number): string {
+  const mainId = chooseMainMeasure(run)
+  return run.readings[variant][mainId] ? mainId : (measuresBySeverity(run, [variant]).at(0) ?? mainId)
 }
 
 /** Returns a line's text, after the name of its variant in bold. */

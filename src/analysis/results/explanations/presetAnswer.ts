@@ -28,7 +28,7 @@ import type { Preset } from '../../../base/scenario/preset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { formatVariantPrefix } from '../headline/comparedNames.ts'
-import { headlineVariantsOf } from '../headline/worstVariant.ts'
+import { nameVariants } from '../headline/statements.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
@@ -60,7 +60,7 @@ function findAnswer(run: Run, compared: Compared): FoundAnswer | undefined {
   const answers = model.answers?.[preset.id]
   if (!answers) return undefined
 
-  const variants = headlineVariantsOf(run, compared)
+  const variants = nameVariants(run.scenario, compared)
   if (variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   // Only a question has a `place`, which is its position among the questions.
   const isQuestion = Boolean(preset.place)

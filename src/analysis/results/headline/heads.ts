@@ -3,6 +3,7 @@
 //
 // During playback, the figures count up with the cursor (`25 s so far`), and a problem appears only once it has begun.
 
+import { formatNumber } from '../../../base/core/text/number.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
@@ -47,9 +48,22 @@ export type HeadOptions = {
 /** Returns all texts of a variant's head. */
 export function headContentOf(run: Run, variant: number, options: HeadOptions): HeadContent {
   const { name, release } = headTitleOf(run, variant)
-  const figures = headFiguresOf(run, variant, options)
+  const scope = options.at === undefined ? listScopeFigures(run, variant) : []
+  const figures = [...headFiguresOf(run, variant, options), ...scope]
   const remark = options.at === undefined ? writeRemark(run, variant, options) : ''
   return { name, release, figures, remark }
+}
+
+/** "Writes never resume" would seem to be about the whole topic. So a figure says if the wait spares some partitions. */
+function listScopeFigures(run: Run, variant: number): HeadFigure[] {
+  const id = chooseMainMeasure(run)
+  const { scope, atLeast } = run.readings[variant][id] ?? {}
+  if (!scope || scope.holdsUpOthers) return []
+  // The partitions with a shorter wait have recovered from one that goes on in the others.
+  const affected = atLeast ? scope.longest : scope.longest + scope.shorter
+  if (affected === scope.total) return []
+  const share = `${formatNumber(affected)} of ${formatNumber(scope.total)}`
+  return [{ id, words: ['', share, ' partitions affected'], isFailure: false }]
 }
 
 /** Returns the name of a variant, and as much of its release as the name does not already say. */

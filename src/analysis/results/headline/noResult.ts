@@ -2,9 +2,10 @@
 
 import { capitalize, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { NO_EFFECT } from '../../../base/scenario/faultRemarks.ts'
+import { isBad } from '../measures.ts'
 import { findDistrust } from '../notes/distrust.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
-import { nameOfFault, untestedIn } from '../notes/untested.ts'
+import { endsBeforeFaults, isOnlyLucky, isTested, nameOfFault, untestedIn } from '../notes/untested.ts'
 import type { ComparedVariant, Headline } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
@@ -32,8 +33,22 @@ export function describeNoResult(run: Run, variants: readonly ComparedVariant[])
   return describeUntested(distrust.clause, untested, variants.length)
 }
 
+/** Returns why a run without a problem proves nothing. Above a picture, a line below the headline says that instead. */
+export function describeUnprovenAllClear(
+  run: Run,
+  variants: readonly ComparedVariant[],
+): Headline['sentence'] | undefined {
+  const hasProblem = variants.some(({ index }) => Object.values(run.readings[index]).some(isBad))
+  if (hasProblem) return undefined
+  if (variants.every(({ index }) => endsBeforeFaults(run, index)))
+    return describeUntested('the run ends before any fault starts', variants, variants.length)
+  const untested = variants.filter(({ index }) => !isTested(run, index) && !isOnlyLucky(run, index))
+  if (run.question || untested.length === 0) return undefined
+  return describeUntested(describeWhyUntested(run, untested[0].index), untested, variants.length)
+}
+
 /** Returns why the first of the untested variants is not tested. It is named unless all compared ones are untested. */
-export function describeUntested(
+function describeUntested(
   reason: string,
   untested: readonly ComparedVariant[],
   comparedCount: number,
@@ -46,7 +61,7 @@ export function describeUntested(
 }
 
 /** Returns a clause that says why a variant's run proves nothing. */
-export function describeWhyUntested(run: Run, variant: number): string {
+function describeWhyUntested(run: Run, variant: number): string {
   const idle = untestedIn(run, variant).faults.at(0)
   if (!idle) return 'the run ends before its outcome is known'
   return `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`

@@ -1,41 +1,26 @@
 // Turns a reading into words. A reading names a wording, which is an entry in its lab's table of sentence templates
-// (base/core/wording.ts). This file fills in the slots of those templates. A wording has up to three forms:
-//
-//   clause   the client waits 20 s for metadata
-//   figure   600 ms margin
-//   pair     the client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7
-//
-// The result is a list of pieces: plain strings, and highlights such as `20 s`, which a headline colors. The caller
-// formats the amount, because a headline rounds it and a sweep does not.
+// (base/core/wording.ts). The caller formats the amount, because a headline rounds it and a sweep does not.
 
+import { fillClause, fillFigure, type WordedResult } from '../../../base/core/fillWording.ts'
 import { keepsGrowing, type Reading } from '../../../base/core/measure.ts'
-import { formatTimes } from '../../../base/core/text/grammar.ts'
-import { joinWords, type ResultWords, type Slots, type Wording } from '../../../base/core/wording.ts'
+import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
-/** One variant of a pair. */
-export type PairHalf = {
-  readonly reading: Reading
-  /** The amount with its noun or unit: `3 elections`. */
-  readonly amount: string
-  /** The amount for a sentence that already has the noun: `3`. */
-  readonly shortAmount: string
-  /** How the sentence refers to the variant: `with Kafka 2.6`. */
-  readonly variant: string
+export function toWordedResult(reading: Reading, amount: string): WordedResult {
+  const { value, severity, name, detail, isUpperBound } = reading
+  const wording = wordingIdOf(reading) ?? reading.wording
+  return { wording, value, occurs: value !== 0 || severity !== 'none', amount, name, detail, isUpperBound }
 }
 
 /** Returns the clause about one reading: `the client waits 20 s for metadata`. */
-export function writeClause(scenario: Scenario, reading: Reading, amount: string): ResultWords {
-  const { clause, clauseIfZero = clause } = findWording(scenario, reading)
-  const slots = fillSlots(reading, markUpperBound(reading, amount))
-  return reading.value === 0 ? clauseIfZero(slots) : clause(slots)
-}
+export const writeClause = (scenario: Scenario, reading: Reading, amount: string): ResultWords =>
+  fillClause(labOf(scenario).wordings, toWordedResult(reading, amount))
 
 /** Returns the clause about a reading as plain text. A count that keeps growing has no figure, which would only tell the length of its trial. */
 export function stateReading(scenario: Scenario, reading: Reading, amount: string): string {
   if (!keepsGrowing(reading)) return joinWords(writeClause(scenario, reading, amount))
-  const { clauseIfGrowing } = findWording(scenario, reading)
+  const { clauseIfGrowing } = labOf(scenario).wordings[wordingIdOf(reading) ?? reading.wording]
   return clauseIfGrowing ?? joinWords(writeClause(scenario, reading, `more and more ${reading.noun}s`))
 }
 
@@ -50,31 +35,9 @@ export function hasAmount(scenario: Scenario, reading: Reading): boolean {
   return writeClause(scenario, reading, '').some((piece) => typeof piece !== 'string' && piece.isAmount)
 }
 
-/** Returns a few words that stand alone: `600 ms margin`. By default, they are just the amount. */
+/** Returns a few words that stand alone: `600 ms margin`. */
 export function writeFigure(scenario: Scenario, reading: Reading, amount: string): ResultWords {
-  if (reading.hasNoFigure) return []
-  const slots = fillSlots(reading, amount)
-  const { figure } = findWording(scenario, reading)
-  return figure ? figure(slots) : [slots.amount]
-}
-
-/** Returns the sentence that the lab has written for two readings in this order, or undefined if it has none. */
-export function writePair(scenario: Scenario, first: PairHalf, second: PairHalf): ResultWords | undefined {
-  const a = first.reading
-  const b = second.reading
-  const wording = findWording(scenario, a)
-  const template = findPairTemplate(wording, a, b)
-  if (!template) return undefined
-
-  // The name says who acts, such as `close()`. One sentence needs a name that fits both readings.
-  const name = a.name === b.name ? (a.name ?? '') : wording.commonName
-  if (name === undefined) return undefined
-
-  const wouldRepeatNoun = a.noun === b.noun && b.value > 0 && wordingIdOf(a) === wordingIdOf(b)
-  const secondAmount = wouldRepeatNoun ? second.shortAmount : second.amount
-  const firstSlots = fillSlots(a, first.amount)
-  const secondSlots = fillSlots(b, secondAmount, true)
-  return template({ ...firstSlots, name, variant: first.variant }, { ...secondSlots, name, variant: second.variant })
+  return reading.hasNoFigure ? [] : fillFigure(labOf(scenario).wordings, toWordedResult(reading, amount))
 }
 
 /** Returns whether the sentences of a reading say that it never ends, in place of its amount. */
@@ -84,34 +47,3 @@ export const neverEnds = (reading: Reading | undefined): boolean =>
 /** Returns the id of the wording that applies. */
 export const wordingIdOf = (reading: Reading | undefined): string | undefined =>
   neverEnds(reading) ? reading?.endlessWording : reading?.wording
-
-function findWording(scenario: Scenario, reading: Reading): Wording {
-  return labOf(scenario).wordings[wordingIdOf(reading) ?? reading.wording]
-}
-
-/** Returns the template for two readings, from the wording of the first. No template starts with a result that does not occur. */
-function findPairTemplate(wording: Wording, first: Reading, second: Reading): Wording['pair'] {
-  if (!occurs(first)) return undefined
-  const secondWordingId = wordingIdOf(second) ?? second.wording
-  if (secondWordingId === wordingIdOf(first)) return occurs(second) ? wording.pair : wording.pairWithZero
-  const templateForBothWordings = wording.pairWith?.[secondWordingId]
-  if (templateForBothWordings) return templateForBothWordings
-  return occurs(second) ? undefined : wording.pairWithZero
-}
-
-const occurs = ({ value, severity }: Reading): boolean => value !== 0 || severity !== 'none'
-
-/** Returns what a template can insert about a reading. `isOfSecond` marks the highlights of a pair's second variant. */
-function fillSlots(reading: Reading, amount: string, isOfSecond = false): Slots {
-  const { value, name = '', detail = '' } = reading
-  return {
-    amount: { text: amount, isAmount: true, isOfSecond },
-    times: { text: markUpperBound(reading, formatTimes(value)), isAmount: true, isOfSecond },
-    name,
-    detail,
-    mark: (text) => ({ text, isAmount: false, isOfSecond }),
-  }
-}
-
-const markUpperBound = ({ isUpperBound }: Reading, amount: string): string =>
-  isUpperBound ? `up to ${amount}` : amount

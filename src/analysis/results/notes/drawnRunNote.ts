@@ -1,73 +1,81 @@
 // Writes the note that the picture does not show a usual run. The user can have chosen it, the scenario can force it, or
-// no run can show all that the headline says:
+// it can be chance:
 //
 //   This scenario forces the order of the brokers. With Kafka’s random order, the result is 6 ms to 24 s.
-//   The picture shows an unusual run, in which writes stop for 37 s with the proposal.
+//   This run is an unusual one. Usually, writes stop for 31 s with a freeze.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
+import type { RepeatedRun } from '../analysis.ts'
 import { thresholds } from '../compare.ts'
-import { clauseOf } from '../headline/clauses.ts'
-import { chooseStatedResults, showsClickedRun } from '../headline/statedResults.ts'
+import { listCompared, stateMeasure, withReading } from '../headline/statements.ts'
+import { phraseOf } from '../headline/variantPhrase.ts'
 import type { ForcedChoice } from '../labModel.ts'
-import { isInMillis, type Results } from '../measures.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
+import { isInMillis } from '../measures.ts'
 import { compareAmounts } from '../outcomes/amount.ts'
 import { createRunsWriter, isAmountText } from '../outcomes/cell.ts'
 import { distributionOf } from '../outcomes/distribution.ts'
-import { findLargeChange } from '../outcomes/judge.ts'
 import { markOf } from '../outcomes/marks.ts'
 import { delayOfFault } from '../outcomes/tableRuns.ts'
-import { FEWEST_RUNS, withTargets } from '../outcomes/targets.ts'
+import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
-import type { Note } from './note.ts'
-import type { NoteSubject } from './noteSubject.ts'
-import { offerRun, stateInVariant } from './noteSubject.ts'
+import { DRAWN, type Note, type NoteAction } from './note.ts'
+
+/** With fewer runs, their median says no more than the drawn one. */
+const FEWEST_RUNS = 5
 
 /** Returns the note that the drawn run was chosen, is forced, or is not the usual one. */
-export function noteDrawnRun(subject: NoteSubject): Note | undefined {
-  const { run, compared, indexes } = subject
-  const forced = run.model.forcedChoiceIn?.(run.scenario)
-  const note = { id: 'drawn', level: 'fact', variants: indexes } as const
-  if (showsClickedRun(run, compared)) {
-    const text = `The picture shows ${run.chosenCase ? 'another run from' : 'the first run of'} the table${describeDelay(run)}.`
+export function noteDrawnRun(run: Run, compared: Compared): Note | undefined {
+  const note = { id: DRAWN, level: 'fact', variants: listCompared(compared) } as const
+  const delayMs = delayOfFault(run)
+  if (delayMs > 0) {
+    const text = `The picture shows another run of the table, in which your faults start ${formatResultDuration(delayMs)} later.`
     return { ...note, text: [text], action: { kind: 'own run' } }
   }
+  const forced = run.model.forcedChoiceIn?.(run.scenario)
   if (forced) {
-    const runOfHeadline = subject.isOwn ? noteRunUnlikeHeadline(subject)?.action : undefined
     // The text grows when the other runs arrive, and a link at its end would jump.
-    const action = run.analysis && (runOfHeadline ?? ({ kind: 'table' } as const))
-    return { ...note, text: [describeForcedRun(subject, forced)], action }
+    return { ...note, text: [describeForcedRun(run, compared, forced)], action: run.analysis && { kind: 'table' } }
   }
-  return subject.isOwn ? noteRunUnlikeHeadline(subject) : noteUntypicalRun(subject)
+  if (run.chosenCase && run.isClicked)
+    return { ...note, text: ['The picture shows another run of the table.'], action: { kind: 'own run' } }
+  return noteUntypicalRun(run, compared)
 }
 
-/** Returns the sentence about the method if the table has chosen another run than the first. */
-export function describeAutomaticCase(run: Run, compared: NoteSubject['compared']): string | undefined {
-  if (!run.chosenCase || showsClickedRun(run, compared)) return undefined
-  return `The first run does not show the result at its usual size. So the answer is about another run from the table${describeDelay(run)}.`
+/** Returns the sentence about the method, if the picture has got another seed than that of the scenario. */
+export function describeOtherSeed({ chosenCase, isClicked, scenario }: Run): string | undefined {
+  if (!chosenCase || isClicked) return undefined
+  return `The picture has the seed ${scenario.seed}, with which your faults come closer to the table.`
 }
 
-/** The user's edits are about the scenario's own times. A reader must know if this run has other ones. */
-function describeDelay(run: Run): string {
-  const delayMs = delayOfFault(run)
-  return delayMs > 0 ? `, in which the first fault starts ${formatResultDuration(delayMs)} later` : ''
+/** Returns the action that draws a run of the table. */
+export function offerRun(
+  run: Run,
+  measure: string,
+  variant: number,
+  { index }: RepeatedRun,
+  isUsual: boolean,
+): NoteAction | undefined {
+  const show = run.analysis?.tableRuns.variants[variant].find((each) => each.index === index)
+  return show && { kind: 'case', measure, show, isUsual }
 }
 
-function describeForcedRun({ run, variants, statement: { id }, isOwn }: NoteSubject, forced: ForcedChoice): string {
-  if (!run.analysis) return `${forced.text} A real client picks at random.`
-  if (isOwn) return `${forced.text} That applies only to the picture. The results are those of Kafka’s random order.`
+function describeForcedRun(run: Run, compared: Compared, forced: ForcedChoice): string {
+  const id = chooseMainMeasure(run)
+  const variants = listCompared(compared)
+  const write = createRunsWriter(labOf(run.scenario).measures[id], isInMillis(run, id))
   const results: { readonly range: string; readonly clause: string }[] = []
   for (const variant of variants) {
-    const distribution = distributionOf(run, id, variant.index)
+    const distribution = run.analysis && distributionOf(run, id, variant)
     if (!distribution) continue
-    const cell = createRunsWriter(labOf(run.scenario).measures[id], isInMillis(run, id))(distribution.runs)
-    const range = variants.length > 1 ? `${cell} ${variant.phrase}` : cell
-    const typical = withTargets(run, id, [variant.index], [distribution.typical])
+    const cell = write(distribution.runs)
+    const range = variants.length > 1 ? `${cell} ${phraseOf(run.scenario, variant, compared)}` : cell
+    const typical = withReading(run, id, variant, distribution.typical.reading)
     results.push({
       range,
-      clause: isAmountText(cell) ? `the result is ${range}` : stateInVariant(typical, id, variant, variants),
+      clause: isAmountText(cell) ? `the result is ${range}` : stateMeasure(typical, id, compared, [variant]),
     })
   }
   if (results.length === 0) return `${forced.text} A real client picks at random.`
@@ -76,55 +84,35 @@ function describeForcedRun({ run, variants, statement: { id }, isOwn }: NoteSubj
   return `${forced.text} With Kafka’s random order, ${clauses.join(', and ')}.`
 }
 
-/** Says what the picture shows, if no run fits the headline, which then has the figures of the table. */
-function noteRunUnlikeHeadline({ run, compared, variants, statement: { id, stated } }: NoteSubject): Note | undefined {
-  const measure = labOf(run.scenario).measures[id]
-  const results = chooseStatedResults(run, compared, id)
-  if (results.isDrawn) return undefined
-  const unlikeVariants = variants.filter(({ index }) => !haveSameClause(run, stated, id, index))
-  const isFar = ({ index }: { readonly index: number }): boolean =>
-    findLargeChange(measure, stated.readings[index][id], run.readings[index][id]) !== undefined
-  const variant = unlikeVariants.find(isFar) ?? unlikeVariants.at(0)
-  if (!variant) return undefined
-
-  const { run: statedRun, share } = results.targets[results.variants.indexOf(variant.index)]
-  const drawn = stateInVariant(run, id, variant, variants)
-  const text = share
-    ? `The picture shows no such run. In this one, ${drawn}.`
-    : `The picture shows an unusual run, in which ${drawn}.`
-  const action = statedRun && offerRun(run, id, variant.index, statedRun, !share)
-  return { id: 'drawn', level: 'fact', variants: [variant.index], text: [text], needsTrials: true, action }
-}
-
-/** Says what usually happens, if the run of an example that keeps its run is far from that. */
-function noteUntypicalRun({ run, variants, indexes, statement: { id, isOneClause } }: NoteSubject): Note | undefined {
+/** Says what usually happens, if the drawn run is far from that. */
+function noteUntypicalRun(run: Run, compared: Compared): Note | undefined {
   // If a scenario lists its calls one by one, other runs only move the fault away from those calls.
-  const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
+  const isScripted = Boolean(run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt?.length)
   if (isScripted) return undefined
+  const id = chooseMainMeasure(run)
   const measure = labOf(run.scenario).measures[id]
   // If the drawn variants lack a difference that the table marks, a small distance from the usual run is enough.
-  const mark = indexes.length === 2 ? markOf(run, id, [indexes[0], indexes[1]]) : undefined
-  const [before, after] = indexes.map((index) => run.readings[index][id])
-  const lacksMark = mark && (isOneClause || compareAmounts(measure, before, after, thresholds.any) !== mark.direction)
-  const threshold = lacksMark ? thresholds.large : thresholds.lucky
+  const threshold = lacksMark(run, id, compared) ? thresholds.large : thresholds.lucky
 
-  for (const variant of variants) {
-    const distribution = distributionOf(run, id, variant.index)
+  for (const variant of listCompared(compared)) {
+    const distribution = distributionOf(run, id, variant)
     if (!distribution?.hasOdds || distribution.runs.length < FEWEST_RUNS) continue
     const { typical } = distribution
-    if (!compareAmounts(measure, typical.reading, run.readings[variant.index][id], threshold)) continue
-    const usual = withTargets(run, id, [variant.index], [typical])
-    if (!typical.reading || haveSameClause(run, usual, id, variant.index)) continue
+    if (!typical.reading || !compareAmounts(measure, typical.reading, run.readings[variant][id], threshold)) continue
+    const usual = stateMeasure(withReading(run, id, variant, typical.reading), id, compared, [variant])
+    // "The group keeps up" can be true of runs with very different values.
+    if (usual === stateMeasure(run, id, compared, [variant])) continue
 
-    const text = `This run is an unusual one. Usually, ${stateInVariant(usual, id, variant, variants)}.`
-    const action = offerRun(run, id, variant.index, typical.run, true)
-    return { id: 'drawn', level: 'fact', variants: [variant.index], text: [text], needsTrials: true, action }
+    const text = `This run is an unusual one. Usually, ${usual}.`
+    const action = offerRun(run, id, variant, typical.run, true)
+    return { id: DRAWN, level: 'fact', variants: [variant], text: [text], needsTrials: true, action }
   }
   return undefined
 }
 
-/** "The group keeps up" can be true of runs with very different values. */
-function haveSameClause(a: Results, b: Results, id: string, variant: number): boolean {
-  if (!a.readings[variant][id] || !b.readings[variant][id]) return true
-  return joinWords(clauseOf(a, id, variant)) === joinWords(clauseOf(b, id, variant))
+function lacksMark(run: Run, id: string, [first, second]: Compared): boolean {
+  const mark = second === undefined ? undefined : markOf(run, id, [first, second])
+  if (!mark) return false
+  const [before, after] = [first, second ?? first].map((variant) => run.readings[variant][id])
+  return compareAmounts(labOf(run.scenario).measures[id], before, after, thresholds.any) !== mark.direction
 }

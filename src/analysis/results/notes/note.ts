@@ -78,11 +78,13 @@ export const isCoverage = ({ id }: Note): boolean => id === COVERAGE || id === L
 /** The id of the notes that say what the user compares, and what comes of it. */
 export const COMPARISON = 'comparison'
 
-/** The id of the note about a second measure of an example. */
-export const SECOND_RESULT = 'second result'
+/** The ids of the notes about lost records and about another harm that the headline lacks, and about an unusual run. */
+export const LOSS = 'loss'
+export const HARM = 'harm'
+export const DRAWN = 'drawn'
 
 /** Whether a note continues the headline. */
-export const isOfHeadline = ({ id }: Note): boolean => ['headline', SECOND_RESULT, COMPARISON].includes(id)
+export const isOfHeadline = ({ id }: Note): boolean => ['headline', COMPARISON].includes(id)
 
 export const isMethod = ({ level }: Pick<Partial<Note>, 'level'>): boolean => level === 'method'
 
@@ -103,8 +105,8 @@ export const actionIn = <Kind extends NoteAction['kind']>(
     .map(({ action }) => action)
     .find((action): action is Extract<NoteAction, { kind: Kind }> => action?.kind === kind)
 
-/** The ids of the notes that matter most: these runs are no evidence, harm is omitted, the drawn run is special. */
-const URGENT_IDS = ['unequal', 'status', 'untested', 'no fault', 'length', 'unproven', 'harm', 'odds', 'drawn']
+/** The ids of the notes that matter most: records are lost, these runs are no evidence, harm is omitted, the drawn run is special. */
+const URGENT_IDS = [LOSS, 'unequal', 'status', 'untested', 'no fault', 'length', 'unproven', HARM, DRAWN]
 
 /** Returns the note that matters most, if one is urgent. */
 export function findUrgentNote(notes: readonly Note[]): Note | undefined {
@@ -112,9 +114,12 @@ export function findUrgentNote(notes: readonly Note[]): Note | undefined {
   return urgentNotes.sort((a, b) => URGENT_IDS.indexOf(a.id) - URGENT_IDS.indexOf(b.id)).at(0)
 }
 
-/** Whether a note says that the result has a serious harm or cannot be trusted. Only such a note stands above the picture. */
-export const isAlarming = ({ id }: Note): boolean => URGENT_IDS.includes(id) && id !== 'odds' && id !== 'drawn'
+/** Whether a note says that the result has a serious harm or cannot be trusted. */
+export function isAlarming({ id, level }: Note): boolean {
+  if (id === HARM) return level === 'warning'
+  return URGENT_IDS.includes(id) && id !== DRAWN
+}
 
 /** Returns the note for the line below the picture, if none is urgent. */
 export const findOrdinaryNote = (notes: readonly Note[]): Note | undefined =>
-  notes.find(({ id }) => id === SECOND_RESULT) ?? notes.find(isCaveat) ?? notes.find(({ id }) => id === 'headline')
+  notes.find(isCaveat) ?? notes.find(({ id }) => id === 'headline')

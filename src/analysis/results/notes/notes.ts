@@ -11,23 +11,26 @@ import { isOwnSystem, isUnchangedPreset, sourcePresetOf } from '../../../base/sc
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { describeComparison } from '../comparison/proposal.ts'
-import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
+import { formatVariantPrefix } from '../headline/comparedNames.ts'
+import { describeNoResult } from '../headline/noResult.ts'
+import { findUnprovenWinner } from '../headline/openComparison.ts'
+import { listCompared, nameVariants } from '../headline/statements.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
-import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
 import { hasWorseRun, ownRunOf, withOwnRun } from '../outcomes/tableRuns.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
 import { idempotenceNotesOf, scenarioCaveatsOf, scenarioDoubtsOf } from './assumptions.ts'
-import { describeAutomaticCase } from './drawnRunNote.ts'
+import { describeOtherSeed, noteDrawnRun } from './drawnRunNote.ts'
 import { describeUnequalLengths } from './faultLengths.ts'
+import { noteHarm } from './harmNote.ts'
 import { joinNotes } from './joinNotes.ts'
-import { asNotes, COMPARISON, isMethod, type LabNote, type Note, type NoteAction, SECOND_RESULT } from './note.ts'
-import { outcomeNotesOf } from './outcomeNotes.ts'
+import { asNotes, COMPARISON, DRAWN, HARM, isMethod, type LabNote, LOSS, type Note, type NoteAction } from './note.ts'
 import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
 import { endsInStream, isEndless } from './runLength.ts'
 import { runLengthNote } from './runLengthNote.ts'
-import { findUnequalFault } from './unequalFault.ts'
+import { findUnequalFault, noteUnequalFault } from './unequalFault.ts'
 import { describeIdleFault, isUnchallenged, untestedIn } from './untested.ts'
 
 /**
@@ -38,9 +41,7 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
   if (hasVerdicts) return notesOf(withOwnRun(run), compared).filter(({ id }) => !TOLD_BY_TABLE.includes(id))
   const { scenario, analysis } = run
   const all = variantNamesOf(scenario).map((name, index) => ({ name, index }))
-  const stated = headlineVariantsOf(run, compared)
-  const statedPair = withWorstVariant(run, compared)
-  const { differences } = nameCompared(scenario, statedPair)
+  const stated = nameVariants(scenario, compared)
   const ofLab = run.traces.map((trace, variant) => run.model.notes?.(trace, scenario, variant) ?? [])
   // The details of a run matter little if its client would not start.
   const isRejected = stated.every(({ index }) => rejectedClientOf(scenario, index))
@@ -53,7 +54,7 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
   )?.fault
   const chance: Kind = { id: 'chance', level: 'method', needsTrials: true }
   return [
-    ...outcomeNotesOf(run, statedPair),
+    ...outcomeNotesOf(run, compared),
     ...byVariant({ id: 'status', level: 'warning' }, all, (variant) => statusNotesIn(run, variant, unequalFault)),
     ...byVariant({ id: 'setting', level: 'warning' }, all, (variant) => settingNotesIn(scenario, variant)),
     ...shared(
@@ -62,17 +63,17 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
       scenarioCaveatsOf(scenario).filter((text) => !doubts.includes(text)),
     ),
     ...shared({ id: 'untested', level: 'warning' }, all, doubts),
-    ...shared({ id: 'no fault', level: 'fact' }, all, [describeMissingFault(run, statedPair)]),
+    ...shared({ id: 'no fault', level: 'fact' }, all, [describeMissingFault(run, compared)]),
     ...byVariant({ id: 'lab', level: labLevel }, isRejected ? [] : stated, (variant) =>
       ofLab[variant].filter((note) => !isMethod(note)),
     ),
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
     ),
-    ...shared({ id: 'headline', level: 'fact' }, stated, [differences, describeUnequalLengths(scenario, compared)]),
-    ...shared({ id: COMPARISON, level: 'fact' }, stated, describeComparison(run, statedPair)),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [describeUnequalLengths(scenario, compared)]),
+    ...shared({ id: COMPARISON, level: 'fact' }, stated, describeComparison(run, compared)),
     ...shared(chance, stated, [
-      describeAutomaticCase(run, statedPair),
+      describeOtherSeed(run),
       analysis?.tested?.race,
       analysis?.tested?.scope,
       analysis?.difference,
@@ -85,7 +86,18 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
 }
 
 /** The table of a comparison has all that a headline would leave out, and tests faults even if the user has none. */
-const TOLD_BY_TABLE = ['harm', 'odds', 'drawn', 'headline', 'no fault', SECOND_RESULT, COMPARISON]
+const TOLD_BY_TABLE = [LOSS, HARM, DRAWN, 'headline', 'no fault', COMPARISON]
+
+/** Returns the notes about what the headline leaves out, in the order of their importance. */
+function outcomeNotesOf(run: Run, compared: Compared): Note[] {
+  const variants = listCompared(compared)
+  if (describeNoResult(run, nameVariants(run.scenario, compared)))
+    return [noteUnequalFault(ownRunOf(run), variants)].filter((note) => note !== undefined)
+  const isUnproven = findUnprovenWinner(run, chooseMainMeasure(run), variants) !== undefined
+  const text = ['The run is too short to compare the variants in this outcome.']
+  const unproven: Note | undefined = isUnproven ? { id: 'unproven', level: 'warning', variants, text } : undefined
+  return [unproven, noteHarm(run, compared), noteDrawnRun(run, compared)].filter((note) => note !== undefined)
+}
 
 type Kind = Omit<Note, 'text' | 'variants'>
 

@@ -6,15 +6,14 @@
 // A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
 // already lasts as long as is worth trying.
 
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import type { Measured } from '../../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../../base/runs/outcome.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { headlineText } from '../headline/headline.ts'
-import { mainStatementOf } from '../headline/sentences.ts'
+import { stateMeasure } from '../headline/statements.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
-import { askAbout } from '../mainMeasure.ts'
+import { askAbout, chooseMainMeasure } from '../mainMeasure.ts'
 import type { Results } from '../measures.ts'
 import { hasEndlessReading } from '../measures.ts'
 import type { Compared } from '../result.ts'
@@ -59,7 +58,8 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
   const length = formatRunLength(run.until)
   const longerLength = formatRunLength(longerRun.until)
   const laterResults: Results = { scenario, readings: longerRun.readings, question }
-  const stateLaterResult = (results: Results): string => headlineText(mainStatementOf(results, compared))
+  const stateLaterResult = (results: Results): string =>
+    capitalize(stateMeasure(results, chooseMainMeasure(results), compared))
 
   const laterProblemId = findLaterProblem(run)
   // The headline already says that a wait never ends, so "its results are not final" would contradict it. The note

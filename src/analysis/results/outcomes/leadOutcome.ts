@@ -1,14 +1,15 @@
-// Orders the outcomes of some results by how serious they are, and chooses the one to lead with. The results are those of
-// the first run until the table is complete, and then its targets (tableOutcomes.ts).
+// Orders the outcomes of some results by how serious they are, and chooses the one to lead with.
 //
 // For example, a proposal loses 61 records and ends an outage of 31 s. Both outcomes differ, and the loss is the more
 // serious one. If the variants had the same results, the headline would be about the outage, which is their worst harm.
 
 import type { OutcomeMeasure, Reading } from '../../../base/core/measure.ts'
 import { occurs, severities } from '../../../base/core/measure.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { VariantPair } from '../../../base/scenario/inputs/variantDifferences.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { rankEnding } from '../compare.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { isFailure, rankEnding } from '../compare.ts'
 import type { Results } from '../measures.ts'
 import { FAILURE_RANK, isBad, measuresBySeverity, ORDINARY_RANK, rankSeriousness, rankSeverity } from '../measures.ts'
 import type { ChangeDirection } from './amount.ts'
@@ -57,11 +58,7 @@ export function listOccurringOutcomes(results: Results, variants: readonly numbe
 }
 
 /** Sorts the ids of measures. A failure comes before a problem, and then the lab's order applies. What is only a means comes last. */
-export function sortOutcomes(
-  { scenario, readings }: Results,
-  variants: readonly number[],
-  ids: readonly string[],
-): string[] {
+function sortOutcomes({ scenario, readings }: Results, variants: readonly number[], ids: readonly string[]): string[] {
   const { outcomes } = labOf(scenario)
   function findPlace(id: string): number {
     const place = outcomes.findIndex((outcome) => outcome.id === id)
@@ -103,4 +100,22 @@ function findLongestWaitMs(results: Results, pair: VariantPair): number {
   const waits = waitIds.flatMap((id) => pair.map((variant) => results.readings[variant][id]))
   // The value of an unfinished wait is only the length of its run.
   return Math.max(0, ...waits.map((wait) => (wait && !wait.atLeast ? wait.value : 0)))
+}
+
+/** Returns whether a measure counts work that is lost, which is worse than work that fails. */
+export const isLostWork = (scenario: Scenario, id: string): boolean =>
+  labOf(scenario).lines.measures.some((line) => line.id === id && line.class === 'lost')
+
+/**
+ * Returns the id of a harm that takes the place of a kept measure, because it is of a more serious class. That is lost
+ * work, or else a failure. An example that is written around a failure keeps its measure beside that.
+ */
+export function findMoreSeriousHarm(results: Results, variants: readonly number[], keptId: string): string | undefined {
+  const { scenario, readings } = results
+  const fails = (id: string): boolean => variants.some((variant) => isFailure(readings[variant][id]))
+  const failingIds = listOccurringOutcomes(results, variants).filter(fails)
+  const lostIds = failingIds.filter((id) => isLostWork(scenario, id))
+  if (lostIds.length > 0) return lostIds.includes(keptId) ? undefined : lostIds[0]
+  if (fails(keptId) || sourcePresetOf(scenario)?.expectsFailure) return undefined
+  return failingIds.at(0)
 }

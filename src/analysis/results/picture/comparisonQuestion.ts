@@ -2,7 +2,7 @@
 //
 // For example, a proposal with acks=1 ends an outage, and loses records. A picture of the outage would say that the proposal
 // only helps. So the measure is chosen anew when the user adds or removes a fault or a difference. The first run makes a
-// guess, and the question stays open until the table has chosen (outcomes/tableOutcomes.ts). Another value of the same
+// guess, and the question stays open until the table has chosen (answer/drawnRun.ts). Another value of the same
 // setting keeps the measure, and so does everything once the user has chosen a row.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
@@ -12,7 +12,13 @@ import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changesBetween } from '../comparison/changes.ts'
 import { findOwnComparison, isOwnScenario } from '../comparison/ownComparison.ts'
-import { chooseLeadMeasure, findDrawnDirection, listOccurringOutcomes } from '../outcomes/leadOutcome.ts'
+import { listCompared } from '../headline/statements.ts'
+import {
+  chooseLeadMeasure,
+  findDrawnDirection,
+  findMoreSeriousHarm,
+  listOccurringOutcomes,
+} from '../outcomes/leadOutcome.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { chooseQuestionAbout, withAddedTimers } from './pictureQuestion.ts'
@@ -27,6 +33,14 @@ export function questionForOutcome(run: AskedRun, groups: readonly LaneGroup[], 
   if (question.isPinned || question.moments) return question
   const measure = chooseMeasure(run, compared) ?? question.measure
   return { ...chooseQuestionOfOutcome(run, groups, compared, measure), isOpen: true }
+}
+
+/** Returns the run's question, unless the run has a harm of a more serious class. The choice of a row or of a claim stays. */
+export function questionForHarm(run: AskedRun, groups: readonly LaneGroup[], compared: Compared): PictureQuestion {
+  const { question } = run
+  if (question.isPinned || question.moments) return question
+  const harmId = findMoreSeriousHarm(run, listCompared(compared), question.measure)
+  return harmId ? chooseQuestionOfOutcome(run, groups, compared, harmId) : question
 }
 
 /** Returns the question about a measure. That is the run's own question if it has this measure already, or cannot have it. */

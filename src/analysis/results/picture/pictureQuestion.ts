@@ -13,9 +13,8 @@ import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { writtenExplanationOf } from '../explanations/written.ts'
-import { topicsOf } from '../headline/topics.ts'
 import { askAbout, chooseMainMeasure, comparedOf } from '../mainMeasure.ts'
-import { isBad, measuresBySeverity } from '../measures.ts'
+import { isBad } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
@@ -40,14 +39,13 @@ export function questionAfterEdit(runBeforeEdit: Run, run: Run, groups: readonly
   if (lastQuestion?.isPinned && isSameKind && !hasUserChosenMeasure)
     return questionOf({ ...run, question: lastQuestion }, groups)
 
-  // If the preset's question still fits the scenario, or fits it again, it wins as long as that keeps the measure. So
-  // the preset gets its own timers back. A preset that starts healthy has a provisional question, and also gets its
-  // measure back, unless the user's own comparison has chosen another.
+  // If the preset's question still fits the scenario, or fits it again, it wins. So the preset gets its own measure and
+  // timers back, unless the user's own comparison has chosen another measure.
   const presetQuestion = findPresetQuestion(run)
-  const returnsToHealthy = presetQuestion?.isProvisional && !findOwnComparison(run.scenario, comparedOf(run))
+  const isOnlyExample = !findOwnComparison(run.scenario, comparedOf(run))
   // A slider can pass a value without that measure, such as no consumers.
   const regainsMeasure = presetQuestion !== undefined && isSameKind && !canAsk(runBeforeEdit, presetQuestion)
-  const fitsPreset = returnsToHealthy || regainsMeasure || presetQuestion?.measure === lastQuestion?.measure
+  const fitsPreset = isOnlyExample || regainsMeasure || presetQuestion?.measure === lastQuestion?.measure
   // A link in a document can show a claim, whose question marks events (`moments`). The preset's question does not
   // replace that.
   if (presetQuestion && fitsPreset && !lastQuestion?.moments) return presetQuestion
@@ -79,9 +77,7 @@ export function withAddedTimers(question: PictureQuestion, timerIds: readonly st
 /** Returns a question that suits the result of a run that has none. */
 function chooseQuestion(run: Run, groups: readonly LaneGroup[]): PictureQuestion {
   const variants = comparedOf(run).filter((variant) => variant !== undefined)
-  const hasUserChosenMeasure = measuresBySeverity(run).some((id) => id === run.scenario.measure)
-  const headlineMeasure = hasUserChosenMeasure ? undefined : topicsOf(run, variants)?.main
-  return chooseQuestionAbout(run, groups, variants, headlineMeasure ?? chooseMainMeasure(run))
+  return chooseQuestionAbout(run, groups, variants, chooseMainMeasure(run))
 }
 
 /** Returns the question about a measure, with the timers that explain it in these variants. */

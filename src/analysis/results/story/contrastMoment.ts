@@ -7,10 +7,11 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
 import type { Compared } from '../result.ts'
 import { machinesIn } from '../shownMachine.ts'
 import type { ShownRun } from '../view.ts'
-import { storyIn, storyMeasureOf } from './story.ts'
+import { storyIn } from './story.ts'
 
 /** The share of its limit that the timeout has used at that moment. */
 const USED_SHARE = 0.8
@@ -33,7 +34,7 @@ const momentsOf = memoize((run: ShownRun) => memoize((compared: Compared) => fin
 
 function findMoment(run: ShownRun, compared: Compared): number | undefined {
   if (!hasMachinesInCluster(run)) return undefined
-  const stories = compared.filter((variant) => variant !== undefined).map((each) => timeoutsOf(run, compared, each))
+  const stories = compared.filter((variant) => variant !== undefined).map((each) => timeoutsOf(run, each))
   const lastOwnTimeouts = stories
     .map((timeouts) => {
       const others = stories.filter((other) => other !== timeouts).flat()
@@ -46,19 +47,17 @@ function findMoment(run: ShownRun, compared: Compared): number | undefined {
 
 /** Returns a moment at which one client is done and the other still waits. Undefined for a count, which shows at the end. */
 function betweenOutcomes(run: ShownRun, compared: Compared): number | undefined {
-  const isCount = labOf(run.scenario).measures[storyMeasureOf(run, compared)].unit === 'count'
+  const isCount = labOf(run.scenario).measures[chooseMainMeasure(run)].unit === 'count'
   if (isCount || compared[1] === undefined) return undefined
-  const [first, second] = [compared[0], compared[1]].map(
-    (each) => storyIn(run, compared, each).outcome?.at ?? run.until,
-  )
+  const [first, second] = [compared[0], compared[1]].map((each) => storyIn(run, each).outcome?.at ?? run.until)
   return first === second ? undefined : Math.floor((first + second) / 2)
 }
 
 const isSameTimeout = (a: Range, b: Range): boolean => Math.abs(a.to - b.to) <= SAME_SHARE * (a.to - a.from)
 
 /** Returns the periods of the timeouts that expire in a variant's story, in order. */
-function timeoutsOf(run: ShownRun, compared: Compared, variant: number): Range[] {
-  const expiries = storyIn(run, compared, variant).steps.filter(({ role, event }) => role === 'expiry' && event >= 0)
+function timeoutsOf(run: ShownRun, variant: number): Range[] {
+  const expiries = storyIn(run, variant).steps.filter(({ role, event }) => role === 'expiry' && event >= 0)
   const { periods = [] } = run.variants[variant].group
   return expiries
     .map(({ event }) => periods.find(({ end, endEvent }) => end === 'expired' && endEvent === event))

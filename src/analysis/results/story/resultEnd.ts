@@ -22,7 +22,7 @@ export function findResultEnd(run: ShownRun, compared: Compared): number | undef
   const measuredEndAt = Math.max(...variants.map((variant) => resultEndsOf(run)[variant]))
   if (measuredEndAt === 0) return undefined
   // A story can go on after the last counted event, such as from the start of an election to its winner.
-  const storyEnds = variants.map((variant) => storyIn(run, compared, variant).steps.at(-1)?.at ?? 0)
+  const storyEnds = variants.map((variant) => storyIn(run, variant).steps.at(-1)?.at ?? 0)
   const endAt = Math.max(measuredEndAt, ...storyEnds)
   const hasLaterFault = faults.some(({ at, on }) => on !== false && at >= endAt)
   return endAt < run.until && !hasLaterFault ? endAt : undefined

@@ -10,7 +10,6 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { makeupOf } from '../explanations/reasons.ts'
 import type { OutlineStep } from '../explanations/table.ts'
 import { drawnRunOf, writtenExplanationOf } from '../explanations/written.ts'
-import { addedLossOf } from '../headline/losses.ts'
 import { isBad, isProblem } from '../measures.ts'
 import { checksIn } from '../picture/checkLanes.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
@@ -106,10 +105,7 @@ function findEnding(subject: StorySubject): Ending {
   const measure = labOf(run.scenario).measures[measureId]
   const isCounted = measure.unit === 'count' && outcome !== undefined
   if (isCounted || isProblem(measure, run.readings[variant][measureId])) {
-    // If the headline adds that records fail or are lost, so does the story of a wait.
-    const addsLoss = !isCounted && !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
-    const otherHarm = addsLoss ? findOtherHarm(subject) : undefined
-    return { outcome, laterDisruptions, explained: lastOutcome, otherHarm, otherEndings: otherHarm ? [otherHarm] : [] }
+    return { outcome, laterDisruptions, explained: lastOutcome, otherHarm: undefined, otherEndings: [] }
   }
 
   const otherHarm = findOtherHarm(subject)

@@ -9,14 +9,11 @@
 // sentence.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { drawnRunOf } from '../explanations/written.ts'
-import { clauseOf } from '../headline/clauses.ts'
-import { topicsOf } from '../headline/topics.ts'
+import { stateMeasure } from '../headline/statements.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { isProblem } from '../measures.ts'
-import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { ShownRun } from '../view.ts'
 import { type FoldedStep, foldRepeats } from './foldRepeats.ts'
@@ -61,18 +58,7 @@ const RANK_OF_WHOLE_WAIT = 10
 const TOP_RANKS = { outcome: 400, needed: 300, lastFault: 200, neededChange: 100 }
 
 /** Returns the story of the headline's result in a variant. */
-export function storyIn(run: ShownRun, compared: Compared, variant: number): Story {
-  const findMeasureOnce = getMeasureFinder(run)
-  return storyOf(run, variant, findMeasureOnce(compared))
-}
-
-/** Returns `storyMeasureOf` for one run, with a cache by the compared variants. */
-const getMeasureFinder = memoize((run: Run) => memoize((compared: Compared) => storyMeasureOf(run, compared)))
-
-/** Returns the id of the measure that the headline about these variants starts with. */
-export function storyMeasureOf(run: Run, [first, second = first]: Compared): string {
-  return topicsOf(run, [first, second])?.main ?? chooseMainMeasure(run)
-}
+export const storyIn = (run: ShownRun, variant: number): Story => storyOf(run, variant, chooseMainMeasure(run))
 
 /** Returns the story of a measure in a variant. It is computed once for a run. */
 export function storyOf(run: ShownRun, variant: number, measureId: string): Story {
@@ -182,7 +168,7 @@ function writeRemark(run: Run, variant: number, measureId: string, hasEnding: bo
 /** Returns a sentence with the value of a measure, or undefined if the variant has none. */
 export function remarkOnWholeRun(run: Run, variant: number, measureId: string): string | undefined {
   if (!run.readings[variant][measureId]) return undefined
-  return `In the whole run, ${joinWords(clauseOf(run, measureId, variant))}.`
+  return `In the whole run, ${stateMeasure(run, measureId, [variant])}.`
 }
 
 function remarkOnOpenWait(run: Run, variant: number, measureId: string): string {

@@ -24,7 +24,7 @@ export type WhyContent = { readonly beginning: readonly TimedStep[]; readonly st
 /** Returns what Why tells. The steps of the common beginning point to the events of the variant `chosen`. */
 export function whyOf(run: ShownRun, compared: Compared, chosen: number): WhyContent {
   const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
-  const stories = variants.map((variant) => storyIn(run, compared, variant))
+  const stories = variants.map((variant) => storyIn(run, variant))
   const timedSteps = addTimes(run, stories)
   const sharedCount = countSharedSteps(stories)
   return {

@@ -7,7 +7,6 @@
 import type { Reading } from '../../../base/core/measure.ts'
 import { findCoveringRange, joinRanges, lengthOf, type Range } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { addedLossOf } from '../headline/losses.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { isBad } from '../measures.ts'
 import type { Compared } from '../result.ts'
@@ -22,9 +21,6 @@ export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
   const measureId = chooseMainMeasure(run)
   const variants = compared.filter((variant) => variant !== undefined)
   const ranges = variants.map((variant) => findRangeOfMeasure(run, variant, measureId))
-  // The headline can add that records fail or are lost, so the range includes those too.
-  const loss = addedLossOf(run, compared)
-  if (loss) ranges.push(...loss.variants.map((variant) => findRangeOfMeasure(run, variant, loss.id)))
 
   const foundRanges = ranges.filter((range) => range !== undefined)
   return foundRanges.length > 0 ? findCoveringRange(foundRanges) : undefined

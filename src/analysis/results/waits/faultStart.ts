@@ -1,9 +1,9 @@
 // Suggests when a new fault should start. The playhead rests on the result, and a fault that starts there changes nothing.
 
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
 import type { Compared } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
-import { storyMeasureOf } from '../story/story.ts'
 import { partsOf } from './wait.ts'
 
 /** The fault starts in this first share of the run, which leaves the rest for its consequences. */
@@ -26,7 +26,7 @@ export function suggestFaultStart(run: Run, compared: Compared): number {
     return roundDown(world.nodes.length === 1 ? firstStart / 2 : firstStart, 2)
   }
 
-  const measure = storyMeasureOf(run, compared)
+  const measure = chooseMainMeasure(run)
   const waitStarts = drawn.map((variant) => partsOf(waitsIn(run, variant), measure).at(0)?.from ?? Infinity)
   return roundDown(Math.min(LATEST_SHARE * run.until, ...waitStarts), 1)
 }

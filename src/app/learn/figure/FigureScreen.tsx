@@ -1,13 +1,13 @@
 // The figures below the lessons of Learn. The address is their only state: each choice and each edit writes a new one.
 
 import { lazy, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
+import { headlineText } from '../../../analysis/answer/headline.ts'
 import { addressOf, lessons } from '../../../analysis/learn/course.ts'
 import { addressOfFigure, parseFigureAddress } from '../../../analysis/learn/figures/address.ts'
 import { contentsOf, LIBRDKAFKA } from '../../../analysis/learn/figures/figure.ts'
 import { figures } from '../../../analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../../analysis/learn/figures/headline.ts'
 import { type FigureState, openedFigure, withFaultTimes, withValue } from '../../../analysis/learn/figures/state.ts'
-import { headlineText } from '../../../analysis/results/headline/headline.ts'
 import type { Headline } from '../../../analysis/results/result.ts'
 import { Lazy } from '../../controls/Lazy.tsx'
 import { Menu } from '../../controls/Menu.tsx'

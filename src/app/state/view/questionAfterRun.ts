@@ -1,15 +1,18 @@
 // Chooses the question of a new run, which is the measure and the timers to draw.
 
+import { findOwnComparison } from '../../../analysis/results/comparison/ownComparison.ts'
 import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import {
   changesDifferences,
   changesFaults,
+  questionForHarm,
   questionForOutcome,
   questionOnOpening,
 } from '../../../analysis/results/picture/comparisonQuestion.ts'
 import { questionAfterEdit, questionOf, withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import type { Run } from '../../../analysis/results/run.ts'
+import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { comparedIn } from '../results.ts'
@@ -46,9 +49,12 @@ export function questionFor(run: StoredRun, previous: StoredRun | undefined, ori
   const kept = withAddedTimers(questionAfterEdit(runBeforeEdit, run, groups), question?.added)
   const askedRun = { ...run, question: questionOf({ ...run, question: asKept(kept) }, groups) }
   const nextCompared = findNextCompared(askedRun, previous, reason)
-  const next = needsNewMeasure(runBeforeEdit, askedRun)
+  const chosen = needsNewMeasure(runBeforeEdit, askedRun)
     ? questionForOutcome(askedRun, groups, nextCompared)
     : askedRun.question
+  // The table of a comparison chooses among the differences, and an example has its harm on purpose.
+  const isChosenElsewhere = findOwnComparison(run.scenario, nextCompared) || isUnchangedPreset(run.scenario)
+  const next = isChosenElsewhere ? chosen : questionForHarm({ ...run, question: chosen }, groups, nextCompared)
   const keepsLanes = reason === 'edited' && isSameExample(last, run) && last.variants.length === run.variants.length
   return keepsLanes ? withKeptLanes({ ...run, question: next }, view) : next
 }

@@ -106,7 +106,7 @@ function listResultInstants(run: StoredRun, compared: Compared): number[] {
   const instants = resultRange ? [resultRange.from, resultRange.to] : []
   for (const variant of compared) {
     if (variant === undefined) continue
-    const nearMisses = storyIn(run, compared, variant).steps.filter(({ role }) => role === 'miss')
+    const nearMisses = storyIn(run, variant).steps.filter(({ role }) => role === 'miss')
     instants.push(...nearMisses.map(({ at }) => at))
   }
   return instants

@@ -1,7 +1,7 @@
 // The column beside the chart of a timeout: the suggested value, the user's own value, and what is good to know.
 
 import type { ReactNode } from 'react'
-import { headlineText } from '../../../analysis/results/headline/headline.ts'
+import { headlineText } from '../../../analysis/answer/headline.ts'
 import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import type { Remark } from '../../../analysis/sweep/runs.ts'
 import { describePlace, type Suggestion } from '../../../analysis/sweep/sides/answer/values.ts'

@@ -4,9 +4,9 @@
 // which the back of a room can read. A picture that is too high must therefore leave something out, and not shrink. Each
 // tab lists its versions from the complete one to the shortest, and the slide takes the first that fits.
 
+import { headlineText } from '../../../analysis/answer/headline.ts'
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
 import { version } from '../../../analysis/export/version.ts'
-import { headlineText } from '../../../analysis/results/headline/headline.ts'
 import { shownTab } from '../../../analysis/results/picture/shownTab.ts'
 import { hasSteps } from '../../../analysis/results/steps/stepRun.ts'
 import { textElement } from '../../svg/text.ts'

@@ -1,5 +1,6 @@
 import { analyzeRun } from '../../../analysis/answer/analyze.ts'
 import type { AnsweredRun } from '../../../analysis/answer/answer.ts'
+import type { DrawnChoice } from '../../../analysis/answer/drawnRun.ts'
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'
 import type { Run } from '../../../analysis/results/run.ts'
 import { describeUntestedSides } from '../../../analysis/sweep/question.ts'
@@ -41,7 +42,7 @@ export const run: Command = {
     )
     const shown = chooseShownRun(result, format)
     const baseline = readLinkedBaseline(asEditOf(opened.scenario, scenario))
-    const draw = (run: Run): Run => drawAsPage(run, baseline, format.showsPage)
+    const draw = (run: Run, choice?: DrawnChoice): Run => drawAsPage(run, choice, format.showsPage)
     // The table of a comparison is printed while its causes are still being tested.
     function onComparison(answered: AnsweredRun): boolean {
       if (format.open) terminal.write([...format.open(answered, terminal.screen)].join(''))

@@ -92,11 +92,9 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
   const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOf(trace, rebalances.event)
   // Another notable gap at a different time changes the sentence.
   const stopsAgain = gaps.some((gap) => isNotable(gap) && measureOverlap(gap, longestGap) <= 0)
-  const { count, isUneven } = countUnreadPartitions(gaps, longestGap)
+  const count = countUnreadPartitions(gaps, longestGap)
   const partitions = formatCount(count, 'partition')
   const takesTurns = gaps.some((gap) => isLikeOnOtherPartitions(gap, longestGap))
-  const stoppedPartitions = count < world.partitions ? formatCount(count, 'affected partition') : partitions
-  const evenDetail = takesTurns ? `${partitions} at a time` : partitions
   return {
     value: lengthOf(longestGap),
     atLeast: outlastsRun,
@@ -107,7 +105,8 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
     startsAt: stopsAgain ? longestGap.from : undefined,
     wording: stopsAgain ? 'reading stops repeatedly' : 'reading stops',
     endlessWording: 'reading never resumes',
-    detail: isUneven && count > 1 ? `the slowest of ${stoppedPartitions}` : evenDetail,
+    detail: partitions,
+    scope: takesTurns ? undefined : { longest: count, shorter: 0, total: world.partitions },
     isHealthy: isStartup ? true : undefined,
   }
 }
@@ -123,11 +122,8 @@ function isLikeOnOtherPartitions(gap: Gap, other: Gap): boolean {
 /** Returns the time in ms that two gaps share. It is 0 or less if one ends before the other starts. */
 const measureOverlap = (a: Gap, b: Gap): number => Math.min(a.to, b.to) - Math.max(a.from, b.from)
 
-/**
- * Counts the partitions that are unread for more than half of the longest gap. If some of them are unread for a visibly
- * shorter time, the stop `isUneven`, and its length is only that of the slowest partition.
- */
-function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: number; isUneven: boolean } {
+/** Counts the partitions that are unread for more than half of the longest gap. It is uneven if some are unread for visibly less time. */
+function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): number {
   const mainGaps = gaps.filter((gap) => measureOverlap(gap, longest) > lengthOf(longest) / 2)
   const lengthsDiffer = mainGaps.some((gap) => amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
   const isUneven = lengthsDiffer && longest.endEvent !== NO_EVENT
@@ -135,7 +131,7 @@ function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: num
   // An uneven stop also includes the partitions that are unread for a smaller part of that time.
   const furtherGaps = isUneven ? gaps.filter((gap) => isNotable(gap) && measureOverlap(gap, longest) > 0) : []
   const partitions = new Set([...mainGaps, ...furtherGaps].flatMap((gap) => gap.partitions))
-  return { count: partitions.size, isUneven }
+  return partitions.size
 }
 
 function readRemovals({ timeouts }: GroupRun, rebalancesForever: boolean): GroupReading {

@@ -1,7 +1,8 @@
 // The behavior that an upgrade changes for a configuration, with runs of both releases.
 
+import { headlineText } from '../../../analysis/answer/headline.ts'
+import { headlineOf } from '../../../analysis/answer/lead.ts'
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
-import { headlineOf, headlineText } from '../../../analysis/results/headline/headline.ts'
 import { chooseMainMeasure } from '../../../analysis/results/mainMeasure.ts'
 import { gradeDifference } from '../../../analysis/results/measures.ts'
 import { hasComponent } from '../../../base/kafka/verdicts/definitions.ts'

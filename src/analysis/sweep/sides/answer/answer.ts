@@ -1,7 +1,7 @@
 // The answer to "What should I set this timeout to?" for one variant. The page, the image, the Markdown and the command's
 // text all show this one answer.
 
-import { headlineText } from '../../../results/headline/headline.ts'
+import { headlineText } from '../../../answer/headline.ts'
 import type { Headline } from '../../../results/result.ts'
 import { formatTestedTime } from '../../rangeWords.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'

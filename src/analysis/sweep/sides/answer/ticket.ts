@@ -1,8 +1,8 @@
 // The answer about both sides as somebody pastes it into a ticket: first the line to set, then the range, the reasons
 // for its two ends, and the system that it assumes. Each variant has its own answer, because its key can differ.
 
+import { headlineText } from '../../../answer/headline.ts'
 import { type Block, heading, paragraph, type UrlOf } from '../../../export/document/blocks.ts'
-import { headlineText } from '../../../results/headline/headline.ts'
 import { formatTestedTime } from '../../rangeWords.ts'
 import { scenarioOfSweep } from '../../report.ts'
 import type { Remark } from '../../runs.ts'

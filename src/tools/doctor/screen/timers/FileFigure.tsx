@@ -1,10 +1,10 @@
 // A figure of Learn with the values of a file. Its state is only in memory, and a drag does not change the file.
 
 import { useRef, useState } from 'react'
+import { headlineText } from '../../../../analysis/answer/headline.ts'
 import { contentsOf, nameOfRelease } from '../../../../analysis/learn/figures/figure.ts'
 import { headlineOfFigure } from '../../../../analysis/learn/figures/headline.ts'
 import { openedFigure, withFaultTimes, withValue } from '../../../../analysis/learn/figures/state.ts'
-import { headlineText } from '../../../../analysis/results/headline/headline.ts'
 import { Computing } from '../../../../app/frame/Computing.tsx'
 import { FigureChoices } from '../../../../app/learn/figure/FigureChoices.tsx'
 import { FigureEdits } from '../../../../app/learn/figure/FigureEdits.tsx'
