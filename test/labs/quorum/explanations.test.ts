@@ -5,8 +5,11 @@ import { expect, test } from 'vitest'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
+import { decode } from '../../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
+import { causesOf } from '../../../src/labs/quorum/explanations/episodes.ts'
 import { quorumMeasures } from '../../../src/labs/quorum/measures.ts'
+import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../src/simulation/quorum/input/settingKeys.ts'
 import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
 import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
@@ -91,4 +94,41 @@ test('a leader that is back is not said to be in time if an election follows', (
   const variants = [{ kafka: '3.9.1', config: { [FETCH]: 4500, ...IDLE_LOG } }]
   const { scenario } = fromFile(JSON.stringify({ lab: 'quorum', until: 19_000, world, variants }))
   expect(writtenExplanationOf(runOf(scenario), 0, 'elections')?.text).toContain('still expires')
+})
+
+test.each(['elections', 'leaderless'])('a kill is named for %s, even if a short timeout causes more', (measure) => {
+  const { scenario } = decode(
+    '#c1.e.records.1&until=25000&faults=1&f1=stop,1,300&preset=records&range=0,4392&question=elections,fetch,begin-epoch&was=records.1.8bea4e21',
+  )
+  const run = runOf(scenario)
+  for (const variant of [0, 1]) expect(writtenExplanationOf(run, variant, measure)?.text).toMatch(/n1 (is|was) killed/)
+})
+
+test('no explanation describes only a healthy run after the leader’s kill or freeze has caused an election', () => {
+  const anyLeaderFault = fc.record({
+    kind: fc.constantFrom('stop', 'pause'),
+    at: fc.integer({ min: 1, max: 3000 }),
+    lasts: fc.option(fc.integer({ min: 100, max: 6000 }), { nil: undefined }),
+    nodes: fc.constantFrom(3, 5),
+    latency: fc.constantFrom(1, 10, 80, 300),
+    kafka: fc.constantFrom('3.7', '3.9.1', '4.2', '4.4'),
+    config: fc.record({
+      [FETCH]: fc.constantFrom(300, 400, 600, 1000, 2000),
+      [ELECTION]: fc.constantFrom(100, 1000),
+      [REQUEST]: fc.constantFrom(400, 2000),
+    }),
+    seed: fc.nat({ max: 1000 }),
+  })
+  const check = ({ kind, at, lasts, nodes, latency, kafka, config, seed }) => {
+    const world = { nodes, latency, faults: [fault(kind, 0, at, lasts && at + lasts)] }
+    const file = { lab: 'quorum', until: 15_000, seed, world, variants: [{ kafka, config }] }
+    const run = runOf(fromFile(JSON.stringify(file)).scenario)
+    const { elections } = causesOf(run.traces[0], quorumWorldOf(run.scenario, 0))
+    if (!elections.some(({ loss }) => loss?.how === 'stopped' || loss?.how === 'paused')) return
+    for (const measure of ['elections', 'leaderless']) {
+      const text = writtenExplanationOf(run, 0, measure)?.text
+      if (text) expect(text, measure).toMatch(/killed|frozen|freeze|n1 is back|the fault of the leader/)
+    }
+  }
+  fc.assert(fc.property(anyLeaderFault, check), { numRuns: sampledRuns(2000) })
 })

@@ -27,6 +27,8 @@ export type Episode = Range & {
   readonly isOrdinary?: boolean
   /** A timeout gives up on something that works. That is worth a sentence, however small its share is. */
   readonly isFalseAlarm?: boolean
+  /** A fault causes it. That is worth a sentence too, or the text could describe only a healthy run after a kill. */
+  readonly followsFault?: boolean
 }
 
 /** All episodes of one mechanism. */

@@ -66,7 +66,7 @@ const covers = ({ alsoCovers = [] }: WrittenExplanation, { main }: Portion): boo
 const coveredShareOf = (portions: readonly Portion[]): number => portions.reduce((sum, { share }) => sum + share, 0)
 
 function isWorthMentioning({ main, share }: Portion): boolean {
-  if (main.isFalseAlarm) return true
+  if (main.isFalseAlarm || main.followsFault) return true
   return !main.isOrdinary && share >= MENTIONED_SHARE
 }
 

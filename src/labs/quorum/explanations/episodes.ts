@@ -75,10 +75,11 @@ export function listEpisodes(
     to,
     event: winnerByTime.get(to) ?? NO_EVENT,
     isEndless: endsWithoutLeader && index === causes.gaps.length - 1,
+    followsFault: loss !== undefined,
     loss,
   }))
 }
 
 function toCountedEpisode({ item, loss }: Caused<Election | StateInterval>): QuorumEpisode {
-  return { ...countedEpisode(mechanismOf(loss), item.event, item.at), loss }
+  return { ...countedEpisode(mechanismOf(loss), item.event, item.at), followsFault: loss !== undefined, loss }
 }

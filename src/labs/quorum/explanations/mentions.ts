@@ -23,7 +23,7 @@ export function mentionPortion(facts: Facts, { main, amount }: Portion<QuorumEpi
 }
 
 /** Returns a clause that can follow "because". */
-function describeLoss({ nameOf }: Facts, { leader, how }: LossStart): string {
+export function describeLoss({ nameOf }: Facts, { leader, how }: LossStart): string {
   const name = nameOf(leader)
   if (how === 'resigned') return `the leader ${name} resigns`
   if (how === 'stopped') return `the leader ${name} is killed`

@@ -6,9 +6,10 @@ import type {
   WrittenExplanation,
 } from '../../../analysis/results/explanations/table.ts'
 import { type ExplanationTable, firstOf, withConclusion } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { quorumMeasures } from '../measures.ts'
 import { listEpisodes, type QuorumEpisode } from './episodes.ts'
-import { type Entry, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
+import { type Entry, type Facts, factsAbout, type RunFacts, runFactsOf } from './facts.ts'
 import {
   followerTimesOut,
   isolatedVoterKeepsTrying,
@@ -33,7 +34,7 @@ import {
   onlyVoter,
   withLostMajority,
 } from './majority.ts'
-import { mentionPortion } from './mentions.ts'
+import { describeLoss, mentionPortion } from './mentions.ts'
 import { leaderRepeatsAnnouncement, observerSearches, threadLoops, threadSleeps } from './sideEffects.ts'
 import { sideEntries } from './sideReasons.ts'
 import {
@@ -115,14 +116,27 @@ const leaderKeepsWorking = firstOf(
 
 const portions: PortionExplanations<RunFacts, QuorumEpisode> = {
   episodesOf: (run) => listEpisodes(run.causes, run),
-  explain: (run, portion) => disruptions(factsAbout(run, portion)),
+  explain: (run, portion) => explainDisruption(factsAbout(run, portion)),
   mention: (run, portion) => mentionPortion(factsAbout(run, portion), portion),
+}
+
+const isAboutNetwork = (explanation: WrittenExplanation | undefined): boolean =>
+  explanation?.suspects?.includes('latency') ?? false
+
+/** The entries about a slow network describe a healthy run, so a fault that has taken the leader away is named first. */
+function explainDisruption(facts: Facts): WrittenExplanation | undefined {
+  const explanation = disruptions(facts)
+  if (!explanation || !facts.loss || !isAboutNetwork(explanation)) return explanation
+  return {
+    ...explanation,
+    text: `${capitalize(describeLoss(facts, facts.loss))}. ${explanation.text}`,
+    namesFault: true,
+  }
 }
 
 /** A count of elections that a fault explains must not hide that the quorum cannot keep a leader afterward. */
 function withLaterTrouble(run: RunFacts, explanation: WrittenExplanation | undefined): WrittenExplanation | undefined {
-  const isAboutNetwork = explanation?.suspects?.includes('latency')
-  if (isAboutNetwork || !factsAbout(run).slowFetch) return withLostMajority(run, explanation)
+  if (isAboutNetwork(explanation) || !factsAbout(run).slowFetch) return withLostMajority(run, explanation)
   return withConclusion(
     explanation,
     'Followers also time out without any fault, because a Fetch takes longer than they wait.',
