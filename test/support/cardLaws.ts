@@ -16,6 +16,7 @@ import { worldOf } from '../../src/base/scenario/variantWorld.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import type { Card, RunningTimer } from '../../src/drawing/cluster/card.ts'
 import type { ClusterHistory, ClusterNode } from '../../src/drawing/cluster/cluster.ts'
+import { recoveriesUpTo } from '../../src/drawing/cluster/live/phases.ts'
 import { SEED } from './propertySeed.ts'
 import { linkFailuresTo } from './reproduction.ts'
 import { runOf } from './run.ts'
@@ -166,6 +167,27 @@ function listsItsChanges({ cluster, instants }: Case): void {
   }
 }
 
+/** The measure that is the longest wait of an activity, by the lab and the activity's name. */
+const waitMeasures = {
+  failover: { Writes: 'outage', Reads: 'readGap' },
+  groups: { Reads: 'unread' },
+  requests: { Writes: 'slowest' },
+  quorum: { Leader: 'leaderless' },
+}
+
+function reportsMeasuredWaits({ scenario, cluster }: Case): void {
+  const { readings, until } = runOf(scenario)
+  for (const activity of cluster.activities) {
+    const reading = readings[0][waitMeasures[scenario.lab]?.[activity.name]]
+    const waits = recoveriesUpTo([activity], until).map(({ waited }) => waited)
+    const { wait, tone } = activity.stateAt(until)
+    if (!reading || waits.length === 0 || wait || tone === 'failed' || reading.atLeast) continue
+    // The time without a leader is the sum of the quorum's gaps.
+    const shownMs = scenario.lab === 'quorum' ? waits.reduce((sum, each) => sum + each) : Math.max(...waits)
+    expectSame(shownMs, reading.value, `${activity.name} with ${JSON.stringify(scenario.world.faults)}`)
+  }
+}
+
 /** A fault of a zone or of the cluster can affect any node that can fail. A controller can run on any host. */
 function canAffect(scenario: Scenario, fault: Fault, node: ClusterNode): boolean {
   const own = [node, ...(node.members ?? [])].flatMap(({ site }) => site?.subjects ?? [])
@@ -200,6 +222,7 @@ export function cardLaws(name: string, base: Scenario, options: LawOptions = {})
     law('keep their sections and rows', keepsItsForm)
     law('start a timer again only after its period has ended', countsDown)
     law('have activities that list each change', listsItsChanges)
+    law('give a wait the figure that the result has', reportsMeasuredWaits)
     law('are red only with a fault', isRedOnlyWithFault)
   })
 }

@@ -180,7 +180,7 @@ test('the story so far goes from the fault to the recovery, without routine even
         "Broker 1 is back online.",
         "The delivery timeout of 120 s expires, so the producer gives up.",
         "A record fails with a TimeoutException.",
-        "No record is delayed, after a wait of 138 s.",
+        "No record is delayed, after a wait of 120 s.",
       ],
       [
         "Broker 1 is killed.",
@@ -197,7 +197,7 @@ test('the story so far goes from the fault to the recovery, without routine even
         "The delivery timeout of 120 s expires, so the producer gives up.",
         "A record fails with a TimeoutException.",
         "Broker 1 resumes.",
-        "No record is delayed, after a wait of 134 s.",
+        "No record is delayed, after a wait of 120 s.",
       ],
     ]
   `)

@@ -9,12 +9,17 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { lowerFirstWord } from '../../../base/core/text/grammar.ts'
-import type { Activity, ActivityState } from '../cluster.ts'
+import type { Activity, ActivityState, PresentWait } from '../cluster.ts'
 
 /** `labels` has the forms of its label, from long to short. */
 export type Phase = Range & { readonly tone: Tone; readonly labels: readonly string[] }
 
-/** The end of a wait. `state` is that after it. */
+/**
+ * The instant at which an activity works again. `state` is that after it.
+ *
+ * `waited` is the longest of the lab's own waits since the activity last worked, which is what a result measures. If reads of
+ * one partition stop from 3.8 s to 13.3 s, and those of another from 4.4 s to 14.3 s, it is 9.9 s. Nobody has waited 10.5 s.
+ */
 export type Recovery = { readonly at: number; readonly waited: number; readonly state: ActivityState }
 
 function lookOf({ label, tone, wait }: ActivityState): Pick<Phase, 'tone' | 'labels'> {
@@ -31,7 +36,8 @@ class Past {
   readonly recoveries: Recovery[] = []
   private readonly changes: readonly number[]
   private next = 0
-  private waitsSince: number | undefined
+  private wait: PresentWait | undefined
+  private longestWaitMs: number | undefined
 
   constructor(private readonly activity: Activity) {
     this.changes = [0, ...activity.changes()]
@@ -46,10 +52,12 @@ class Past {
     const state = this.activity.stateAt(at)
     const [look, last] = [lookOf(state), this.phases.at(-1)]
     if (look.tone !== last?.tone || look.labels[0] !== last.labels[0]) this.phases.push({ from: at, ...look })
+    if (this.wait) this.longestWaitMs = Math.max(this.longestWaitMs ?? 0, at - this.wait.since)
+    this.wait = state.wait
     // A wait that ends in a failure is no recovery.
-    if (!state.wait && state.tone === 'failed') return
-    if (!state.wait && this.waitsSince !== undefined) this.recoveries.push({ at, waited: at - this.waitsSince, state })
-    this.waitsSince = state.wait && (this.waitsSince ?? state.wait.since)
+    if (state.wait || state.tone === 'failed' || this.longestWaitMs === undefined) return
+    this.recoveries.push({ at, waited: this.longestWaitMs, state })
+    this.longestWaitMs = undefined
   }
 }
 
