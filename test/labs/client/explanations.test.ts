@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { fromValue } from '../../../src/base/scenario/file.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { editedPreset } from '../../support/run.ts'
 
@@ -52,4 +53,27 @@ test.each(cases)('%s explains variant %i with %o: %s', (preset, variant, values,
   const scenario = editedPreset(preset, values)
   const run = runScenario(variantAlone(scenario, variant))
   expect(writtenExplanationOf(run, 0, measure ?? chooseMainMeasure(run))?.text).toContain(words)
+})
+
+const runRequests = (world, config) =>
+  runScenario(fromValue({ lab: 'requests', seed: 1, until: 60_000, world, variants: [{ config }] }).scenario)
+
+const sendsAt = (...times: number[]) => ({ partitions: 1, calls: times.map((at) => ({ what: 'send', at })) })
+
+test.each([
+  [true, [0, 10_000]],
+  [false, [10_000]],
+])('send() blocks because the producer has forgotten its topic: %s', (hasForgotten, times) => {
+  const faults = [{ kind: 'stop', node: 0, at: 3000, until: 30_000 }]
+  const run = runRequests({ nodes: 1, jitter: true, faults, workload: sendsAt(...times) }, { 'max.block.ms': 2000 })
+  expect(run.readings[0].failed.value).toBe(1)
+  for (const measure of ['failed', 'blocked'])
+    expect(writtenExplanationOf(run, 0, measure).text.includes('has forgotten the topic')).toBe(hasForgotten)
+})
+
+test('a retriable error that uses up the retries is named, even if another error ends most records', () => {
+  const faults = [{ kind: 'answer error', error: 'NOT_ENOUGH_REPLICAS', node: 0, at: 1000, until: 21_000 }]
+  const workload = { partitions: 1, calls: [{ what: 'send', at: 500, count: 40, every: 200 }] }
+  const { text } = writtenExplanationOf(runRequests({ nodes: 1, faults, workload }, { retries: 10 }), 0, 'failed')
+  expect(text).toMatch(/8 attempts with NOT_ENOUGH_REPLICAS.*uses up a retry.*OUT_OF_ORDER_SEQUENCE_NUMBER.*retries=10/)
 })

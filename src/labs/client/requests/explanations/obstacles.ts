@@ -8,6 +8,7 @@
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../../base/core/range.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {
@@ -19,9 +20,11 @@ import {
   timeOf,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
-import { RECEIVE } from '../../../../simulation/client/trace/events.ts'
+import { METADATA, RECEIVE } from '../../../../simulation/client/trace/events.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
+import { nameSetting } from '../../../shared/client/events/settingValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { failingLimitOf } from '../../../shared/client/results/deadline.ts'
 import { lacksProducerId } from '../../../shared/client/results/producerId.ts'
@@ -41,6 +44,8 @@ const ONLY_VARIANT = 0
 export const MISSING_TOPIC =
   'The topic does not exist, and the brokers do not create it (auto.create.topics.enable=false).'
 
+const RECOVERY_STRATEGY = 'metadata.recovery.strategy'
+
 const BACKLOG = 'Records arrive faster than the broker answers, so they queue up.'
 
 /** Explains a record that has failed, or that still waits at the end of the run. */
@@ -48,8 +53,28 @@ export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | u
   // `rejected` and `blocked` are like `failed` and `pending`, for a record that never gets room in the buffer.
   if (!['failed', 'rejected', 'pending', 'blocked'].includes(facts.status)) return undefined
   const obstacle = describeObstacle(facts)
-  const ending = explainEnding(facts)
+  const ending = withForgottenTopic(facts, explainEnding(facts))
   return obstacle ? { ...ending, text: `${obstacle} ${ending.text}` } : ending
+}
+
+/** Says why send() needs metadata, if the producer has had it before and has dropped it in a rebootstrap. */
+function withForgottenTopic(facts: RecordFacts, explanation: WrittenExplanation): WrittenExplanation {
+  const { trace, record } = facts
+  if (!blocksForMetadata(facts)) return explanation
+  // A record is appended to a batch only while the producer knows its topic.
+  const { called, appended } = recordIndexOf(trace)
+  const lastAppend = appended.findLast((event) => event !== NO_EVENT && event < called[record])
+  if (lastAppend === undefined) return explanation
+  const rebootstrap = eventsOfKind(trace, METADATA).find(
+    (event) => lastAppend < event && event < called[record] && wordAt(trace, event, 'what') === 'rebootstrap',
+  )
+  if (rebootstrap === undefined) return explanation
+  return {
+    ...explanation,
+    text: `The producer has returned to its bootstrap servers (${nameSetting(facts, RECOVERY_STRATEGY)}), and has forgotten the topic’s metadata. ${explanation.text}`,
+    suspects: [...(explanation.suspects ?? []), RECOVERY_STRATEGY],
+    steps: [{ event: rebootstrap, text: 'The producer returns to its bootstrap servers, and forgets the topic.' }],
+  }
 }
 
 /** Explains a record that is delivered after its broker has come back with another IP address. */
@@ -149,7 +174,7 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   // If brokers reject every attempt, the error says more than a problem with a connection.
   const isEveryAttemptRejected = errors.length === sendEvents.length
   if (lastError !== undefined && (!setback || isEveryAttemptRejected))
-    return `The broker rejects the record with ${lastError}.`
+    return describeUsedRetries(facts, lastError) ?? `The broker rejects the record with ${lastError}.`
 
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
   const isSilent = setback?.problem === 'mute' || setback?.problem === 'frozen'
@@ -158,6 +183,17 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   // `isBacklog` says that the record waits behind earlier ones.
   if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
   return undefined
+}
+
+/** Names the error that has used up the retries of a record, if its last attempt gets another one. */
+function describeUsedRetries({ trace, errors, ending }: RecordFacts, lastError: string): string | undefined {
+  // librdkafka does not count the retries after some errors.
+  if (ending !== rules[producerRule.RETRIES_EXHAUSTED] || usesLibrdkafka(trace, 'producer')) return undefined
+  // A gap in the sequence numbers only follows from the rejection of an earlier batch.
+  const earlierError = errors.find((error) => error !== lastError && error !== 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+  if (earlierError === undefined) return undefined
+  const attempts = formatCount(errors.filter((error) => error === earlierError).length, 'attempt')
+  return `The broker rejects ${attempts} with ${earlierError}, and each such error uses up a retry. It rejects the last attempt with ${lastError}.`
 }
 
 /** Returns whether the topic is missing for most of a wait, and brokers answer metadata requests during that wait. */
