@@ -1,9 +1,11 @@
 // Scenarios from public reports whose explanation was wrong, or lacked the real fix. The expectations are model-labelled.
 
 import { expect, test } from 'vitest'
+import { storyOf } from '../../../src/analysis/results/story/story.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 import { testedReportOf } from '../../support/results.ts'
+import { runOf, withLanes } from '../../support/run.ts'
 
 const fileOf = (world, variants = [{}]) => ({ lab: 'groups', until: 'auto', world, variants })
 const quickText = async (file) => (await command('run - --quick', JSON.stringify(file))).stdout.replace(/\s+/g, ' ')
@@ -37,4 +39,14 @@ test('each protocol’s default has its own key', async () => {
     fileOf(world, [{ name: 'Classic' }, { name: 'New', config: { 'group.protocol': 'consumer' } }]),
   )
   expect(text).toContain('heartbeat.interval.ms / group.consumer.heartbeat.interval.ms 3000 5000')
+})
+
+test('a story that shows one of several repeated batches says which part of the result that is', () => {
+  const world = { consumers: 3, workload: { partitions: 9 }, faults: [{ kind: 'crash', node: 1, at: 18_022 }] }
+  const run = withLanes(runOf(parse({ ...fileOf(world), until: 90_000 })))
+  const { value, events } = run.readings[0].duplicates
+  expect(events.length).toBeGreaterThan(1)
+  const texts = storyOf(run, 0, 'duplicates').steps.map(({ text }) => text)
+  expect(texts[0]).toBe('Consumer 2 is killed.')
+  expect(texts.at(-1)).toContain(`of the ${value} records that are processed twice`)
 })

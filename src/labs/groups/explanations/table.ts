@@ -21,6 +21,7 @@ import { keyInForce, settingKeys } from '../../../simulation/group/input/setting
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { NO_COORDINATOR, PREFETCHED } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/events/queries.ts'
+import { withShareOfRepeats } from '../../shared/group/repeatedRecords.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { type GroupRun, usualTimeoutOf } from '../results/groupRun.ts'
 import { findGapBehindLag, isOverloaded, keepsRebalancing } from '../results/lag.ts'
@@ -41,7 +42,8 @@ type MeasuredRun = ReleaseFacts & ComparedKeys & { readonly measure: GroupMeasur
 function explainPortion(run: MeasuredRun, portion: Portion<GroupEpisode>): WrittenExplanation | undefined {
   const { measure, longestGap, longestStop } = run
   const { main } = portion
-  if (measure === 'duplicates') return explainRepeats(run, main.event)
+  if (measure === 'duplicates')
+    return withShareOfRepeats(run.trace, run.processedTwice, explainRepeats(run, main.event))
   if (main.mechanism === LEAVE) return members.membersLeaveAndJoin(run)
   if (main.mechanism === START) return findExplanation(startingConsumers, run)
   if (main.count !== undefined) {
