@@ -132,3 +132,29 @@ test.each(seeds(sampledRuns(40)))('each measure of random scenario %i has whole 
     expect(run.model.timers(run.scenario, 0).map(({ id }) => id)).toEqual(expect.arrayContaining(timers))
   }
 })
+
+const distantZones = { until: 150_000, workload: { partitions: 1, zones: 3, zoneLatency: 30 } }
+
+test.each([
+  ['outage', 10_000],
+  ['outage', 0],
+  ['failed', 10_000],
+])('a request timeout below the round trip explains %s, and not a fault at %i ms', (measure, at) => {
+  const setup = { ...distantZones, faults: [fault('black hole', at === 0 ? 2 : 0, at)] }
+  const { scenario } = read({ ...setup, config: { 'request.timeout.ms': 50 } })
+  const { text } = writtenExplanationOf(runOf(scenario), 0, measure)
+  expect(text).toContain('takes 60 ms, which is longer than request.timeout.ms=50')
+  expect(text).not.toContain('offline')
+})
+
+test('a request timeout above the round trip leaves the blame with the fault', () => {
+  const { scenario } = read({ ...distantZones, faults: [offline], config: { 'request.timeout.ms': 500 } })
+  expect(writtenExplanationOf(runOf(scenario), 0, 'outage').text).toContain('offline')
+})
+
+test('a loss at a controlled shutdown is explained by acks=1', () => {
+  const workload = { partitions: 2, replicas: 2, recordEvery: 50 }
+  const run = runOf(read({ nodes: 2, workload, faults: [fault('shut down', 0, 8000)], config: { acks: 1 } }).scenario)
+  expect(run.readings[0].lost.value).toBe(1)
+  expect(writtenExplanationOf(run, 0, 'lost').text).toContain('With acks=1, it still accepts records')
+})

@@ -26,6 +26,7 @@ import { lacksMajorityIn, type Outage, type OutagePart } from '../results/outage
 import { keepsReconnecting } from '../results/reconnectRace.ts'
 import { type ProducedRecord, totalCountOf } from '../results/records.ts'
 import type { Facts } from './facts.ts'
+import { leaderIsTooFar } from './producer.ts'
 import { HASTY_RESTART, isHastyRestart } from './replicas.ts'
 
 type Obstacle = { readonly part: OutagePart; readonly text: string; readonly count: number }
@@ -57,6 +58,14 @@ export function recordsFail(facts: Facts, first: EventIndex): WrittenExplanation
     }
   if (key && !key.endsWith('.ms'))
     return { text: `Records fail with ${error}, because ${setting(key)} is too small for them.`, ...tested }
+  const record = facts.records.find(({ ended }) => ended === first)
+  const ofDistance = record && leaderIsTooFar(facts, record.partition, timeOf(trace, record.sent))
+  if (key && ofDistance)
+    return {
+      text: `${ofDistance.text} Records fail with ${error} after ${setting(key)}.`,
+      timers: [...(ofDistance.timers ?? []), ...timersOf(key)],
+      suspects: [...(ofDistance.suspects ?? []), key],
+    }
   const obstacles = describeObstacles(facts, first)
   if (!key) return { text: [...obstacles, `Records fail with ${error}.`].join(' '), ...tested }
   const text = [...obstacles, `Records fail with ${error} after ${setting(key)}.`].join(' ')

@@ -3,15 +3,16 @@
 import type { ChangedTime, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { eventsOfKind, hasKind, hasRule, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
+import { eventsOfKind, hasKind, hasRule, subjectAt, type Trace, timeOf } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { CLOSE, METADATA } from '../../../simulation/client/trace/events.ts'
 import { REQUEST_TIMED_OUT } from '../../../simulation/client/trace/rules.ts'
 import { QUERY_PERIODIC } from '../../../simulation/client/trace/sparseRules.ts'
 import { effectOnBroker } from '../../../simulation/cluster/input/faultEffects.ts'
+import { latencyFromProducer } from '../../../simulation/network/zones.ts'
 import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
 import { withMaximumKey } from '../../shared/client/events/settingValue.ts'
 import { readRequestTimeouts } from '../../shared/client/results/timeoutReadings.ts'
@@ -190,6 +191,31 @@ export function producerLeavesSooner(facts: Facts, { id, isShorter }: ChangedTim
     text: `The shorter ${termsOf(trace).requestTimeout} makes the producer stop waiting for ${nameOf(wait.broker, wait)} sooner.`,
     timers: timersOf(REQUEST_KEY),
     steps: [{ event: wait.endEvent }],
+  }
+}
+
+/**
+ * Fits if the leader of a partition at `atMs` is too far away for the request timeout, and requests to such a broker time out
+ * while it is healthy. The partition then gets no acknowledgments with or without a fault.
+ */
+export function leaderIsTooFar(facts: Facts, partition: number, atMs: number): WrittenExplanation | undefined {
+  const { trace, input, scenario, periods, faultOf, setting, timersOf } = facts
+  const timeoutMs = Number(settingValue(scenario, 0, REQUEST_KEY)?.value)
+  const roundTripTo = (broker: number): number => 2 * latencyFromProducer(input.network, broker)
+  const isTooFar = (broker: number): boolean => broker >= 0 && roundTripTo(broker) > timeoutMs
+  const leader = periods[partition].findLast(({ from }) => from <= atMs)?.leader ?? -1
+  if (!isTooFar(leader)) return undefined
+  const event = readRequestTimeouts(trace).events?.find((each) => {
+    const [{ host = -1 }, at] = [subjectAt(trace, each), timeOf(trace, each)]
+    return hasRule(trace, each, REQUEST_TIMED_OUT) && isTooFar(host) && !faultOf(host, { from: at - timeoutMs, to: at })
+  })
+  if (event === undefined) return undefined
+  return {
+    text: `A round trip between the producer and the leader takes ${formatDuration(roundTripTo(leader))}, which is longer than ${setting(REQUEST_KEY)}. So requests time out even while the broker is healthy.`,
+    timers: timersOf(REQUEST_KEY),
+    suspects: [REQUEST_KEY, 'latency', 'zoneLatency'],
+    steps: [{ event }],
+    alsoCovers: 'all',
   }
 }
 

@@ -17,6 +17,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { wordAt } from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { noRequestTimesOut, requestsTimeOut } from '../../shared/client/requestTimeoutExplanations.ts'
+import { withShareOfRepeats } from '../../shared/group/repeatedRecords.ts'
 import { oldestRecordOf } from '../consumers/results/age.ts'
 import { isConsumerPart } from '../consumers/results/parts.ts'
 import type { failoverMeasures } from '../measures.ts'
@@ -50,7 +51,7 @@ import {
   noFollowerLagsTooLong,
   recordsHaveSeveralCopies,
 } from './inSyncReplicas.ts'
-import { healthyLeaderIsTooSlow, producerLeavesSooner } from './producer.ts'
+import { healthyLeaderIsTooSlow, leaderIsTooFar, producerLeavesSooner } from './producer.ts'
 import {
   lateRequestIsStored,
   leaderRecognizesRetry,
@@ -130,7 +131,12 @@ const byMeasure: { readonly [measure in keyof typeof failoverMeasures]: MeasureE
       absent: firstOf(nothingFails, withGroup(nothingIsSkipped)),
     },
     processedTwice: {
-      present: withGroup(recordsAreRepeated),
+      present: (facts) =>
+        withShareOfRepeats(
+          facts.trace,
+          facts.readings.processedTwice?.value ?? 0,
+          withGroup(recordsAreRepeated)(facts),
+        ),
       absent: firstOf(nothingFails, withGroup(nothingIsRepeated)),
     },
     rebalances: { present: withGroup(groupRebalances), absent: groupStays },
@@ -205,6 +211,9 @@ function explainPortion(facts: DrawnFacts, portion: Portion): WrittenExplanation
   if (ofSession) return ofSession
   if (!isOfWait(portion)) return recordsFail(facts, portion.episodes[0].event)
   const { main } = portion
+  const waitsForWrites = facts.measure !== 'leaderless' && !isConsumerPart(main.part)
+  const ofDistance = waitsForWrites && leaderIsTooFar(facts, main.stall.partition, main.stall.from)
+  if (ofDistance) return ofDistance
   // What the producer does after the election is no part of the time without a leader.
   const episode = facts.measure === 'leaderless' ? { ...main, stall: { ...main.stall, parts: [main.part] } } : main
   const explanation = explainWaitEpisode(facts, facts.group, episode)
