@@ -31,6 +31,13 @@ export type Preset = {
   readonly sliders?: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]
+  /**
+   * How a sentence refers to each variant, if "with" and the name reads badly: `with a 10 s timeout`. A phrase must tell its
+   * variant from all others.
+   */
+  readonly phrases?: readonly string[]
+  /** The ids of the settings that a name states although the variants do not differ in them. An edit of one drops the names. */
+  readonly namedInputs?: readonly string[]
   /** It opens with its recording of a real cluster. */
   readonly showsRealRun?: true
   /** It starts healthy and playing, for the user to break. This is its headline until then. */

@@ -38,6 +38,7 @@ export const consumerPresets: readonly Preset[] = [
       variant('30 s consumer timeout', { [REQUEST]: 15_000 }),
       variant('15 s consumer timeout', { [REQUEST]: 15_000 }, { [REQUEST_KEY]: 15_000 }),
     ],
+    phrases: ['with a 30 s consumer timeout', 'with a 15 s consumer timeout'],
   }),
   failoverPreset({
     id: 'coordinator-freezes',
@@ -63,6 +64,7 @@ export const consumerPresets: readonly Preset[] = [
       variant('60 s consumer timeout', {}, { 'group.protocol': 'consumer', [REQUEST_KEY]: 60_000 }),
       variant('30 s consumer timeout', {}, { 'group.protocol': 'consumer' }),
     ],
+    phrases: ['with a 60 s consumer timeout', 'with a 30 s consumer timeout'],
   }),
   failoverPreset({
     id: 'zone-with-consumers',
@@ -74,5 +76,6 @@ export const consumerPresets: readonly Preset[] = [
     until: 60_000,
     world: zonedWorld([fault('stop zone', 0)]),
     variants: [variant('45 s session timeout'), variant('20 s session timeout', {}, { [SESSION]: 20_000 })],
+    phrases: ['with a 45 s session timeout', 'with a 20 s session timeout'],
   }),
 ]

@@ -145,6 +145,7 @@ export const failoverPresets: readonly Preset[] = [
       { ...variant('ZooKeeper', { acks: 'all', 'enable.idempotence': 'true' }), kafka: '2.8' },
       variant('KRaft'),
     ],
+    phrases: ['with ZooKeeper on Kafka 2.8', 'with KRaft on Kafka 4.4'],
   }),
   failoverPreset({
     id: 'broker-gc-pause',
@@ -156,6 +157,7 @@ export const failoverPresets: readonly Preset[] = [
     until: 18_000,
     world: worldWith([fault('pause', 0, 6000)]),
     variants: [variant('9 s session timeout'), variant('4 s session timeout', {}, { [keys.session]: 4000 })],
+    phrases: ['with a 9 s session timeout', 'with a 4 s session timeout'],
   }),
   failoverPreset({
     id: 'paused-leader-truncates',

@@ -56,6 +56,8 @@ export const groupPresets: readonly Preset[] = [
       variant('eager rebalancing', '4.4', commitSync),
       variant('consumer protocol', '4.4', { ...consumerProtocol, ...commitSync }),
     ],
+    phrases: ['with eager rebalancing', 'with the consumer protocol'],
+    namedInputs: ['partition.assignment.strategy'],
   }),
   groupPreset({
     id: 'consumer-crash',
@@ -74,6 +76,7 @@ export const groupPresets: readonly Preset[] = [
       variant('45 s session timeout', '4.4'),
       variant('Kafka 4.4, consumer protocol', '4.4', consumerProtocol),
     ],
+    phrases: ['with a 10 s session timeout', 'with a 45 s session timeout', 'with Kafka 4.4 (consumer protocol)'],
   }),
   groupPreset({
     id: 'recorded-crash',
@@ -90,6 +93,7 @@ export const groupPresets: readonly Preset[] = [
       variant('eager rebalancing', '4.4', recorded()),
       variant('cooperative rebalancing', '4.4', recorded('CooperativeStickyAssignor')),
     ],
+    namedInputs: ['group.protocol'],
   }),
   groupPreset({
     id: 'slow-member',
@@ -109,6 +113,7 @@ export const groupPresets: readonly Preset[] = [
       variant('cooperative rebalancing', '4.4', { [keys.assignor]: 'CooperativeStickyAssignor' }),
       variant('consumer protocol', '4.4', consumerProtocol),
     ],
+    phrases: ['with eager rebalancing', 'with cooperative rebalancing', 'with the consumer protocol'],
   }),
   groupPreset({
     id: 'consumer-rolling-restart',
@@ -158,6 +163,8 @@ export const groupPresets: readonly Preset[] = [
     until: 80_000,
     world: worldWithGroup(3, { partitions: 3 }, [fault('pause', 1, 10_000, 15_000), fault('pause', 1, 50_000, 15_000)]),
     variants: [variant('10 s session timeout', '4.4', shortSession), variant('45 s session timeout', '4.4')],
+    phrases: ['with a 10 s session timeout', 'with a 45 s session timeout'],
+    namedInputs: ['group.protocol'],
   }),
   groupPreset({
     id: 'kip-62',
@@ -186,6 +193,7 @@ export const groupPresets: readonly Preset[] = [
       variant('heartbeats every 9 s', '4.4', { ...shortSession, [keys.heartbeatInterval]: 9000, ...rareCommits }),
       variant('heartbeats every 3 s', '4.4', { ...shortSession, ...rareCommits }),
     ],
+    namedInputs: ['group.protocol'],
   }),
   // The consumers are fast enough for the topic. They start late, so a backlog fills their batches.
   groupPreset({
@@ -209,6 +217,7 @@ export const groupPresets: readonly Preset[] = [
       variant('max.poll.records=100', '4.4', { [keys.maxPollRecords]: 100, ...commitSync }),
       variant('600 s poll interval', '4.4', { [keys.maxPollInterval]: 600_000, ...commitSync }),
     ],
+    phrases: ['with max.poll.records=500', 'with max.poll.records=100', 'with a 600 s poll interval'],
   }),
   groupPreset({
     id: 'consumer-deployment',
@@ -228,6 +237,8 @@ export const groupPresets: readonly Preset[] = [
       variant('3 s initial delay', '4.4'),
       variant('6 s initial delay', '4.4', { [keys.initialRebalanceDelay]: 6000 }),
     ],
+    phrases: ['with a 3 s initial delay', 'with a 6 s initial delay'],
+    namedInputs: ['group.protocol'],
   }),
   groupPreset({
     id: 'processed-twice',

@@ -79,6 +79,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, 'acks=3'),
       today,
     ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=0)',
+      'with Kafka 0.8.1 (acks=1)',
+      'with Kafka 0.8.1 (acks=3)',
+      'with Kafka 4.4 (min ISR 2)',
+    ],
+    namedInputs: [MIN_ISR],
   }),
   replicationPreset({
     id: 'leader-crash',
@@ -93,6 +100,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('4.4', { acks: '1' }, 'acks=1'),
       { name: 'Kafka 4.4, acks=all', kafka: '4.4', config: {} },
     ],
+    phrases: ['with acks=1', 'with acks=all'],
   }),
   // G4.
   replicationPreset({
@@ -109,6 +117,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
       today,
     ],
+    phrases: ['with Kafka 0.8.1 (acks=2)', 'with Kafka 0.8.1 (acks=all)', 'with Kafka 4.4 (min ISR 2)'],
+    namedInputs: [MIN_ISR],
   }),
   replicationPreset({
     id: 'follower-without-the-record',
@@ -119,6 +129,7 @@ export const partitionPresets: readonly Preset[] = [
     picture: { measure: 'lost', timers: [] },
     inputs: ['acks', 'order'],
     variants: [releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, 'acks=2'), releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all')],
+    phrases: ['with acks=2', 'with acks=all'],
   }),
   // As in case 3.2, only the leader gets the records. The second variant has the setting that the ticket led to.
   replicationPreset({
@@ -134,6 +145,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', OLD_ACKS_ALL),
       releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, 'min ISR 2'),
     ],
+    phrases: ['with Kafka 0.8.1', 'with Kafka 0.8.2 (min ISR 2)'],
+    namedInputs: [MIN_ISR],
   }),
   // G5, the only case in which Kafka's code contradicts the analysis in KAFKA-1555.
   replicationPreset({
@@ -146,6 +159,8 @@ export const partitionPresets: readonly Preset[] = [
     schedule: 'c C; d C; p; p; f B; f B; r C; fl C; c A; d A',
     inputs: [LAG_MAX, 'acks', MIN_ISR],
     variants: [releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 2 }, 'max lag 2'), today],
+    phrases: ['with Kafka 0.8.1 (max lag 2)', 'with Kafka 4.4 (min ISR 2)'],
+    namedInputs: [LAG_MAX, MIN_ISR],
   }),
   // G6 with one more record. Without it, 0.8.1.1 does not recheck the waiting record and acknowledges nothing.
   replicationPreset({
@@ -163,6 +178,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, 'clean election'),
       today,
     ],
+    phrases: ['with Kafka 0.8.1 (unclean election)', 'with Kafka 0.8.2 (clean election)', 'with Kafka 4.4 (min ISR 2)'],
   }),
   // One schedule for the conclusion of the ticket. acks=0 promises less than acks=1, and case 1 has it.
   replicationPreset({
@@ -178,6 +194,7 @@ export const partitionPresets: readonly Preset[] = [
       ...[1, 2, 3].map((acks) => releaseVariant('0.8.1', { [OLD_ACKS]: acks }, `acks=${acks}`)),
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
     ],
+    phrases: ['with acks=1', 'with acks=2', 'with acks=3', 'with acks=all'],
   }),
   // G8 with one more record.
   replicationPreset({
@@ -195,6 +212,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 1 }, 'clean election'),
       releaseVariant('0.9', { ...ACKS_ALL, [UNCLEAN]: 'false' }, 'no max lag'),
     ],
+    phrases: ['with Kafka 0.8.1 (max lag 1)', 'with Kafka 0.8.2 (clean election)', 'with Kafka 0.9 (no max lag)'],
+    namedInputs: [LAG_MAX, UNCLEAN],
   }),
   // G9 with a second record.
   replicationPreset({
@@ -213,6 +232,12 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, 'min ISR 2'),
       today,
     ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=all)',
+      'with Kafka 0.8.2 (min ISR 1)',
+      'with Kafka 0.8.2 (min ISR 2)',
+      'with Kafka 4.4 (min ISR 2)',
+    ],
   }),
   // G10.
   replicationPreset({
@@ -228,6 +253,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
     ],
+    phrases: ['with Kafka 0.8.1 (acks=3)', 'with Kafka 0.8.1 (acks=all)', 'with Kafka 0.11 (min ISR 2)'],
+    namedInputs: [MIN_ISR],
   }),
   replicationPreset({
     id: 'min-isr-rejects',
@@ -242,6 +269,7 @@ export const partitionPresets: readonly Preset[] = [
     compare: [0, 1],
     measure: 'rejected',
     variants: [1, 2].map((size) => releaseVariant('4.4', { [MIN_ISR]: size }, `min ISR ${size}`)),
+    phrases: ['with min ISR 1', 'with min ISR 2'],
   }),
   // W10.
   replicationPreset({
@@ -258,6 +286,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', recommendedSince011, 'clean election'),
       releaseVariant('4.1', { ...recommendedSince3, [UNCLEAN]: 'true' }, 'ELR, unclean election'),
     ],
+    phrases: [
+      'with Kafka 0.8.2 (unclean election)',
+      'with Kafka 2.1 (unclean election)',
+      'with Kafka 2.1 (clean election)',
+      'with Kafka 4.1 (ELR, unclean election)',
+    ],
+    namedInputs: [ELR],
   }),
   replicationPreset({
     id: 'not-enough-after-append',
@@ -273,6 +308,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', recommendedSince011, 'min ISR 2'),
       releaseVariant('3.7', recommendedSince3, 'min ISR 2'),
     ],
+    phrases: ['with Kafka 0.8.2', 'with Kafka 2.1', 'with Kafka 3.7'],
+    namedInputs: [MIN_ISR],
   }),
   replicationPreset({
     id: 'unclean-election',
@@ -289,6 +326,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('4.4', { [UNCLEAN]: 'true' }, 'unclean election'),
       releaseVariant('4.4', { [UNCLEAN]: 'false' }, 'clean election'),
     ],
+    phrases: ['with unclean election', 'with clean election'],
   }),
   // W1.
   replicationPreset({
@@ -306,6 +344,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.9', recommended, 'min ISR 2'),
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
     ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=all)',
+      'with Kafka 0.8.2 (min ISR 2)',
+      'with Kafka 0.9 (min ISR 2)',
+      'with Kafka 0.11 (min ISR 2)',
+    ],
+    namedInputs: ['acks', MIN_ISR],
   }),
   // W2.
   replicationPreset({
@@ -323,6 +368,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.9', recommended, 'min ISR 2'),
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
     ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=all)',
+      'with Kafka 0.8.2 (min ISR 2)',
+      'with Kafka 0.9 (min ISR 2)',
+      'with Kafka 0.11 (min ISR 2)',
+    ],
+    namedInputs: ['acks', MIN_ISR],
   }),
   // W3.
   replicationPreset({
@@ -340,6 +392,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.9', recommended, 'min ISR 2'),
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
     ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=all)',
+      'with Kafka 0.8.2 (min ISR 2)',
+      'with Kafka 0.9 (min ISR 2)',
+      'with Kafka 0.11 (min ISR 2)',
+    ],
+    namedInputs: ['acks', MIN_ISR],
   }),
   // W4.
   replicationPreset({
@@ -357,6 +416,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('3.7', recommendedSince3, 'min ISR 2'),
       releaseVariant('4.1', recommendedSince3, 'min ISR 2'),
     ],
+    phrases: ['with Kafka 0.11', 'with Kafka 2.1', 'with Kafka 3.7', 'with Kafka 4.1'],
+    namedInputs: [MIN_ISR],
   }),
   // W5.
   replicationPreset({
@@ -375,6 +436,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('3.7', recommendedSince3, 'min ISR 2'),
       releaseVariant('4.1', recommendedSince3, 'min ISR 2'),
     ],
+    phrases: ['with Kafka 0.11', 'with Kafka 2.1', 'with Kafka 3.7', 'with Kafka 4.1'],
+    namedInputs: [MIN_ISR],
   }),
   // W6.
   replicationPreset({
@@ -393,6 +456,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('4.0', recommendedSince3, 'no ELR'),
       releaseVariant('4.4', recommendedSince3, 'ELR'),
     ],
+    phrases: [
+      'with Kafka 2.1 (min ISR 1)',
+      'with Kafka 2.1 (min ISR 2)',
+      'with Kafka 4.0 (no ELR)',
+      'with Kafka 4.4 (ELR)',
+    ],
+    namedInputs: [ELR],
   }),
   // W7.
   replicationPreset({
@@ -411,6 +481,13 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('3.9', recommendedSince3, 'no ELR'),
       releaseVariant('4.4', recommendedSince3, 'ELR'),
     ],
+    phrases: [
+      'with Kafka 0.8.2 (min ISR 2)',
+      'with Kafka 2.1 (min ISR 2)',
+      'with Kafka 3.9 (no ELR)',
+      'with Kafka 4.4 (ELR)',
+    ],
+    namedInputs: [MIN_ISR, ELR],
   }),
   // W8.
   replicationPreset({
@@ -427,6 +504,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', recommendedSince011, 'no ELR'),
       releaseVariant('4.1', recommendedSince3, 'ELR'),
     ],
+    phrases: ['with Kafka 0.8.2 (min ISR 2)', 'with Kafka 2.1 (no ELR)', 'with Kafka 4.1 (ELR)'],
+    namedInputs: [MIN_ISR, ELR],
   }),
   // W9.
   replicationPreset({
@@ -443,6 +522,8 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('4.4', recommendedSince3, 'ELR, min ISR 2'),
       releaseVariant('4.4', { [MIN_ISR]: 3 }, 'ELR, min ISR 3'),
     ],
+    phrases: ['with Kafka 2.1 (min ISR 2)', 'with Kafka 4.4 (ELR, min ISR 2)', 'with Kafka 4.4 (ELR, min ISR 3)'],
+    namedInputs: [ELR],
   }),
   // W11.
   replicationPreset({
@@ -458,6 +539,12 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', recommendedSince011, 'clean election'),
       releaseVariant('4.1', { ...recommendedSince3, [UNCLEAN]: 'true' }, 'ELR, unclean election'),
     ],
+    phrases: [
+      'with Kafka 2.1 (unclean election)',
+      'with Kafka 2.1 (clean election)',
+      'with Kafka 4.1 (ELR, unclean election)',
+    ],
+    namedInputs: [ELR],
   }),
   replicationPreset({
     id: 'zombie-leader',
@@ -474,6 +561,12 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', { acks: '1' }, 'acks=1'),
       releaseVariant('2.1', ACKS_ALL, 'acks=all'),
       releaseVariant('4.1', undefined, 'acks=all'),
+    ],
+    phrases: [
+      'with Kafka 0.8.1 (acks=1)',
+      'with Kafka 2.1 (acks=1)',
+      'with Kafka 2.1 (acks=all)',
+      'with Kafka 4.1 (acks=all)',
     ],
   }),
   replicationPreset({

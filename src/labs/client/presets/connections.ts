@@ -106,5 +106,6 @@ export const connectionPresets: readonly Preset[] = [
       variant('Kafka 2.7, 50 ms backoff', '2.7'),
       variant('Kafka 2.7, 3 s backoff', '2.7', { 'reconnect.backoff.ms': 3000 }),
     ],
+    phrases: ['with a 50 ms backoff', 'with a 3 s backoff'],
   }),
 ]

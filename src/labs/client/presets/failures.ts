@@ -55,6 +55,7 @@ export const failurePresets: readonly Preset[] = [
       withOnlyFault(variant('Kafka 4.4, no ARP response', '4.4'), 2, 4),
       withOnlyFault(variant('Kafka 4.4, dropped packets', '4.4'), 3, 4),
     ],
+    phrases: ['with a closed port', 'with an ICMP error', 'with no ARP response', 'with dropped packets'],
   }),
   preset({
     lab: 'client',
@@ -98,6 +99,12 @@ export const failurePresets: readonly Preset[] = [
         rtoMax: 10_000,
       }),
     ],
+    phrases: [
+      'with Linux before 3.1',
+      'with Linux 3.7 to 6.4',
+      'with Linux 6.5+',
+      'with Linux 6.15 (tcp_rto_max_ms=10000)',
+    ],
   }),
   preset({
     lab: 'client',
@@ -119,6 +126,7 @@ export const failurePresets: readonly Preset[] = [
       onKernel(variant('Kafka 2.6, 3 SYN retries', '2.6'), exponentialSynKernel(3)),
       onKernel(variant('Kafka 2.6, 2 SYN retries', '2.6'), exponentialSynKernel(2)),
     ],
+    phrases: ['with 6 SYN retries', 'with 4 SYN retries', 'with 3 SYN retries', 'with 2 SYN retries'],
   }),
   preset({
     lab: 'client',
@@ -142,6 +150,12 @@ export const failurePresets: readonly Preset[] = [
         variant('3 s timeout, 3 SYN retries', '4.4', { [SETUP]: 3000, [SETUP_MAX]: 3000 }),
         exponentialSynKernel(3),
       ),
+    ],
+    phrases: [
+      'with a 10 s timeout (6 SYN retries)',
+      'with a 10 s timeout (2 SYN retries)',
+      'with a 30 s timeout (3 SYN retries)',
+      'with a 3 s timeout (3 SYN retries)',
     ],
   }),
   preset({
@@ -246,5 +260,6 @@ export const failurePresets: readonly Preset[] = [
         world: { kernel: fastKeepaliveKernel, faults: blackHoleOverrides },
       },
     ],
+    phrases: ['with restarts', 'with backoff up to 10 s', 'with cut links', 'with cut links and keepalive'],
   }),
 ]

@@ -54,6 +54,7 @@ export const releasePresets: readonly Preset[] = [
       variant('10 s setup timeout', 'kip-601-draft'),
       variant('30 s setup timeout', 'kip-601-draft', { [DRAFT_KEY]: 30_000 }),
     ],
+    phrases: ['with a 10 s setup timeout', 'with a 30 s setup timeout'],
   }),
   preset({
     lab: 'client',
@@ -111,6 +112,12 @@ export const releasePresets: readonly Preset[] = [
       variant('Kafka 3.9, rebootstrap', '3.9', { ...longBackoff, ...rebootstraps }),
       withBlackHoles(variant('Kafka 3.9, rebootstrap, SYN loss', '3.9', rebootstraps)),
       withBlackHoles(variant('Kafka 4.0, SYN loss', '4.0')),
+    ],
+    phrases: [
+      'with Kafka 3.9',
+      'with Kafka 3.9 (rebootstrap)',
+      'with Kafka 3.9 (rebootstrap, SYN loss)',
+      'with Kafka 4.0 (SYN loss)',
     ],
   }),
 ]

@@ -52,6 +52,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.0', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
     ]),
     view: { from: 0, to: 1100, tab: 'messages' },
+    phrases: ['with a 500 ms fetch timeout', 'with a 1000 ms fetch timeout'],
   }),
   quorumPreset({
     id: 'short-fetch-timeout',
@@ -68,6 +69,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 500 }, '500 ms timeout'),
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
     ]),
+    phrases: ['with a 500 ms timeout', 'with a 1000 ms timeout'],
   }),
   quorumPreset({
     id: 'half-the-fetch-timeout',
@@ -87,6 +89,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 1500 }, '1500 ms timeout'),
     ]),
     view: { range: [0, 4000] },
+    phrases: ['with a 1000 ms timeout', 'with a 1500 ms timeout'],
   }),
   quorumPreset({
     id: 'minimum-fetch-timeout',
@@ -125,6 +128,12 @@ export const quorumPresets: readonly Preset[] = [
       release('4.4', { [FETCH]: 500 }, '500 ms fetch timeout'),
       withFaults(release('4.4', { [FETCH]: 1000 }, '1 s timeout and 1 Fetch lost'), [0], 1),
     ]),
+    phrases: [
+      'with a 1000 ms fetch timeout',
+      'with a 700 ms fetch timeout',
+      'with a 500 ms fetch timeout',
+      'with a 1 s timeout and 1 Fetch lost',
+    ],
   }),
   // G15 and G16.
   quorumPreset({
@@ -143,6 +152,12 @@ export const quorumPresets: readonly Preset[] = [
       release('3.9.0', { [REQUEST]: 1000 }, 'Kafka 3.9.0, 1 s request timeout'),
       release('4.4', undefined, 'Kafka 4.4, 2 s request timeout'),
     ],
+    phrases: [
+      'with Kafka 3.7 (1 s request timeout)',
+      'with Kafka 3.9.0 (2 s request timeout)',
+      'with Kafka 3.9.0 (1 s request timeout)',
+      'with Kafka 4.4 (2 s request timeout)',
+    ],
   }),
   quorumPreset({
     id: 'two-request-timeouts',
@@ -160,6 +175,7 @@ export const quorumPresets: readonly Preset[] = [
       release('3.7', { [REQUEST]: 1000 }, '2 s fetch timeout'),
       release('3.7', { [FETCH]: 3000, [REQUEST]: 1000 }, '3 s fetch timeout'),
     ],
+    phrases: ['with a 2 s fetch timeout', 'with a 3 s fetch timeout'],
   }),
   // G19, compared with a lost Fetch response.
   quorumPreset({
@@ -181,6 +197,12 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1 response lost'), [1], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1 announcement lost'), [0], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1 response lost'), [1], 2),
+    ],
+    phrases: [
+      'with Kafka 3.9.1 (1 announcement lost)',
+      'with Kafka 3.9.1 (1 response lost)',
+      'with Kafka 4.4 (1 announcement lost)',
+      'with Kafka 4.4 (1 response lost)',
     ],
   }),
   // G20.
@@ -229,6 +251,7 @@ export const quorumPresets: readonly Preset[] = [
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutLinks(0, 0)] }),
     variants: [release('4.4', undefined, '2 s fetch timeout'), release('4.4', { [FETCH]: 4000 }, '4 s fetch timeout')],
+    phrases: ['with a 2 s fetch timeout', 'with a 4 s fetch timeout'],
   }),
   // G10.
   quorumPreset({
@@ -249,6 +272,12 @@ export const quorumPresets: readonly Preset[] = [
       release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 249 ms latency'),
       withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 250 ms latency'), 250),
     ]),
+    phrases: [
+      'with Kafka 3.9.1 (249 ms latency)',
+      'with Kafka 3.9.1 (250 ms latency)',
+      'with Kafka 4.4 (249 ms latency)',
+      'with Kafka 4.4 (250 ms latency)',
+    ],
   }),
   // G09 and G10.
   quorumPreset({
@@ -266,6 +295,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.4', { [FETCH]: 600 }, '600 ms timeout, 10 ms latency'),
       withLatency(release('4.4', { [FETCH]: 1000 }, '1 s timeout, 250 ms latency'), 250),
     ]),
+    phrases: ['with a 600 ms timeout (10 ms latency)', 'with a 1 s timeout (250 ms latency)'],
   }),
   // G21.
   quorumPreset({
@@ -285,6 +315,11 @@ export const quorumPresets: readonly Preset[] = [
       withLatency(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 450 ms return path'), 450),
       withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 450 ms return path'), 450),
     ]),
+    phrases: [
+      'with Kafka 3.9.1 (300 ms return path)',
+      'with Kafka 3.9.1 (450 ms return path)',
+      'with Kafka 4.4 (450 ms return path)',
+    ],
   }),
   // G22 (a) and (b).
   quorumPreset({
@@ -308,6 +343,7 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1489 ms pause'), [0], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1490 ms pause'), [1], 2),
     ]),
+    phrases: ['with a 1489 ms pause', 'with a 1490 ms pause'],
   }),
   // G23.
   quorumPreset({
@@ -341,6 +377,12 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from n2 cut'), [1], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, link from n2 cut'), [1], 2),
     ],
+    phrases: [
+      'with Kafka 3.9.1 (link to n2 cut)',
+      'with Kafka 4.4 (link to n2 cut)',
+      'with Kafka 3.9.1 (link from n2 cut)',
+      'with Kafka 4.4 (link from n2 cut)',
+    ],
   }),
   // G26.
   quorumPreset({
@@ -359,6 +401,7 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('4.4', undefined, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
       release('4.4', undefined, 'Kafka 4.4, 2 voters cut off'),
     ],
+    phrases: ['with 3 voters cut off', 'with 2 voters cut off'],
   }),
   // G27.
   quorumPreset({
@@ -418,6 +461,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 400 }, '400 ms timeout'),
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
     ],
+    phrases: ['with a 400 ms timeout', 'with a 1000 ms timeout'],
   }),
   quorumPreset({
     id: 'idle-log-or-records',

@@ -50,5 +50,11 @@ export const callPresets: readonly Preset[] = [
         admin: { 'request.timeout.ms': 5_000, 'metadata.max.age.ms': 1_000, retries: 2 },
       }),
     ],
+    phrases: [
+      'with Kafka 2.4',
+      'with Kafka 2.7',
+      'with Kafka 2.7 and extra polls',
+      'with Kafka 2.7 and short attempts',
+    ],
   }),
 ]

@@ -24,6 +24,7 @@ export const idempotencePresets: readonly Preset[] = [
       variant('Kafka 3.9 without idempotence', '3.9', { [IDEMPOTENCE]: 'false' }),
       variant('Kafka 2.8', '2.8'),
     ],
+    phrases: ['with Kafka 3.9', 'with Kafka 3.9 and no idempotence', 'with Kafka 2.8'],
   }),
   requestPreset({
     id: 'one-retry-in-flight',

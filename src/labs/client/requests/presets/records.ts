@@ -65,6 +65,7 @@ export const requestPresets: readonly Preset[] = [
       { name: 'Kafka 0.8.2 with flush()', kafka: '0.8.2', knobs: { 'producer.boundedClose': true }, config: {} },
       variant('Kafka 0.9', '0.9'),
     ],
+    phrases: ['with Kafka 0.8.2', 'with Kafka 0.8.2 and flush()', 'with Kafka 0.9'],
   }),
   requestPreset({
     id: 'unanswered-request',
@@ -110,6 +111,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 3.9', '3.9', { retries: 0 }),
       variant('Kafka 3.9, extra poll', '3.9', { 'metadata.max.age.ms': 30_005, retries: 0 }),
     ],
+    phrases: ['with Kafka 3.9', 'with Kafka 3.9 (extra poll)'],
   }),
   requestPreset({
     id: 'late-answer',
@@ -152,6 +154,7 @@ export const requestPresets: readonly Preset[] = [
     until: 130_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [ignoresProduce]),
     variants: [variant('Kafka 4.4, retries=0', '4.4', { retries: 0 }), variant('Kafka 4.4, unlimited retries', '4.4')],
+    phrases: ['with retries=0', 'with unlimited retries'],
   }),
   requestPreset({
     id: 'delivery-budget',
@@ -171,6 +174,7 @@ export const requestPresets: readonly Preset[] = [
     variants: ['Kafka 3.9 with no response', 'Kafka 3.9 with no leader', 'Kafka 3.9 with no connection'].map(
       (name, fault) => withOnlyFault(variant(name, '3.9'), fault, 3),
     ),
+    phrases: ['with no response', 'with no leader', 'with no connection'],
   }),
   requestPreset({
     id: 'batch-expiry',
@@ -187,6 +191,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 2.0', '2.0', { [REQUEST]: 2000, [LINGER]: 1000 }),
       variant('Kafka 2.1', '2.1', { [REQUEST]: 2000, [DELIVERY]: 5000, [LINGER]: 1000 }),
     ],
+    phrases: ['with Kafka 0.9 and no linger', 'with Kafka 0.9', 'with Kafka 2.0', 'with Kafka 2.1'],
   }),
   requestPreset({
     id: 'dead-leader-record',
@@ -222,6 +227,8 @@ export const requestPresets: readonly Preset[] = [
       }),
       variant('Kafka 3.9', '3.9', { [REQUEST]: 5000, [DELIVERY]: 5000 }),
     ],
+    phrases: ['with Kafka 0.9', 'with Kafka 3.9 and a constant backoff', 'with Kafka 3.9'],
+    namedInputs: ['reconnect.backoff.max.ms'],
   }),
   requestPreset({
     id: 'leader-moves',
@@ -260,6 +267,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 3.9', '3.9'),
       variant('Kafka 3.9, short timeouts', '3.9', { [REQUEST]: 1500, [DELIVERY]: 4000 }),
     ],
+    phrases: ['with Kafka 0.8.2', 'with Kafka 1.1', 'with Kafka 3.9', 'with Kafka 3.9 (short timeouts)'],
   }),
   requestPreset({
     id: 'max-block',
@@ -282,6 +290,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 3.9, short timeout', '3.9', { [MAX_BLOCK]: 10_000 }),
       variant('Kafka 3.9', '3.9'),
     ],
+    phrases: ['with Kafka 0.8.2 (short timeout)', 'with Kafka 3.9 (short timeout)', 'with Kafka 3.9'],
   }),
   requestPreset({
     id: 'network-or-timeout',
@@ -306,6 +315,7 @@ export const requestPresets: readonly Preset[] = [
         world: { faults: [0, 1, 2].map((fault) => [fault, fault > 0] as const) },
       },
     ],
+    phrases: ['with Kafka 2.7', 'with Kafka 3.4', 'with Kafka 3.9', 'with Kafka 3.9 (connection lost)'],
   }),
   requestPreset({
     id: 'duplicates',
@@ -345,5 +355,6 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 2.5', '2.5', MEMORY),
       variant('Kafka 3.9', '3.9', MEMORY),
     ],
+    phrases: ['with Kafka 0.8.2', 'with Kafka 0.8.2 (non-blocking)', 'with Kafka 2.5', 'with Kafka 3.9'],
   }),
 ]
