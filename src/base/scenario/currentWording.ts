@@ -98,9 +98,10 @@ function deriveName(preset: Preset, indexInPreset: number, scenario: Scenario, v
   const original = preset.scenario.variants[indexInPreset]
   // A name that is only the release, such as `Kafka 3.9`, cannot be outdated.
   if (!original || variant.name === releaseName(variant.kafka)) return undefined
-  const isOtherRelease = hasAutomaticName(original) && original.kafka !== variant.kafka
-  const isTrue = nameStaysTrue({ ...preset.scenario, variants: [original] }, { ...scenario, variants: [variant] }, 0)
-  return isTrue && !isOtherRelease ? original.name : automaticNameOf(variant, scenario)
+  const isTrue = hasAutomaticName(original)
+    ? original.kafka === variant.kafka
+    : nameStaysTrue({ preset, index: indexInPreset }, { ...scenario, variants: [variant] }, 0)
+  return isTrue ? original.name : automaticNameOf(variant, scenario)
 }
 
 /** Returns the JSON value that a file or a compressed link stores. */

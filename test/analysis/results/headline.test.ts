@@ -1,7 +1,6 @@
 // The forms of a headline, and the words around it: causes, faults, measures and inputs.
 
 import { assert, describe, expect, test } from 'vitest'
-import { nameCompared } from '../../../src/analysis/results/headline/comparedNames.ts'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isOfHeadline, textsOf } from '../../../src/analysis/results/notes/note.ts'
@@ -41,21 +40,6 @@ describe('a headline', () => {
   ])('has the names %j', (names, expected) =>
     expect(headlineTextsOf(withNames(latestScenario('two-dead-of-three'), ...names)).sentence).toBe(expected),
   )
-
-  // biome-ignore format: a case is one line.
-  test.each([
-    [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all'], ['with acks=1', 'with acks=all']],
-    [['Kafka 3.9', 'Kafka 3.9, acks=all'], ['with Kafka 3.9', 'with Kafka 3.9 (acks=all)']],
-    [['8 s request timeout', '30 s request timeout'], ['with an 8 s request timeout', 'with a 30 s request timeout']],
-    [['acks=0', 'Kafka 3.9, tuned'], ['in “acks=0”', 'in “Kafka 3.9, tuned”']],
-  ])('puts %j after "with" only as far as the values say the same', (names, expected) => {
-    const scenario = fromJson({
-      lab: 'requests',
-      variants: [{ kafka: '3.9', config: names[0].includes('timeout') ? { 'request.timeout.ms': 8000 } : { acks: 1 } }, { kafka: '3.9' }],
-    })
-    const { variants } = nameCompared(withNames(scenario, ...names), [0, 1])
-    expect(variants.map(({ phrase }) => phrase)).toEqual(expected)
-  })
 
   test('is about the worst of 4 variants that are named after their faults', () => {
     const { scenario } = decode(

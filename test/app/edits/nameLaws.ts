@@ -1,11 +1,10 @@
 // What holds for the title and the names of the variants after any edit of an example.
 
-import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
+import { describeValue, variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../../src/base/core/isEqual.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
 import { releaseName } from '../../../src/base/kafka/releases.ts'
 import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
-import { findExamplePhrase } from '../../../src/base/scenario/edit/nameParts.ts'
 import { faultKindOf, nameFaultSubject } from '../../../src/base/scenario/faultFields.ts'
 import { nameFault } from '../../../src/base/scenario/faultTexts.ts'
 import { sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -95,10 +94,10 @@ export function hiddenDifferences({ run: { scenario }, compared }: Screen): stri
   const hidden: string[] = []
   if (releases[0] !== releases[1] && !names.every((name, n) => name.includes(releaseName(releases[n]))))
     hidden.push('the release')
-  const statesValue = (input, n: number): boolean => {
-    const words = [input.id, input.label, findExamplePhrase(scenario, pair[n], input.id)?.text]
-    return words.some((word) => word && names[n].toLowerCase().includes(word.toLowerCase()))
-  }
+  const statesValue = (input, n: number): boolean =>
+    [input.id.replace('request.required.', ''), input.label].some((word) =>
+      names[n].toLowerCase().includes(word.toLowerCase()),
+    ) || names[n].includes(describeValue(input, input.get(scenario, pair[n]), []))
   for (const { input } of values) if (!statesValue(input, 0) && !statesValue(input, 1)) hidden.push(input.id)
   const namesFault = (name: string, fault): boolean => {
     const { asVariant, noun = 'fault' } = faultKindOf(scenario, fault.kind)

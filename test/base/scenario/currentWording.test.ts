@@ -1,12 +1,13 @@
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { nameCompared } from '../../../src/analysis/results/headline/comparedNames.ts'
 import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
+import { phraseOf } from '../../../src/analysis/results/headline/variantPhrase.ts'
 import { FNV_START, fnvText, hex32 } from '../../../src/base/core/fnv.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { removeVariant } from '../../../src/base/scenario/edit/removeVariant.ts'
 import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
 import { basePresetOf } from '../../../src/base/scenario/findPreset.ts'
+import { listVariantDifferences } from '../../../src/base/scenario/inputs/variantDifferences.ts'
 import { toBase64url } from '../../../src/base/scenario/link/base64url.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -67,14 +68,16 @@ test.each([
   ['a replaced name does not state a changed value', 'retries.1&v1.name=One+retry&v1.retries=5', 'retries=5'],
   ['a name does not state a changed release', 'retries.1&v1.kafka=2.8', 'Kafka 2.8, retries=0'],
   ['a name does not state a changed duration', 'block.1&v1.metadata.fetch.timeout.ms=7000', 'Kafka 0.8.2, short timeout'],
-  ['a name does not state a changed latency', 'edge.1&v1.latency=5', 'Kafka 3.9.1, 5 ms latency'],
+  ['a name does not state a changed latency', 'edge.1&v1.latency=5', 'Kafka 3.9.1, latency 5 ms'],
   ['the former name of another preset stays', 'retries.1&v1.name=Stopped', 'Stopped'],
 ])('in an old readable link, %s', (_, link, name) =>
   expect(variantName(scenarioIn(decode(withChecksum(`c1.e.${link}`))), 0)).toBe(name))
 
 test('in an old readable link, a changed release does not hide a changed value', () => {
   const link = withChecksum('c1.e.kip1236.1&v1.kafka=4.3&v1.controller.quorum.fetch.timeout.ms=1234')
-  expect(nameCompared(scenarioIn(decode(link)), [0, 1]).differences).toMatch(/differ in .*fetch.timeout/)
+  const scenario = scenarioIn(decode(link))
+  expect(phraseOf(scenario, 1, [0, 1])).toBe('in “700 ms fetch timeout”')
+  expect(listVariantDifferences(scenario, [0, 1]).map(({ id }) => id)).toContain('controller.quorum.fetch.timeout.ms')
 })
 
 test('the recovered part of a truncated link gets the current wording', () =>

@@ -1,7 +1,6 @@
 // The examples of the gallery. `npx vitest run test/base/scenario/examples -u` writes their results to cards.json.
 
 import { expect, test } from 'vitest'
-import { pairDifferencesOf } from '../../../src/analysis/results/headline/pairDifferences.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -11,6 +10,7 @@ import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/la
 import { chooseExampleFields } from '../../../src/app/scenario/inputs/sliderFields.ts'
 import { withCurrentWording } from '../../../src/base/scenario/currentWording.ts'
 import { allPresets, presetOf, questionsOf } from '../../../src/base/scenario/findPreset.ts'
+import { listVariantDifferences } from '../../../src/base/scenario/inputs/variantDifferences.ts'
 import { labOf, partOf } from '../../../src/base/scenario/labs.ts'
 import { decode, linkOfPreset } from '../../../src/base/scenario/link/link.ts'
 import type { Preset } from '../../../src/base/scenario/preset.ts'
@@ -85,8 +85,8 @@ test.each(ids)('the first slider of %s is a drawn timer, or else what it compare
 test.each(cardIds)('%s compares 2 variants that differ in one thing', (id) => {
   const { scenario, compare = [...scenario.variants.keys()] } = presetOf(id)
   expect(compare).toHaveLength(2)
-  const differences = pairDifferencesOf(scenario, ...compare)
-  expect(differences.map(({ text }) => text)).toHaveLength(1)
+  const differences = listVariantDifferences(scenario, compare).filter(({ hasOtherValue }) => hasOtherValue)
+  expect(differences.map(({ id }) => id)).toHaveLength(1)
 })
 
 test.each(sampled(ids))('%s opens without a warning', (id) => {

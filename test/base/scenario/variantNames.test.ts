@@ -9,7 +9,6 @@ import {
   setWorld,
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
-import { listNameParts } from '../../../src/base/scenario/edit/nameParts.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
 import { allPresets, presetOf, withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
@@ -38,16 +37,16 @@ test.each<readonly [id: string, variant: number, names: string, edits: Edit[]]>(
   ['leader-crash', 0, 'acks=0 / acks=all', [setting('acks', '0')]],
   ['leader-crash', 0, 'Kafka 4.1, acks=1 / Kafka 4.4, acks=all', [release('4.1')]],
   ['leader-crash', 0, 'Kafka 4.4, acks=1 / Kafka 4.4, acks=all', [setting('acks', '0'), setting('acks', '1')]],
-  ['leader-cut-off', 1, '2 s fetch timeout / 900 ms fetch timeout', [setting(FETCH, 900)]],
+  ['leader-cut-off', 1, 'fetch timeout 2000 ms / fetch timeout 900 ms', [setting(FETCH, 900)]],
   ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [setting(FETCH, 900), setting(FETCH, 4000)]],
   ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [(scenario) => setWorld(scenario, { latency: 200 })]],
   ['leader-pause', 0, 'a frozen node (n1) for 400 ms / a frozen node (n1) for 1490 ms', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
   ['follower-fails', 1, 'Kafka 4.4, a killed broker / Kafka 3.8, stalled replication', [release('3.8')]],
   ['killed-or-frozen', 0, 'a crash / a freeze', [(scenario) => moveFault(scenario, 0, 7000)]],
   ['killed-or-frozen', 0, 'no fault / a frozen broker', [(scenario) => removeFault(scenario, 0)]],
-  ['idle-connection', 0, '0 ms idle timeout / 180 s idle timeout', [setting('connections.max.idle.ms', 0)]],
+  ['idle-connection', 0, 'idle timeout 0 ms / idle timeout 180 s', [setting('connections.max.idle.ms', 0)]],
   ['idle-connection', 0, 'the default idle timeout / a short idle timeout', [inAll(setting('request.timeout.ms', 5000))]],
-  ['before-and-after-min-isr', 1, 'Kafka 0.8.1, acks=all / Kafka 0.8.2, min ISR 3', [setting('min.insync.replicas', 3)]],
+  ['before-and-after-min-isr', 1, 'Kafka 0.8.1, acks=all / Kafka 0.8.2, min.insync.replicas=3', [setting('min.insync.replicas', 3)]],
   ['java-or-librdkafka', 0, 'Java 4.4, request timeout 5 s / librdkafka', [setting('request.timeout.ms', 5000)]],
   ['leader-crash', 0, 'Prod, acks=1 / acks=all', [(scenario) => setVariantName(scenario, 0, 'Prod, acks=1'), setting('acks', '0')]],
 ])('in %s, edits of variant %i give the names "%s"', (id, variant, names, edits) => {
@@ -67,18 +66,3 @@ test.each(sampledInputs(allPresets()))(
     })
   },
 )
-
-test('every value in the name of a preset variant is one that we can check', () => {
-  const unknown = allPresets().flatMap(({ scenario }) =>
-    scenario.variants.flatMap(({ name }, variant) => {
-      const known = listNameParts(scenario, variant).map(({ text }) => text)
-      return name
-        .split(/, | with | without | and /)
-        .filter(
-          (part) =>
-            /[\d=]/.test(part) && !/^Kafka [\d.]+$|(draft|lost|cut|cut off)$/.test(part) && !known.includes(part),
-        )
-    }),
-  )
-  expect(unknown).toEqual([])
-})

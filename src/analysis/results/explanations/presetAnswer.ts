@@ -27,7 +27,7 @@ import {
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-import { formatVariantPrefix } from '../headline/comparedNames.ts'
+import { formatVariantPrefix } from '../headline/variantNames.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'

@@ -8,8 +8,8 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { ResultWords } from '../../../base/core/wording.ts'
 import { formatCounted, formatMeasureAmount, isInMillis, type Results } from '../measures.ts'
-import type { NamedVariant } from './comparedNames.ts'
 import { type PairHalf, writeClause, writePair } from './readingWords.ts'
+import type { NamedVariant } from './variantPhrase.ts'
 
 /** The highlighted words for the measure `id` in one variant. Only a whole run can give them their color. */
 type Figure = { readonly text: string; readonly id: string; readonly variant: number }

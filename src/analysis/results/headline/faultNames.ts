@@ -11,16 +11,20 @@ import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 
 export const NO_FAULT = 'no fault'
 
-/** `afterWith` is undefined for a name that does not fit after "with". */
-type FaultName = { readonly text: string; readonly afterWith: string | undefined }
+/** One of the phrases between the commas of a name. */
+export type NamePart = {
+  readonly text: string
+  /** It is known to read well after "with" in a sentence. */
+  readonly fitsAfterWith: boolean
+}
 
-const asNoun = (text: string): FaultName => ({ text, afterWith: text })
+const asNoun = (text: string): NamePart => ({ text, fitsAfterWith: true })
 
 /**
  * Returns the names of the faults that a variant has and some of its `peers` lack. The peers are the indexes of the
  * variants that it must be told from, and include the variant itself.
  */
-export function nameDifferingFaults(scenario: Scenario, variant: number, peers: readonly number[]): FaultName[] {
+export function nameDifferingFaults(scenario: Scenario, variant: number, peers: readonly number[]): NamePart[] {
   const { faults } = scenario.world
   const isEnabledIn = (index: number, fault: Fault): boolean =>
     isFaultEnabledIn(scenario.variants[index], faults.indexOf(fault), fault)
@@ -44,12 +48,7 @@ export function nameDifferingFaults(scenario: Scenario, variant: number, peers: 
  * `a freeze (broker 2) at 5 s`. If none is enough, the name says how long the fault lasts. Faults that differ in a
  * detail, such as the message that is lost, get their whole names.
  */
-function findShortestName(
-  scenario: Scenario,
-  fault: Fault,
-  allFaults: readonly Fault[],
-  needsHost: boolean,
-): FaultName {
+function findShortestName(scenario: Scenario, fault: Fault, allFaults: readonly Fault[], needsHost: boolean): NamePart {
   const { world, lab } = scenario
   const nameKind = ({ kind }: Fault): string => {
     // A kind of fault can have its own words for the name of a variant, in `asVariant`.
@@ -65,7 +64,7 @@ function findShortestName(
   const differsInDetail = otherFaults.some(
     (other) => nameKind(other) === nameKind(fault) && detailsOf(other) !== detailsOf(fault),
   )
-  if (differsInDetail) return { text: nameFault(fault, world.nodes, lab), afterWith: undefined }
+  if (differsInDetail) return { text: nameFault(fault, world.nodes, lab), fitsAfterWith: false }
 
   const forms = needsHost ? [nameWithHost, nameWithStart] : [nameKind, nameWithHost, nameWithStart]
   for (const writeName of forms) {

@@ -11,10 +11,10 @@ import { gradeDifference, isBad, NOT_DIFFERENT } from '../measures.ts'
 import type { Run } from '../run.ts'
 import type { Sentence } from './clauses.ts'
 import { clauseOf, pairOf, roundedAmountOf } from './clauses.ts'
-import type { NamedVariant } from './comparedNames.ts'
 import type { HeadlineHarm } from './harm.ts'
 import { wordingIdOf } from './readingWords.ts'
 import { withScopes } from './scopes.ts'
+import type { NamedVariant } from './variantPhrase.ts'
 
 /** Returns the clause about a harm. `variants` are those that the headline is about. With `standsAlone`, it is a note. */
 export function stateHarm(

@@ -17,7 +17,6 @@ import { distributionOf } from '../outcomes/distribution.ts'
 import type { Compared, Headline } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { Sentence } from './clauses.ts'
-import { nameCompared } from './comparedNames.ts'
 import { findHarm } from './harm.ts'
 import { isGoodNews, stateHarm } from './harmClause.ts'
 import { describeNoResult, describeUntested, describeWhyUntested } from './noResult.ts'
@@ -26,12 +25,13 @@ import type { OwnStatement } from './ownStatement.ts'
 import { chooseOpening, hasOwnStatement, ownStatementOf } from './ownStatement.ts'
 import { chooseResultTone } from './resultTone.ts'
 import { mainStatementOf } from './sentences.ts'
+import { nameCompared } from './variantPhrase.ts'
 import { withWorstVariant } from './worstVariant.ts'
 
 /** Returns the headline about the selected variants, without its period. A worse variant can replace one of them. */
 export function headlineOf(run: Run, selected: Compared): Headline {
   const compared = withWorstVariant(run, selected)
-  const { variants } = nameCompared(run.scenario, compared)
+  const variants = nameCompared(run.scenario, compared)
   // Some runs have no result to state, and get a sentence that says why.
   const noResult = describeNoResult(run, variants)
   if (noResult) return { sentence: noResult }
@@ -61,7 +61,7 @@ export const headlineText = ({ sentence }: Headline | { readonly sentence: Sente
 export function statementOf(run: Run, compared: Compared): OwnStatement {
   if (hasOwnStatement(run, compared)) return ownStatementOf(run, compared)
 
-  const { variants } = nameCompared(run.scenario, compared)
+  const variants = nameCompared(run.scenario, compared)
   const indexes = variants.map(({ index }) => index)
   // A count that keeps growing needs the length of the run, as in "40 elections in 5 min". Only the statement tells
   // which measure it is about. So it is written once to find the measure, and again with the length.

@@ -8,8 +8,7 @@ import { nameOfFault, untestedIn } from '../notes/untested.ts'
 import type { ComparedVariant, Headline } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
-import { formatVariantPrefix } from './comparedNames.ts'
-import { variantNamesOf } from './variantNames.ts'
+import { formatVariantPrefix, variantNamesOf } from './variantNames.ts'
 
 /** Returns why the readings of these variants mean nothing, or undefined if they can be stated. */
 export function describeNoResult(run: Run, variants: readonly ComparedVariant[]): Headline['sentence'] | undefined {

@@ -29,8 +29,6 @@ import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { Sentence } from './clauses.ts'
 import { capitalized, clauseOf, pairOf } from './clauses.ts'
-import type { NamedVariant } from './comparedNames.ts'
-import { nameCompared } from './comparedNames.ts'
 import { findUnprovenWinner } from './openComparison.ts'
 import { hasAmount } from './readingWords.ts'
 import { withScopes } from './scopes.ts'
@@ -45,6 +43,8 @@ import {
   showsClickedRun,
   withShares,
 } from './statedResults.ts'
+import type { NamedVariant } from './variantPhrase.ts'
+import { nameCompared } from './variantPhrase.ts'
 
 export type OwnStatement = MainStatement & {
   /** The readings that the sentence states. They are those of the drawn run, unless no run fits. */
@@ -133,7 +133,7 @@ export function chooseOpening(run: Run, compared: Compared, id: string, isDrawn 
 
 /** Returns the variants with their phrases. A proposal that is one short difference is named by that. */
 function nameVariants({ scenario }: Run, compared: Compared): NamedVariant[] {
-  const { variants } = nameCompared(scenario, compared)
+  const variants = nameCompared(scenario, compared)
   const pair = findOwnComparison(scenario, compared)
   const change = pair && describeOnlyChange(scenario, pair)
   return variants.map((variant) =>

@@ -13,7 +13,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { Results } from '../measures.ts'
 import type { Sentence } from './clauses.ts'
-import type { NamedVariant } from './comparedNames.ts'
+import type { NamedVariant } from './variantPhrase.ts'
 
 /** For a topic with fewer partitions, their number is no news if all of them wait. */
 const MANY_PARTITIONS = 6

@@ -7,10 +7,9 @@
 //   both     Writes stop for 10 s, both today and with the proposal
 //   pair     Writes stop for 10 s with a crash, and for 31 s with a freeze
 //
-// comparedNames.ts says how they refer to the variants.
+// variantPhrase.ts says how they refer to the variants.
 
 import { joinWords } from '../../../base/core/wording.ts'
-import { releaseName } from '../../../base/kafka/releases.ts'
 import { isProposal } from '../../../base/scenario/edit/proposal.ts'
 import { isFailure } from '../compare.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
@@ -18,10 +17,10 @@ import { chooseMainMeasure } from '../mainMeasure.ts'
 import { formatMeasureAmount, gradeDifference, type Results, rankSeverity } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
-import { formatVariantPrefix, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { wordingIdOf } from './readingWords.ts'
 import { namesEachScope, withScopes } from './scopes.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
+import { type NamedVariant, nameCompared } from './variantPhrase.ts'
 
 /** A sentence, and the id of the measure that it is about. */
 type Statement = { readonly id: string; readonly sentence: Sentence }
@@ -40,30 +39,20 @@ export type StatementOptions = {
 
 /** Returns the sentence about the main measure. */
 export function mainStatementOf(results: Results, compared: Compared, options: StatementOptions = {}): MainStatement {
-  const names = nameCompared(results.scenario, compared)
-  const { context } = names
-  const { period, opening = '', variants = names.variants } = options
+  const { period, opening = '', variants = nameCompared(results.scenario, compared) } = options
   const begin = (sentence: Sentence): Sentence => capitalized(opening ? [opening, ...sentence] : sentence)
-  const label = context && formatVariantPrefix({ name: context })
   const owner = findOnlyOwner(results, variants)
   if (owner) {
     const id = chooseMainMeasure(results)
     const clause = withScopes(results, clauseOf(results, id, owner.index), id, [owner])
-    const sentence = [label, ...begin(clause), ` ${owner.phrase}`]
+    const sentence = [...begin(clause), ` ${owner.phrase}`]
     return { id, sentence, isOneClause: false }
   }
   const topics = topicsOf(results, indexesOf(variants))
   if (!topics)
     return { id: chooseMainMeasure(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
   const isOneClause = fitsOneClause(results, topics, variants)
-  // The label has what the compared variants share. Only an old release can be that of the others too.
-  const isLabelOfAll = results.scenario.variants.every(({ kafka }) => releaseName(kafka) === context)
-  const isAboutOthersToo =
-    isOneClause && results.readings.length > 2 && describeAllVariants(results, topics, variants[0].index) !== undefined
-  const sentence = [
-    isAboutOthersToo && !isLabelOfAll ? '' : label,
-    ...begin(stateMain(results, topics, variants, period)),
-  ]
+  const sentence = begin(stateMain(results, topics, variants, period))
   return { id: topics.main, sentence, isOneClause }
 }
 
@@ -76,7 +65,7 @@ function findOnlyOwner(results: Results, variants: readonly NamedVariant[]): Nam
 
 /** Returns the sentence about a second measure, if the variants differ in that, or if it is a failure. */
 export function secondStatementOf(results: Results, compared: Compared): Statement | undefined {
-  const { variants } = nameCompared(results.scenario, compared)
+  const variants = nameCompared(results.scenario, compared)
   const [a, b] = variants
   const topics = topicsOf(results, indexesOf(variants))
   if (!topics) return undefined

@@ -7,7 +7,7 @@ import type { OutcomeTarget } from '../outcomes/targets.ts'
 import { targetsOf } from '../outcomes/targets.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
-import type { NamedVariant } from './comparedNames.ts'
+import type { NamedVariant } from './variantPhrase.ts'
 
 export type StatedResults = {
   /** In the order of `variants`. */

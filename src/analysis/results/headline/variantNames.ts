@@ -12,10 +12,9 @@ import { capitalize, formatCount, formatList } from '../../../base/core/text/gra
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
-import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import { formerNames, settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
-import { findExamplePhrase, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
 import { changedInputsOf, inputOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -26,7 +25,9 @@ import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
 import { automaticNameOf, hasAutomaticName } from '../../../base/scenario/variantClients.ts'
-import { nameDifferingFaults } from './faultNames.ts'
+import { type NamePart, nameDifferingFaults } from './faultNames.ts'
+
+const UNLIMITED_RETRIES = 'unlimited retries'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2
@@ -40,17 +41,6 @@ const LONG_TIME_MS = 10_000
 const CAPITAL_OF_ORDINARY_WORD = /^[A-Z](?=[a-z]+\b)/
 /** Matches a name that starts with a key or a node, such as `retries=0`, `acks 1` or `n2 pauses`, or with `librdkafka`. */
 const CASE_SENSITIVE_START = /^(\S*[.=_]|acks|librdkafka|n\d)/
-
-/** One of the phrases between the commas of a name. */
-export type NamePart = {
-  readonly text: string
-  /** The form in which it follows "with" in a sentence. Undefined if it is not known to fit there. */
-  readonly afterWith: string | undefined
-  /** The setting or value that it states. */
-  readonly topic?: string
-  /** It only counts differences that the name leaves out. */
-  readonly isCount?: true
-}
 
 type UnnumberedName = {
   /** The name from the scenario, unless it says nothing. */
@@ -94,6 +84,9 @@ export function formatVariants(scenario: Scenario, variants: readonly number[]):
 
 /** Returns a name with a capital first letter, unless its case matters. */
 export const asHeading = (name: string): string => (CASE_SENSITIVE_START.test(name) ? name : capitalize(name))
+
+/** Returns what precedes a sentence about one of several variants: `Kafka 2.6: `. */
+export const formatVariantPrefix = ({ name }: { readonly name: string }): string => `${asHeading(name)}: `
 
 /** Returns a value as a part of a name: `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. Short `comparedValues` get the same unit. */
 export function describeValue(input: Input, value: Value, comparedValues: readonly Value[]): string {
@@ -149,7 +142,7 @@ function haveOneAutomaticName(scenario: Scenario): boolean {
   return !areDifferent(scenario.variants.map((variant) => automaticNameOf(variant, scenario)))
 }
 
-const toPartAfterWith = (text: string): NamePart => ({ text, afterWith: text })
+const toPartAfterWith = (text: string): NamePart => ({ text, fitsAfterWith: true })
 
 /**
  * Replaces the differences that do not fit into a name by their count: `acks=1, 2 more differences`. It keeps those that
@@ -160,7 +153,7 @@ function limitDifferences(differences: readonly NamePart[], ofAllVariants: reado
   const countOwners = (part: NamePart): number => ofAllVariants.filter(({ text }) => text === part.text).length
   const listed = differences.toSorted((a, b) => countOwners(a) - countOwners(b)).slice(0, MAX_PARTS - 1)
   const count = formatCount(differences.length - listed.length, 'more difference')
-  return [...listed, { ...toPartAfterWith(count), isCount: true }]
+  return [...listed, toPartAfterWith(count)]
 }
 
 /** Returns what sets a variant apart from its peers: its faults, its values and its switches. */
@@ -184,7 +177,7 @@ function findDifferencesFromPeers(scenario: Scenario, index: number): NamePart[]
   return [
     ...nameDifferingFaults(scenario, index, peers),
     ...valueParts,
-    ...newSwitchTexts.map((text) => ({ text, afterWith: undefined })),
+    ...newSwitchTexts.map((text) => ({ text, fitsAfterWith: false })),
   ]
 }
 
@@ -227,10 +220,9 @@ function describeDifferingValues(
       const isDefault = getExplicitValue(scenario, variant, input) === undefined
       if (isDefault && !includesDefaults) continue
     }
-    const examplePhrase = isOfExample ? findExamplePhrase(scenario, variant, input.id) : undefined
-    const part = examplePhrase ?? toPartAfterWith(describeValue(input, value, peerValues))
-    // One phrase can state two settings, as `consumer protocol` does.
-    if (parts.every(({ text }) => text !== part.text)) parts.push(part)
+    // Kafka 0.8.1 calls acks request.required.acks. Next to a later release, it has both inputs, which must be named once.
+    const text = input.id === formerNames.acks ? `acks=${value}` : describeValue(input, value, peerValues)
+    if (parts.every((part) => part.text !== text)) parts.push(toPartAfterWith(text))
   }
   return parts
 }

@@ -11,11 +11,11 @@ import { compareReadings, thresholds } from '../compare.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { gradeDifference, isBad, measuresBySeverity, NOT_DIFFERENT, type Results, rankSeverity } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
-import { nameCompared } from './comparedNames.ts'
+import { nameCompared } from './variantPhrase.ts'
 
 /** Returns the variants that the headline is about, under its names for them. */
 export function headlineVariantsOf(results: Results, compared: Compared): ComparedVariant[] {
-  return nameCompared(results.scenario, withWorstVariant(results, compared)).variants
+  return nameCompared(results.scenario, withWorstVariant(results, compared))
 }
 
 /** Returns the worst of all variants and the better one of the compared ones, in the order of their indexes. */

@@ -11,8 +11,7 @@ import { isOwnSystem, isUnchangedPreset, sourcePresetOf } from '../../../base/sc
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { findOwnComparison } from '../comparison/ownComparison.ts'
 import { describeComparison } from '../comparison/proposal.ts'
-import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
-import { variantNamesOf } from '../headline/variantNames.ts'
+import { formatVariantPrefix, variantNamesOf } from '../headline/variantNames.ts'
 import { headlineVariantsOf, withWorstVariant } from '../headline/worstVariant.ts'
 import { hasWorseRun, ownRunOf, withOwnRun } from '../outcomes/tableRuns.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
@@ -40,7 +39,6 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
   const all = variantNamesOf(scenario).map((name, index) => ({ name, index }))
   const stated = headlineVariantsOf(run, compared)
   const statedPair = withWorstVariant(run, compared)
-  const { differences } = nameCompared(scenario, statedPair)
   const ofLab = run.traces.map((trace, variant) => run.model.notes?.(trace, scenario, variant) ?? [])
   // The details of a run matter little if its client would not start.
   const isRejected = stated.every(({ index }) => rejectedClientOf(scenario, index))
@@ -69,7 +67,7 @@ export function notesOf(run: Run, compared: Compared, { hasVerdicts = false } = 
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
     ),
-    ...shared({ id: 'headline', level: 'fact' }, stated, [differences, describeUnequalLengths(scenario, compared)]),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [describeUnequalLengths(scenario, compared)]),
     ...shared({ id: COMPARISON, level: 'fact' }, stated, describeComparison(run, statedPair)),
     ...shared(chance, stated, [
       describeAutomaticCase(run, statedPair),

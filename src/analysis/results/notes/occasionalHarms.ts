@@ -4,7 +4,7 @@
 
 import { labOf } from '../../../base/scenario/labs.ts'
 import { thresholds } from '../compare.ts'
-import type { NamedVariant } from '../headline/comparedNames.ts'
+import type { NamedVariant } from '../headline/variantPhrase.ts'
 import { isBad } from '../measures.ts'
 import { compareAmounts, findMiddle, isHarm } from '../outcomes/amount.ts'
 import type { Distribution, MeasuredRun } from '../outcomes/distribution.ts'

@@ -8,7 +8,6 @@ import { joinWords } from '../../../base/core/wording.ts'
 import { isFailure } from '../compare.ts'
 import type { Sentence } from '../headline/clauses.ts'
 import { capitalized } from '../headline/clauses.ts'
-import { nameCompared } from '../headline/comparedNames.ts'
 import { findHarm, isSeparateProblem } from '../headline/harm.ts'
 import { stateHarm } from '../headline/harmClause.ts'
 import { statementOf } from '../headline/headline.ts'
@@ -17,6 +16,7 @@ import { describeNoResult } from '../headline/noResult.ts'
 import { findUnprovenWinner } from '../headline/openComparison.ts'
 import { describeTie, hasOwnStatement, stateOutcome } from '../headline/ownStatement.ts'
 import { mainStatementOf, secondStatementOf } from '../headline/sentences.ts'
+import { nameCompared } from '../headline/variantPhrase.ts'
 import { askAbout } from '../mainMeasure.ts'
 import { listOccurringOutcomes } from '../outcomes/leadOutcome.ts'
 import { ownRunOf } from '../outcomes/tableRuns.ts'
@@ -32,7 +32,7 @@ import { noteUnequalFault } from './unequalFault.ts'
 
 /** Returns these notes in the order of their importance. `compared` are the variants that the headline is about. */
 export function outcomeNotesOf(run: Run, compared: Compared): Note[] {
-  const { variants } = nameCompared(run.scenario, compared)
+  const variants = nameCompared(run.scenario, compared)
   const indexes = variants.map(({ index }) => index)
   const unequalNote = noteUnequalFault(ownRunOf(run), indexes)
   if (describeNoResult(run, variants)) return unequalNote ? [unequalNote] : []

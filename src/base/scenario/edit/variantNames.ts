@@ -4,21 +4,25 @@
 // them another release, those names hide a difference. So they are all dropped, and each variant gets the automatic name
 // that says only its release or client. The page adds the differences to such a name whenever it shows one
 // (analysis/results/headline/variantNames.ts). A name that the user has typed is never dropped.
+//
+// We never read a name to find out what it says. An example's name can state the variant's release, anything in which the
+// example's variants differ, and the preset's `namedInputs`. It counts as true for as long as all of those stay the same.
 
 import { isEqual } from '../../core/isEqual.ts'
 import { memoize } from '../../core/memoize.ts'
-import { releaseName } from '../../kafka/releases.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
+import { effectiveSettings } from '../../kafka/settings/effective.ts'
+import { formerNames, settingOf } from '../../kafka/settings/settings.ts'
+import type { Fault } from '../faults.ts'
 import { relatedPresets, sourcePresetOf } from '../findPreset.ts'
 import { componentOf } from '../labs.ts'
+import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { automaticNameOf, hasAutomaticName } from '../variantClients.ts'
 import { dnsTtlOf, seedOf, worldOf } from '../variantWorld.ts'
-import { listNameParts } from './nameParts.ts'
 import { isProposal } from './proposal.ts'
 
-/** Matches what stands between the phrases of a name such as `Kafka 3.9 with no response`. */
-const SEPARATOR = /, | with | without | and /
+/** A variant of a preset, by its index there. */
+type ExampleVariant = { readonly preset: Preset; readonly index: number }
 
 /** Returns the edited scenario without the names that no longer fit. It is the same object if no name changes. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
@@ -48,39 +52,85 @@ function haveSameVariantCounts(before: Scenario, after: Scenario): boolean {
 /** Returns whether the names of the `named` scenario fit the variants of another one as well. */
 function namesFit(named: Scenario, other: Scenario): boolean {
   if (!isEqual(listDifferences(named), listDifferences(other))) return false
-  return named.variants.every((_, index) => nameStaysTrue(named, other, index))
+  return named.variants.every((_, index) =>
+    listNamesakes(named, index).every(({ preset }) =>
+      isEqual(readNamedValues(preset, named, index), readNamedValues(preset, other, index)),
+    ),
+  )
 }
 
-/** Returns whether each value that a variant's name states, such as `min ISR 2`, is the same in the `other` scenario. */
-export function nameStaysTrue(named: Scenario, other: Scenario, index: number): boolean {
-  const variant = named.variants[index]
-  if (hasAutomaticName(variant)) return true
-  const truePhrases = listPhrases(named, index)
-  const statedPhrases = variant.name.split(SEPARATOR).filter((phrase) => truePhrases.includes(phrase))
-  const otherPhrases = listPhrases(other, index)
-  return statedPhrases.every((phrase) => otherPhrases.includes(phrase))
+/** Returns whether the name of an example's variant is true of the scenario's variant with this index. */
+export function nameStaysTrue(example: ExampleVariant, scenario: Scenario, index: number): boolean {
+  const { preset } = example
+  return isEqual(readNamedValues(preset, preset.scenario, example.index), readNamedValues(preset, scenario, index))
 }
 
-/** Our own names consist of phrases about the variant's values, and of phrases from the examples. */
+/**
+ * Returns the variants of the scenario's example whose name a variant has, provided that the name is still true. Each
+ * revision can have one, and that of the scenario's own revision is first.
+ */
+export function listExampleVariants(scenario: Scenario, index: number): ExampleVariant[] {
+  const source = sourcePresetOf(scenario)
+  if (!source) return []
+  return listNamesakes(scenario, index)
+    .filter((example) => nameStaysTrue(example, scenario, index))
+    .sort((a, b) => Number(b.preset === source) - Number(a.preset === source))
+}
+
+/** Returns whether two variants differ in just the way in which an example's variant differs from another one there. */
+export function differsAsInExample(example: ExampleVariant, scenario: Scenario, pair: readonly number[]): boolean {
+  const listDifferencesOf = (of: Scenario, indexes: readonly number[]) =>
+    listDifferences({ ...of, variants: indexes.map((index) => of.variants[index]) })
+  const differences = listDifferencesOf(scenario, pair)
+  const original = example.preset.scenario
+  return original.variants.some((_, other) => isEqual(differences, listDifferencesOf(original, [example.index, other])))
+}
+
+/**
+ * Returns the variants with the same name in all revisions of the scenario's example. An old file does not say which
+ * example it comes from, and is then compared with all of them.
+ */
+function listNamesakes(scenario: Scenario, index: number): ExampleVariant[] {
+  const variant = scenario.variants[index]
+  if (hasAutomaticName(variant)) return []
+  const source = sourcePresetOf(scenario)
+  return relatedPresets(scenario)
+    .filter(({ id }) => !source || id === source.id)
+    .map((preset) => ({ preset, index: preset.scenario.variants.findIndex(({ name }) => name === variant.name) }))
+    .filter((namesake) => namesake.index >= 0)
+}
+
 function hasUsersName(scenario: Scenario, index: number): boolean {
   const variant = scenario.variants[index]
   if (hasAutomaticName(variant)) return false
-  const exampleVariants = relatedPresets(scenario).flatMap((preset) => preset.scenario.variants)
-  const ownPhrases = [...listPhrases(scenario, index), ...exampleVariants.flatMap(({ name }) => name.split(SEPARATOR))]
-  return variant.name.split(SEPARATOR).some((phrase) => !ownPhrases.includes(phrase))
+  return !relatedPresets(scenario).some((preset) => preset.scenario.variants.some(({ name }) => name === variant.name))
 }
 
-/** Each frame of a drag compares its scenario with the example and with the frame before. */
-const getPhraseCache = memoize((_: Scenario): string[][] => [])
-
-function listPhrases(scenario: Scenario, index: number): string[] {
-  const cache = getPhraseCache(scenario)
-  cache[index] ??= [
-    releaseName(scenario.variants[index].kafka),
-    ...listNameParts(scenario, index).map(({ text }) => text),
+/** Returns a variant's values of all that the names in a preset can state. */
+function readNamedValues(preset: Preset, scenario: Scenario, index: number): unknown[] {
+  const { topics, faults } = namedTopicsOf(preset)
+  const variant = scenario.variants[index]
+  // A setting can also change through another one. For example, acks=1 turns idempotence off.
+  const readSetting = effectiveSettings(variant, componentOf(scenario.world.workload))
+  const values = readValues(scenario, index)
+  const enabledFaults = worldOf(scenario, index).faults.filter(({ on }) => on)
+  return [
+    variant.kafka,
+    topics.map((topic) => readSetting(topic) ?? values[topic]),
+    faults.map((fault) => enabledFaults.some((enabled) => isSameFault(withoutStart(enabled), fault))),
   ]
-  return cache[index]
 }
+
+/** A name such as `1489 ms pause` stays true however the paused node resumes. */
+const isSameFault = (a: object, b: object): boolean => isEqual({ ...a, resumes: 0 }, { ...b, resumes: 0 })
+
+const namedTopicsOf = memoize(({ scenario, namedInputs = [] }: Preset) => {
+  const { releaseAndClients: _, faults: __, ...values } = listDifferences(scenario)
+  const topics = [...Object.keys(values), ...namedInputs]
+  // Kafka 0.8.1 calls the setting request.required.acks.
+  if (topics.includes('acks')) topics.push(formerNames.acks)
+  return { topics, faults: listOwnFaults(scenario).flat() }
+})
 
 /** Returns each variant's release and clients, and its value of everything else in which the variants differ. */
 function listDifferences(whole: Scenario): { [topic: string]: unknown[] } {
@@ -123,13 +173,14 @@ function lacksSetting({ variants, world }: Scenario, index: number, topic: strin
   return hasSetting.includes(true) && !hasSetting[index]
 }
 
-/** Returns for each variant the faults that not all variants have. Their start is left out, because no name states it. */
-function listOwnFaults(scenario: Scenario): unknown[] {
+/** Returns for each variant the faults that not all variants have. */
+function listOwnFaults(scenario: Scenario): object[][] {
   const faultsOfVariants = scenario.variants.map((_, index) => worldOf(scenario, index).faults)
   const isShared = (faultIndex: number): boolean => faultsOfVariants.every((faults) => faults[faultIndex].on)
   return faultsOfVariants.map((faults) =>
-    faults
-      .filter(({ on }, faultIndex) => on && !isShared(faultIndex))
-      .map(({ at, until = Infinity, ...fault }) => ({ ...fault, length: until - at })),
+    faults.filter(({ on }, faultIndex) => on && !isShared(faultIndex)).map(withoutStart),
   )
 }
+
+/** No name states when a fault starts. */
+const withoutStart = ({ at, until = Infinity, ...fault }: Fault) => ({ ...fault, length: until - at })
