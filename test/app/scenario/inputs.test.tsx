@@ -95,7 +95,7 @@ test('compared values keep separate fields and true names, even while they are e
   expect(currentScenario().variants.map((_, index) => worldOf(currentScenario(), index).latency)).toEqual([
     100, 249, 100, 249,
   ])
-  expect(variantName(currentScenario(), 0)).toBe('Kafka 3.9.1, 100 ms latency')
+  expect(variantName(currentScenario(), 0)).toBe('Kafka 3.9.1, latency 100 ms')
 })
 
 test('acks also edits request.required.acks', () => {
