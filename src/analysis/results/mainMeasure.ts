@@ -1,19 +1,13 @@
 // A headline and a picture have room for only one measure and two variants. This file chooses them.
 
+import { severities } from '../../base/core/measure.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { VariantPair } from '../../base/scenario/inputs/variantDifferences.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { findComparedColumns } from './comparison/ownComparison.ts'
 import type { Results } from './measures.ts'
-import {
-  FAILURE_RANK,
-  gradeDifference,
-  measuresBySeverity,
-  NOT_DIFFERENT,
-  ORDINARY_RANK,
-  rankSeverity,
-} from './measures.ts'
-import { chooseLeadMeasure } from './outcomes/leadOutcome.ts'
+import { gradeDifference, measuresBySeverity, NOT_DIFFERENT, ORDINARY_RANK, rankSeverity } from './measures.ts'
+import { chooseLeadMeasure, findMoreSeriousHarm } from './outcomes/leadOutcome.ts'
 import type { Compared } from './result.ts'
 
 /**
@@ -34,15 +28,14 @@ export function chooseMainMeasure(results: Results): string {
   if (preset.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
 
-  // The user has edited the preset. Its measure gives way to the most serious one in three cases. The edit changes the
-  // situation, which is the nodes, the workload and the faults (`keepsPremise`). Or the measure no longer occurs. Or
-  // another measure is now a failure while this one is not, and the preset does not expect a failure.
-  if (!keepsPremise(preset, scenario)) return mostSeriousId
-  const rankWorst = (id: string): number =>
-    Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
-  const hasUnexpectedFailure = !preset.expectsFailure && rankedIds.some((id) => rankWorst(id) === FAILURE_RANK)
-  const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
-  return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
+  // An edited example keeps its measure, unless the edit brings a more serious harm, or the measure no longer occurs.
+  const { measure } = preset
+  const harmId = findMoreSeriousHarm(results, [...readings.keys()], measure)
+  if (harmId) return harmId
+  // With other nodes, faults or calls, it must also be a problem. Otherwise it would hide what those do.
+  const neededRank = keepsPremise(preset, scenario) ? ORDINARY_RANK : severities.indexOf('problem')
+  const isWorthKeeping = readings.some((ofVariant) => rankSeverity(ofVariant[measure]) >= neededRank)
+  return isWorthKeeping ? measure : mostSeriousId
 }
 
 /** Returns the results with another main measure. */

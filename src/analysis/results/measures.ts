@@ -72,7 +72,7 @@ export const NOT_DIFFERENT = 0
 /** They differ in their amounts, or in how they end. */
 const DIFFERENT_IN_DEGREE = 1
 /** The result occurs, finishes or is a failure in only one of them. */
-export const DIFFERENT_IN_KIND = 2
+const DIFFERENT_IN_KIND = 2
 
 /** Returns how much two readings differ, as one of the three grades above. */
 export function gradeDifference(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {

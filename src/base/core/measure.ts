@@ -152,8 +152,6 @@ export type Reading<WordingId extends string = string> = {
   readonly outcome?: string | undefined
   /** A value above 0 that a healthy run has too, such as the lag of a group that keeps up. */
   readonly isHealthy?: true | undefined
-  /** The id of another measure whose problem the wording of this reading already states. */
-  readonly alsoStates?: string | undefined
 
   /** It is 0 only because there is nothing to count, as when no write succeeds that could be lost. */
   readonly hasNothingToCount?: boolean

@@ -3,7 +3,7 @@
 //   The proposal uses delivery.timeout.ms=30000 instead of 120000.
 
 import { capitalize, formatCount, formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
-import { clientNameOf, usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
@@ -16,7 +16,6 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isUntitledSystem, shownTitle } from '../../../base/scenario/shownTitle.ts'
 import { switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
-import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { describeValue, variantName } from '../headline/variantNames.ts'
 import type { Results } from '../measures.ts'
 import { listDecidingDefaults } from '../outcomes/decidingDefaults.ts'
@@ -123,29 +122,6 @@ function formatValue(scenario: Scenario, variant: number, input: Input): string 
   if (input.id === clientInputIds.consumers) return clientNameOf(scenario.variants[variant], 'consumers')
   if (!input.keyIn) return describeValue(input, value, [value])
   return String(input.writtenIn?.(scenario, variant, value) ?? value)
-}
-
-/** A longer difference would push the headline's figures out of its line. */
-const MAX_NAMED_LENGTH = 32
-
-/** Returns the difference of a proposal as it follows "with", if it has only one, and that is short: `acks=1`, `Kafka 4.1`. */
-export function describeOnlyChange(scenario: Scenario, pair: VariantPair): string | undefined {
-  const [today, proposal] = pair.map((index) => scenario.variants[index])
-  if (!isProposal(proposal) || isProposal(today)) return undefined
-  const changes = changesBetween(scenario, pair)
-  const clientIds: string[] = Object.values(clientInputIds)
-  const hasOnlyOtherClients =
-    changes.every(({ id }) => clientIds.includes(id)) && changes.length === clientRolesOf(scenario).length
-  const [change] = changes
-  if (change?.kind !== 'input') return undefined
-  if (
-    hasOnlyOtherClients &&
-    new Set(clientRolesOf(scenario).map((role) => usesLibrdkafka(proposal, role))).size === 1
-  ) {
-    return usesLibrdkafka(proposal, clientRolesOf(scenario)[0]) ? 'librdkafka' : 'the Java client'
-  }
-  const text = describeChange(scenario, pair[1], change)
-  return changes.length === 1 && text.length <= MAX_NAMED_LENGTH ? text : undefined
 }
 
 /** Returns a sentence about the defaults that differ between two variants, and can decide an outcome. Undefined without any. */

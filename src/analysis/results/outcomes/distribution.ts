@@ -63,7 +63,7 @@ export function distributeRuns(
 }
 
 /** A harm is rare if at most this share of the runs has it. Unless it is marked, the typical run is then the answer. */
-export const RARE_SHARE = 0.1
+const RARE_SHARE = 0.1
 
 const BLINK_MS = 100
 

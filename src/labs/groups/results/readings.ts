@@ -60,7 +60,6 @@ function readLagGrowth(run: GroupRun, rebalancesForever: boolean): GroupReading 
     event: run.longBatches[0] ?? NO_EVENT,
     severity: 'failure',
     wording,
-    alsoStates: wording === 'keeps rebalancing' ? 'rebalances' : undefined,
 
     noun: 'record',
   }
