@@ -246,6 +246,7 @@ export const groupPresets: readonly Preset[] = [
     title: 'A consumer crashes between two commits',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
     measure: 'duplicates',
+    expectsFailure: true,
     inputs: ['partitions', 'rate', 'timePerRecord', keys.autoCommitInterval],
     compare: [0, 2],
     seed: 4,

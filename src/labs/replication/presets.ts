@@ -265,6 +265,7 @@ export const partitionPresets: readonly Preset[] = [
     revision: 3,
     schedule: 'c B; d B; c C; d C; p; r B; c A; d A',
     picture: { measure: 'rejected', timers: [] },
+    expectsFailure: true,
     inputs: [MIN_ISR, 'acks', UNCLEAN],
     compare: [0, 1],
     measure: 'rejected',

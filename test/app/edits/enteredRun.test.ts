@@ -5,9 +5,12 @@ import { expect, onTestFailed, test } from 'vitest'
 import { toMarkdownCard } from '../../../src/analysis/export/markdown.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { headContentOf } from '../../../src/analysis/results/headline/heads.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { findUrgentNote, isAlarming, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { findMoreSeriousHarm } from '../../../src/analysis/results/outcomes/leadOutcome.ts'
 import { tableRunsIn } from '../../../src/analysis/results/outcomes/tableRuns.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { currentSnapshot } from '../../../src/app/share/snapshot.ts'
 import { isComparison } from '../../../src/app/state/answer.ts'
 import { endGesture } from '../../../src/app/state/edits.ts'
@@ -16,7 +19,7 @@ import { linkOf } from '../../../src/app/state/view/storedView.ts'
 import { labFaults } from '../../../src/app/timeline/tools/faultsOnTimeline.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import { describeFault } from '../../../src/base/scenario/faultTexts.ts'
-import { sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
+import { allPresets, presetOf, sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import { cardIds } from '../../support/examples.ts'
@@ -26,7 +29,7 @@ import { listBars } from './gestures.ts'
 import { settleTable } from './outcomeLaws.ts'
 import { addAnyFault, describeSystem, makeEdit, NEW_LABS } from './randomEdits.ts'
 import { headlineWordsOf, readScreen } from './screen.ts'
-import { openExample, openNew } from './session.ts'
+import { openExample, openLinked, openNew } from './session.ts'
 
 const plain = (text: string): string => text.replace(/\s/g, ' ')
 
@@ -126,3 +129,19 @@ test.each(numbers)('after chain %i, the page shows and states the run that was e
 })
 
 test('some of those chains lose records', () => expect(losses).toContain(true))
+
+test.each(allPresets().map(({ id }) => id))(
+  '%s has no harm that would take the place of its measure after any edit',
+  (id) => {
+    const run = runScenario(presetOf(id).scenario)
+    expect(findMoreSeriousHarm(run, [...run.readings.keys()], chooseMainMeasure(run))).toBeUndefined()
+  },
+)
+
+test('a harm behind a green headline has the line below it', async () => {
+  const { notes, headline } = await openLinked(
+    'c1.e.late.2&v1.retries=3&v2.retries=3&v3.retries=3&compared=2,3&range=0,50000&question=failed,request,delivery&was=late.2.2b50e7c1',
+  )
+  expect(headline).toMatch(/no\srecords fail$/)
+  expect(textsOf([findUrgentNote(notes.filter(isAlarming))])[0]).toMatch(/3\s.*with Kafka.2\.7/)
+})

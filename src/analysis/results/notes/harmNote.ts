@@ -11,7 +11,7 @@ import { thresholds } from '../compare.ts'
 import { listCompared, stateMeasure, withReading } from '../headline/statements.ts'
 import { phraseOf } from '../headline/variantPhrase.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
-import { isBad } from '../measures.ts'
+import { isBad, isProblem } from '../measures.ts'
 import { compareAmounts, findMiddle, isHarm } from '../outcomes/amount.ts'
 import { distributionOf, formatShare, type MeasuredRun } from '../outcomes/distribution.ts'
 import { isSeriousHarm } from '../outcomes/judge.ts'
@@ -42,14 +42,15 @@ export function noteHarm(run: Run, compared: Compared): Note | undefined {
   return undefined
 }
 
-/** The head of a variant has its other harms. So only a loss needs a note, and a failure behind an all-clear. */
+/** The head of a variant has its other harms. So only a loss needs a note, and any harm behind an all-clear. */
 function stateDrawnHarm(run: Run, id: string, compared: Compared): Statement | undefined {
   const mainId = chooseMainMeasure(run)
   if (id === mainId) return undefined
   const measure = labOf(run.scenario).measures[id]
   const isAllClear = listCompared(compared).every((variant) => !isBad(run.readings[variant][mainId]))
+  if (measure.isHarmless) return undefined
   if (!isAllClear && !isLostWork(run.scenario, id)) return undefined
-  const variants = listCompared(compared).filter((variant) => isSeriousHarm(measure, run.readings[variant][id]))
+  const variants = listCompared(compared).filter((variant) => isProblem(measure, run.readings[variant][id]))
   if (variants.length === 0) return undefined
   const text = `${capitalize(stateMeasure(run, id, compared, variants))}.`
   return { variants, text: [text], action: { kind: 'measure', measure: id } }

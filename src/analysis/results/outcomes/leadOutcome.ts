@@ -116,6 +116,8 @@ export function findMoreSeriousHarm(results: Results, variants: readonly number[
   const failingIds = listOccurringOutcomes(results, variants).filter(fails)
   const lostIds = failingIds.filter((id) => isLostWork(scenario, id))
   if (lostIds.length > 0) return lostIds.includes(keptId) ? undefined : lostIds[0]
-  if (fails(keptId) || sourcePresetOf(scenario)?.expectsFailure) return undefined
+  // A wait that outlasts the call which needs it is the cause of that failure, and says as much.
+  const isKeptAsSerious = variants.some((variant) => rankSeriousness(readings[variant][keptId]) >= FAILURE_RANK)
+  if (isKeptAsSerious || sourcePresetOf(scenario)?.expectsFailure) return undefined
   return failingIds.at(0)
 }
