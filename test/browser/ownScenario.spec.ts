@@ -63,7 +63,7 @@ test('a question leads to the answer for one’s own numbers', async ({ page }) 
   await openExamples(page)
   await page.getByRole('link', { name: 'My consumer crashes' }).click()
   await type(page, 'Session timeout', '20 s')
-  await expect(headline(page)).toHaveText(/Reading stops for (19|2\d)\ss on 2 partitions/)
+  await expect(headline(page)).toHaveText(/Reading stops for (19|2\d)\ss$/)
 })
 
 test('Back closes a dialog and stays in the app', async ({ page }) => {

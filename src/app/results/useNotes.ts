@@ -6,6 +6,7 @@ import type { Analysis } from '../../analysis/results/analysis.ts'
 import type { Note } from '../../analysis/results/notes/note.ts'
 import {
   COMPARISON,
+  DRAWN,
   findOrdinaryNote,
   findUrgentNote,
   isAlarming,
@@ -35,7 +36,9 @@ export function usePlacedNotes(run: StoredRun): PlacedNotes {
   const hasCost = useAppState((state) => editComparisonIn(state) !== undefined)
   // An example as it was written has nothing between its headline and its picture.
   const hasRoom = !hasCost && !isUnchangedPreset(ownRunOf(run).scenario)
-  const above = findUrgentNote(notes.filter((note) => isAlarming(note) || hasRoom))
+  // The headline of a run that the user has clicked would pass for that of the scenario.
+  const isOtherRun = run.chosenCase !== undefined && run.isClicked
+  const above = findUrgentNote(notes.filter((note) => isAlarming(note) || hasRoom || (isOtherRun && note.id === DRAWN)))
   const calmNotes = notes.filter((note) => note !== above && !isAlarming(note))
   const below = findUrgentNote(calmNotes) ?? findOrdinaryNote(calmNotes)
   // The head of the table says what a proposal is.
