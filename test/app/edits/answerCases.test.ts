@@ -1,7 +1,6 @@
 // Comparisons whose headline once knew less than their table or their notes. The right answers are model-labelled.
 
 import { expect, test } from 'vitest'
-import { chooseDrawnSeed } from '../../../src/analysis/answer/compare.ts'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { testTable } from '../../../src/analysis/causes/testTable.ts'
@@ -9,6 +8,7 @@ import { toCsv } from '../../../src/analysis/export/csv.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
 import { textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -27,9 +27,9 @@ import { parse, verify } from '../../../src/entry/library/index.ts'
 import { allLinesOf, marksOf, ownAnswerOf } from '../../support/ownSituation.ts'
 import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import links from './answerCases.json'
-import { settleTable, withChosenSeed, withTableRuns } from './outcomeLaws.ts'
+import { chooseFromTable, settleTable, withTableRuns } from './outcomeLaws.ts'
 import { readScreen } from './screen.ts'
-import { openLinked } from './session.ts'
+import { clickAndWait, openLinked } from './session.ts'
 
 function read(run, compared = readScreen().compared) {
   const answer = ownAnswerOf(run, compared)
@@ -38,6 +38,13 @@ function read(run, compared = readScreen().compared) {
     headline: normalizeSpaces(headlineText(headlineOf(run, compared))),
     explanation: normalizeSpaces(writtenTextsOf(run, compared).join(' ')),
     notes: normalizeSpaces(textsOf(notesOf(run, compared)).join(' ')),
+    heads: compared.map((variant) =>
+      normalizeSpaces(
+        otherOutcomesOf(run, variant)
+          .map(({ words }) => words.join(''))
+          .join(', '),
+      ),
+    ),
     marks: marksOf(answer),
     verdict: answer.verdicts[0],
     lines: allLinesOf(answer),
@@ -81,18 +88,19 @@ test('a click chooses the run, also the first one, until the user goes back', as
   drawTableRun(0)
   expect(current().run.isClicked).toBe(true)
   expect(linkOf(appState())).toContain('drawnRun=0')
-  drawUsualRun()
+  await clickAndWait(drawUsualRun)
   expect(current().headline).toBe(headline)
   expect(linkOf(appState())).not.toContain('drawnRun')
 
-  chooseRow('outage')
-  expect(current().headline).toMatch(/^Writes stop .* the cluster loses 1 acknowledged record in 9 of 50 runs/)
+  await clickAndWait(() => chooseRow('outage'))
+  expect(current().headline).toMatch(/^In both variants, writes stop /)
+  expect(current().notes).toMatch(/^(In 9 of 50 runs, t|T)he cluster loses 1 acknowledged record/)
 })
 
 test('the run stays once the user has chosen an event in it', async () => {
   await openLinked(links['rare loss'])
   changeView({ selected: { variant: 0, event: 20 } })
-  followTable(withTableRuns(appState().run).analysis.tableRuns, indexOfSeed(0))
+  followTable(withTableRuns(appState().run).analysis.tableRuns, { index: indexOfSeed(0), measure: 'lost' })
   expect(appState().run.chosenCase).toBeUndefined()
 })
 
@@ -126,7 +134,7 @@ test('the cost and the picture have the same figure', async () => {
   const { run, verdict } = await open('acks=1 with an isolated leader')
   expect([verdict.gain.measure, verdict.cost.measure]).toEqual(['outage', 'lost'])
   expect(normalizeSpaces(verdict.cost.text)).toMatch(/0 → 100$/)
-  expect(withChosenSeed(run, [0, 1]).readings[1].lost.value).toBe(100)
+  expect(run.readings[1].lost.value).toBe(100)
 })
 
 const compare = async (lab, world, proposal) => {
@@ -151,14 +159,14 @@ test('a trade with a harm in some runs has both halves, and its cell names a run
 test('the unlucky starts of one variant are compared with those of the other', async () => {
   const faults = [0, 1].map((node) => ({ kind: 'black hole', at: 0, node }))
   const limited = await compare('client', { nodes: 4, faults }, { config: { 'max.block.ms': 15_000 } })
-  expect(limited.headline).toMatch(
-    /^In \d+ of 100 starts, .* after 15 s with max.block.ms=15000, .* after 2\d s today$/,
+  expect(limited.headline).toMatch(/ after 15 s with the proposal, and succeeds after 2\d s today$/)
+  expect(normalizeSpaces(limited.verdict.cost.text)).toMatch(
+    /\(up to 2\d s\) → .*\(fails after 15 s in \d+ of 100 runs\)$/,
   )
 })
 
-test('one more election in seven has no mark, and the headline has both figures', async () => {
-  const { headline, marks } = await open('edited example', withIdleLog)
-  expect(headline).toMatch(/holds 6 elections with .*, and 7 with .*, but the quorum has no leader for 17 s with /)
+test('one more election in seven has no mark', async () => {
+  const { marks } = await open('edited example', withIdleLog)
   expect(marks.elections).toBeUndefined()
 })
 
@@ -173,9 +181,10 @@ test('static membership does not change what a crash repeats', async () => {
   expect((await open('static members with uneven shares')).marks).toEqual({})
 })
 
-test('a pinned row without a difference goes on with what differs', async () => {
-  const { headline } = await open('pinned row without a difference')
-  expect(headline).toMatch(/^Writes never resume .* but .*fails to send 17,000 records today, and 430,000 with/)
+test('a pinned row without a difference has what differs in the heads', async () => {
+  const { headline, heads } = await open('pinned row without a difference')
+  expect(headline).toBe('In both variants, writes never resume')
+  expect(heads).toEqual([expect.stringContaining('17,000 records'), expect.stringContaining('430,000 records')])
 })
 
 test('a lower bound that is already clearly worse is marked', async () => {
@@ -189,7 +198,11 @@ test('a difference of 2% has no mark, and the risk of a single copy has one', as
 test('no sentence calls a marked difference chance', async () => {
   await openLinked(encode(presetOf('observer').scenario))
   const { analysis, ...run } = withCauses(appState().run)
-  expect(read({ ...run, analysis }).notes).toContain('The difference in “No working leader” is due to chance')
+  const { notes, lines } = read({ ...run, analysis })
+  const marked = lines.filter(({ cells }) => cells[1].mark)
+  expect(marked).not.toEqual([])
+  expect(notes).not.toContain('The difference is due to chance')
+  for (const { name } of marked) expect(notes).not.toContain(`“${name}” is due to chance`)
 })
 
 test('rebalances come after what they do to the partitions', async () => {
@@ -199,7 +212,7 @@ test('rebalances come after what they do to the partitions', async () => {
 
 test('a rolling restart offers a run in which both variants show the same step', async () => {
   const { run } = await open('static members in a rolling restart')
-  drawTableRun(perform(chooseDrawnSeed(run, [0, 1])).typicalIndex)
+  drawTableRun(chooseFromTable(run.analysis).typicalIndex)
   const [today, proposal] = appState().run.readings.map(({ unread }) => unread.startsAt)
   expect(Math.abs(today - proposal)).toBeLessThan(1000)
 })

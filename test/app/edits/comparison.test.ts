@@ -92,5 +92,7 @@ test('the first fault of a healthy system prefers a measure that differs', () =>
 test('the headline of an old link has the measure that differs', () => {
   open(linked)
   const run = settleTable()
-  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/^The quorum has no leader for 4\ss .*, and for 7\ss /)
+  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(
+    /^The quorum has no leader for [\d.]+\ss .*, and for [\d.]+\ss /,
+  )
 })

@@ -15,7 +15,7 @@ import cases from './explanationCases.json'
 import { brokenExplanationLawsOf } from './explanationLaws.ts'
 import { addAnyFault, describeSystem, makeEdit, makeProposal, NEW_LABS } from './randomEdits.ts'
 import { formatScreen, readScreen } from './screen.ts'
-import { openExample, openLinked, openNew } from './session.ts'
+import { clickAndWait, openExample, openLinked, openNew } from './session.ts'
 
 test.each(labs)('each outcome of $name has its own entries', ({ name, outcomes }) => {
   const { byMeasure } = partOf(name, 'model').explanations
@@ -45,7 +45,7 @@ test.each(numbers)('each outcome after chain %i has a true explanation', async (
 
 test.each(cases)('$name', async ({ link, row, drawnRun, says, omits = [] }) => {
   await openLinked(link)
-  if (row) chooseRow(row)
+  if (row) await clickAndWait(() => chooseRow(row))
   if (drawnRun !== undefined) drawTableRun(drawnRun)
   const screen = readScreen()
   const captions = screen.groups.flatMap(({ lanes }) => lanes.map((lane) => lane.captions?.[0]))

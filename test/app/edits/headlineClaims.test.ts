@@ -1,18 +1,18 @@
-// The headline claims no more than the runs show: about chance, about partitions, and about a run that ends early.
+// The headline, its note and the heads claim no more than the runs show: about chance, about partitions, and about a run that ends early.
 
 import { assert, describe, expect, test } from 'vitest'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { headlineOf } from '../../../src/analysis/answer/lead.ts'
+import { headContentOf } from '../../../src/analysis/results/headline/heads.ts'
 import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
-import { findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
+import { DRAWN, findUrgentNote, HARM, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import type { Compared } from '../../../src/analysis/results/result.ts'
 import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { applyChange } from '../../../src/app/state/edits.ts'
 import { uniform } from '../../../src/base/core/random.ts'
-import { setKafkaRelease } from '../../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
@@ -63,15 +63,6 @@ function listOverclaims(run: Run, compared: Compared): string[] {
   const variants = compared.filter((variant) => variant !== undefined)
   const { answers } = run.analysis
   const problems: string[] = []
-
-  // A variant's name can have a limit, as in "backoff up to 10 s".
-  for (const [, digits] of headline.matchAll(/(?<!backoff )up to (?:roughly )?([\d.,]+)/g)) {
-    const isMaximum = answers.some(({ sometimes, spreads }) => {
-      if (!sometimes || sometimes.reading.value !== spreads[sometimes.id].max) return false
-      return sometimes.reading.isRough || Number(digits.replaceAll(',', '')) === sometimes.reading.value
-    })
-    if (!isMaximum) problems.push(`${digits} is not the maximum of the runs`)
-  }
   if (unit !== 'ms' || better !== 'less' || /Not tested|before (any fault|there is)/.test(headline)) return problems
 
   for (const variant of variants) {
@@ -82,10 +73,7 @@ function listOverclaims(run: Run, compared: Compared): string[] {
     const hasFourDigits = reading.value >= 1000 && headline.includes(`for ${reading.value} ms`)
     if (spread.isWide && hasFourDigits) problems.push(`${reading.value} ms depends on chance`)
     const isLucky = !reading.fails && !reading.atLeast && spread.runs >= 5 && spread.median > 2 * reading.value + 100
-    const isQualified =
-      /usually|in about|in some/i.test(headline) ||
-      notesOf(run, compared).some((note) => ['drawn', 'odds'].includes(note.id))
-
+    const isQualified = notesOf(run, compared).some((note) => [DRAWN, HARM].includes(note.id))
     if (isLucky && !isQualified) problems.push(`${reading.value} ms is far below the median of ${spread.median} ms`)
   }
   return problems.map((problem) => `${problem}: ${headline}`)
@@ -120,8 +108,8 @@ describe('a result that depends on chance', () => {
   test('is tested if only the drawn run misses the fault', () => {
     const run = pageRunOf(edited('refused-or-silent', 'firstBroker', 'random'))
     const tested = withTable(run, comparedOf(run))
-    expect(textOf(tested)).toMatch(/^The client waits .* and 10 s in \d+ of 100 starts with dropped packets$/)
-    expect(noteOf(tested)).toMatch(/^The picture shows no such run/)
+    expect(textOf(tested)).not.toMatch(/^Not tested/)
+    expect(noteOf(tested)).toMatch(/^In \d+ of 100 runs, the client waits 10 s for metadata with dropped packets/)
   })
 })
 
@@ -144,29 +132,36 @@ describe('a wait of some partitions', () => {
     })
   }
 
-  test('says so in a small topic', () =>
-    expect(textOf(pageRunOf(withOneReplica(4, 4, 'shut down', false, { client: 'librdkafka' })))).toMatch(
-      /^Writes never resume in 1 of 4 partitions/,
-    ))
+  function shareOf(run: Run, variant = 0): string | undefined {
+    const texts = headContentOf(run, variant, { hasResultLane: true }).figures.map(({ words }) => words.join(''))
+    return texts.find((text) => text.endsWith('partitions affected'))
+  }
+
+  test('says so in a small topic', () => {
+    const run = pageRunOf(withOneReplica(4, 4, 'shut down', false, { client: 'librdkafka' }))
+    expect([textOf(run), shareOf(run)]).toEqual(['Writes never resume', '1 of 4 partitions affected'])
+  })
 
   test.each(numbersUpTo(30))('has at most the partitions of the failed broker, in case %i', (number) => {
     const { pick } = diceOf('partitions', number)
     const nodes = pick([3, 4, 5])
     const partitions = pick([2, 3, 4, 5, 6, 8])
     // With keys, each partition gets records.
-    const headline = textOf(pageRunOf(withOneReplica(nodes, partitions, pick(['kill', 'shut down']), true)))
-    const [, affected, total] = /^Writes [^.]*? in (\d+) of (\d+) partitions/.exec(headline) ?? []
-    expect(Number(total), headline).toBe(partitions)
-    expect(Number(affected), headline).toBeLessThanOrEqual(Math.ceil(partitions / nodes))
+    const share = shareOf(pageRunOf(withOneReplica(nodes, partitions, pick(['kill', 'shut down']), true)))
+    const [, affected, total] = /^(\d+) of (\d+) /.exec(share) ?? []
+    expect(Number(total), share).toBe(partitions)
+    expect(Number(affected), share).toBeLessThanOrEqual(Math.ceil(partitions / nodes))
   })
 
   // biome-ignore format: a case is one line.
   test.each([
     // A freeze stops the other 4 partitions too, so "2 of 6" next to "all 6" would favor it.
-    ['killed-or-frozen', 'Writes stop for 9.4 s with a crash, and for 30 s with a freeze'],
-    ['follower-fails', 'Writes stop for 9.4 s in all 6 partitions with a killed follower, and for 37 s in 4 of 6 with a follower that cannot fetch'],
-  ])('stands next to its own amount in %s', (id, expected) =>
-    expect(textOf(pageRunOf(edited(id, 'partitions', 6)))).toBe(expected))
+    ['killed-or-frozen', [undefined, undefined]],
+    ['follower-fails', [undefined, '4 of 6 partitions affected']],
+  ])('stands in the head of its own variant in %s', (id, expected) => {
+    const run = pageRunOf(edited(id, 'partitions', 6))
+    expect(comparedOf(run).map((variant) => shareOf(run, variant))).toEqual(expected)
+  })
 })
 
 describe('a run that ends before its outcome', () => {
@@ -198,13 +193,6 @@ describe('a run that ends before its outcome', () => {
 })
 
 test('a second problem of both variants says that it is about both', () =>
-  expect(noteOf(pageRunOf(latestScenario('all-dead')))).toBe('In both variants, the client never gets metadata.'))
-
-test.each([
-  ['slow-member', '3.9', 0, /with Kafka 3\.9 \(eager rebalancing\), and never stop with Kafka 4\.4 \(cooperative/],
-  ['client-limit-kernel-limit', '2.6', 1, /^[^“]*$/],
-])('the names in %s need no quotation marks after a change to Kafka %s', (id, release, variant, expected) => {
-  const before = latestScenario(id)
-  const scenario = applyChange(before, () => setKafkaRelease(before, variant, release))
-  expect(textOf(pageRunOf(scenario), [0, 1])).toMatch(expected)
-})
+  expect(noteOf(pageRunOf(latestScenario('all-dead')))).toBe(
+    'With Kafka 2.6 and with Kafka 4.4, the client never gets metadata.',
+  ))

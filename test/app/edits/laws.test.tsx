@@ -4,7 +4,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { documents } from '../../../src/analysis/documents/documents.ts'
-import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
+import { listCompared } from '../../../src/analysis/results/headline/statements.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { cardIds } from '../../support/examples.ts'
 import { labs } from '../../support/labs.ts'
@@ -14,10 +14,8 @@ import { formatScreen, readScreen } from './screen.ts'
 import { openExample, tryEdit } from './session.ts'
 
 /** A line without a variant is about all of them. */
-const lacksLine = ({ run, explanations, compared }): boolean =>
-  headlineVariantsOf(run, compared).some(({ index }) =>
-    explanations.every(({ variant }) => variant && variant.index !== index),
-  )
+const lacksLine = ({ explanations, compared }): boolean =>
+  listCompared(compared).some((index) => explanations.every(({ variant }) => variant && variant.index !== index))
 
 /** Returns the sentences of an explanation with # for each number, so that those of other times and nodes are equal. */
 const sentencesOf = ({ text }): string[] =>
@@ -55,7 +53,7 @@ describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => 
   test.each(ids)('each first edit of %s keeps the laws', async (id) => {
     const summaries = await firstEditsOf(id)
     expect(summaries.length).toBeGreaterThan(5)
-    expect(summaries.flatMap(({ problems }) => problems)).toEqual([])
+    expect(summaries.flatMap(({ problems }) => problems).join('\n')).toBe('')
   })
 
   test('at most 1 of 20 edits lacks an explanation, and none in the example of a document', async () => {

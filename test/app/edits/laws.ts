@@ -1,15 +1,17 @@
 // What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
 
-import { headlineOf } from '../../../src/analysis/answer/lead.ts'
+import { headlineOf, leadOf } from '../../../src/analysis/answer/lead.ts'
+import { isFailure } from '../../../src/analysis/results/compare.ts'
 import { findOwnComparison } from '../../../src/analysis/results/comparison/ownComparison.ts'
 import { chooseExplainedMeasure } from '../../../src/analysis/results/explanations/lines.ts'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/written.ts'
-import { statementOf } from '../../../src/analysis/results/headline/headline.ts'
 import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
-import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
-import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
+import { otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
+import { nameVariants } from '../../../src/analysis/results/headline/statements.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
+import { HARM, LOSS } from '../../../src/analysis/results/notes/note.ts'
+import { isLostWork } from '../../../src/analysis/results/outcomes/leadOutcome.ts'
 import { changesDifferences } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -42,6 +44,14 @@ export const brokenLawsOf = (before: Screen, after: Screen): string[] => [
 
 const drawnVariantsOf = ({ compared }: Screen): number[] => compared.filter((variant) => variant !== undefined)
 
+/** Returns 2 if a drawn variant loses work in this measure, 1 if it has another failure in it, and else 0. */
+function rankHarm(screen: Screen, id: string): number {
+  const { readings, scenario } = screen.run
+  if (!drawnVariantsOf(screen).some((variant) => isFailure(readings[variant][id]))) return 0
+  return isLostWork(scenario, id) ? 2 : 1
+}
+
+/** The measure changes only if the edit brings a harm of a more serious class. */
 function measureChanges(before: Screen, after: Screen): string[] {
   const { measure } = before.run.question
   const isHealthy = ({ readings }): boolean => readings.every((each) => !Object.values(each).some(isBad))
@@ -52,29 +62,41 @@ function measureChanges(before: Screen, after: Screen): string[] {
   const { scenario } = after.run
   if (findOwnComparison(scenario, after.compared) && changesDifferences(before.run.scenario, scenario)) return []
   const shown = [after.run.question.measure, chooseMainMeasure(after.run)]
-  return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
+  const outranks = (screen: Screen, id: string): boolean => rankHarm(screen, id) > rankHarm(screen, measure)
+  const isNewHarm = (id: string): boolean => outranks(after, id) && !outranks(before, id)
+  return shown
+    .filter((id) => id !== measure && !isNewHarm(id))
+    .map((id) => `The measure changes from ${measure} to ${id}.`)
 }
 
-/** The headline starts with the measure that is drawn. An all-clear in it is neither green nor alone next to another problem. */
+/** The headline is about the measure that is drawn. An all-clear in it is neither green nor alone next to another problem. */
 function misleadingHeadline(screen: Screen): string[] {
   const { run, compared, headline } = screen
-  if (isUnchangedPreset(run.scenario) || describeNoResult(run, headlineVariantsOf(run, compared))) return []
+  if (isUnchangedPreset(run.scenario) || describeNoResult(run, nameVariants(run.scenario, compared))) return []
   const { measure } = run.question
   const drawn = drawnVariantsOf(screen).map((variant) => run.readings[variant])
   if (!drawn.some((readings) => readings[measure])) return []
-  if (mainStatementOf(run, compared).id !== measure) return [`The headline is not about ${measure}: ${headline}`]
+  const lead = leadOf(run, compared)
+  if (lead.measure !== measure) return [`The headline is not about ${measure}: ${headline}`]
   const { measures } = labOf(run.scenario)
   const isAllClear = drawn.every((readings) => !isBad(readings[measure]))
   const isBroken = (readings): boolean =>
     Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless && !readings[id].isHealthy)
   if (!isAllClear || !drawn.some(isBroken)) return []
-  const statement = statementOf(run, compared)
-  const statesHarm = statement.secondId || screen.notes.some(({ id }) => id === 'harm')
-  const amounts = statement.sentence.filter((piece) => typeof piece !== 'string')
+  const statesHarm = drawnVariantsOf(screen)
+    .filter((variant) => isBroken(run.readings[variant]))
+    .every(
+      (variant) =>
+        otherOutcomesOf(run, variant).length > 0 ||
+        screen.notes.some(({ id, variants }) => [HARM, LOSS].includes(id) && variants.includes(variant)),
+    )
   const tones = headlineOf(run, compared).sentence.flatMap((piece) => piece.tone ?? [])
   const isGreen =
-    !tones.includes('bad') && amounts.some(({ variant }, n) => tones[n] === 'good' && isBroken(run.readings[variant]))
-  return !statesHarm || isGreen ? [`An all-clear hides a problem: ${headline}`] : []
+    tones.includes('good') &&
+    !tones.includes('bad') &&
+    lead.results.some(({ variant, tone }) => tone === 'good' && isBroken(run.readings[variant]))
+  if (!statesHarm) return [`An all-clear hides a problem: ${headline}`]
+  return isGreen ? [`An all-clear is green beside a problem: ${headline}`] : []
 }
 
 /** A timer counts as named if the line lists it, or if the text has its name or its key. */
@@ -126,9 +148,10 @@ function changesWait(run, variant: number, measure: string, id: string): boolean
 }
 
 /** The episodes behind an explanation are at least half of the result, as its reading and the picture's wait have it. */
-function explainsTooLittle({ run, compared }: Screen): string[] {
-  return headlineVariantsOf(run, compared).flatMap(({ index }) => {
-    const measure = chooseExplainedMeasure(run, compared, index)
+function explainsTooLittle(screen: Screen): string[] {
+  const { run } = screen
+  return drawnVariantsOf(screen).flatMap((index) => {
+    const measure = chooseExplainedMeasure(run, index)
     const { portions = [], text } = writtenExplanationOf(run, index, measure) ?? {}
     const episodes = portions.flatMap((portion) => portion.episodes).sort((a, b) => a.from - b.from)
     if (episodes.length === 0 || episodes.some(({ isEndless }) => isEndless)) return []

@@ -2,9 +2,11 @@
 
 import { chooseDrawnRun } from '../../../src/analysis/answer/drawnRun.ts'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
-import { headlineOf } from '../../../src/analysis/answer/lead.ts'
+import { headlineOf, leadOf } from '../../../src/analysis/answer/lead.ts'
 import { sampleRun } from '../../../src/analysis/causes/sampleRun.ts'
 import { withOnlyTable } from '../../../src/analysis/results/analysis.ts'
+import { LOSS } from '../../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { distributionOf } from '../../../src/analysis/results/outcomes/distribution.ts'
 import { hasOutcome } from '../../../src/analysis/results/outcomes/leadOutcome.ts'
 import { ownRunOf } from '../../../src/analysis/results/outcomes/tableRuns.ts'
@@ -42,6 +44,7 @@ export const brokenOutcomeLawsOf = (run, compared): string[] => [
   ...missingOutcomes(run, compared),
   ...marksOnEqualCells(run, compared),
   ...misleadingHeadline(run, compared),
+  ...hiddenLoss(run, compared),
 ]
 
 /** The value that a user would count: a wait that does not occur is 0. */
@@ -116,6 +119,16 @@ function marksOnEqualCells(run, compared): string[] {
     options.some(({ mark, text, note }) => mark && text === today.text && note === today.note),
   )
   return marked.map(({ measure }) => `Two equal cells of ${measure} have a mark.`)
+}
+
+/** If a variant loses records in any run of the table, the headline or its note says so. */
+function hiddenLoss(run, compared): string[] {
+  const { measure, doubt } = leadOf(run, compared)
+  if (doubt || notesOf(run, compared).some(({ id }) => id === LOSS)) return []
+  const loses = (variant: number): boolean => distributionOf(run, 'lost', variant)?.runs.some(({ value }) => value > 0)
+  const isStated = (variant: number): boolean => measure === 'lost' && run.readings[variant].lost?.value > 0
+  const hidden = compared.filter((variant) => variant !== undefined && loses(variant) && !isStated(variant))
+  return hidden.map((variant) => `The loss of variant ${variant} is only in the table.`)
 }
 
 function misleadingHeadline(run, compared): string[] {

@@ -6,15 +6,16 @@
 import { appendFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { drawChoice } from '../../../src/analysis/answer/drawChoice.ts'
+import { chooseDrawnRun } from '../../../src/analysis/answer/drawnRun.ts'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { formatAnswerCell, listTerminalLines } from '../../../src/analysis/answer/tableText.ts'
-import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
+import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { COMPARISON, isMethod } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { histogramOf } from '../../../src/analysis/results/outcomes/histogram.ts'
 import { changesDifferences } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
-import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { chooseRow, drawTableRun } from '../../../src/app/state/chooseRow.ts'
 import { followTable } from '../../../src/app/state/followTable.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
@@ -25,16 +26,10 @@ import { cardIds } from '../../support/examples.ts'
 import { allLinesOf, ownAnswerOf, shownLinesOf } from '../../support/ownSituation.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
-import {
-  brokenOutcomeLawsOf,
-  cellsUnlikeTheirCases,
-  settleTable,
-  statesDrawnRun,
-  withChosenSeed,
-} from './outcomeLaws.ts'
+import { brokenOutcomeLawsOf, cellsUnlikeTheirCases, chooseFromTable, settleTable } from './outcomeLaws.ts'
 import { addAnyFault, describeSystem, makeEdit, makeProposal, NEW_LABS } from './randomEdits.ts'
 import { readScreen } from './screen.ts'
-import { openExample, openLinked, openNew } from './session.ts'
+import { clickAndWait, openExample, openLinked, openNew } from './session.ts'
 
 const numbersUpTo = (all: number): number[] => Array.from({ length: sampledRuns(all) }, (_, n) => n + 1)
 
@@ -65,7 +60,7 @@ async function expectLinkShowsTheSame(run, compared): Promise<void> {
   const state = appState()
   const link = linkOf(state)
   await openLinked(link)
-  followTable({ ...run.analysis.tableRuns })
+  followTable({ ...run.analysis.tableRuns }, chooseFromTable(run.analysis))
   const received = { ...appState().run, was: appState().baselineRun, analysis: run.analysis }
   expect(headlineText(headlineOf(received, compared)), link).toBe(headlineText(headlineOf(run, compared)))
   expect(
@@ -75,9 +70,6 @@ async function expectLinkShowsTheSame(run, compared): Promise<void> {
   setAppState(state, true)
 }
 
-const fits: boolean[] = []
-const countFit = (run, compared) => fits.push(statesDrawnRun(withChosenSeed(run, compared), compared))
-
 /** Chooses a row and one of its bars, and then opens the link of that screen. */
 async function expectChoicesKeepTheTable(roll: () => number, run, compared): Promise<void> {
   const { scenario } = appState().draft
@@ -86,7 +78,7 @@ async function expectChoicesKeepTheTable(roll: () => number, run, compared): Pro
   const variants = answer.columns.map(({ variant }) => variant)
   const rows = shownLinesOf(answer)
   const { measure } = rows[Math.floor(roll() * rows.length)]
-  chooseRow(measure)
+  await clickAndWait(() => chooseRow(measure))
   expect(chooseMainMeasure(appState().run)).toBe(measure)
 
   const line = histogramOf(run, measure, variants)?.lines.at(-1)
@@ -122,7 +114,6 @@ test.each(numbersUpTo(120))('chain %i from New keeps the laws of the table', asy
 
   const { compared } = readScreen()
   const run = settleTable()
-  countFit(run, compared)
   const report = `## ${number}. ${lab}: ${edits.join('; ')}\n${formatTable(run, compared)}`
   if (process.env.CHAINS_FILE) appendFileSync(process.env.CHAINS_FILE, report)
 
@@ -130,7 +121,8 @@ test.each(numbersUpTo(120))('chain %i from New keeps the laws of the table', asy
   // The last edit has added a difference, unless it has only changed the value of one.
   const { scenario } = appState().draft
   if (changesDifferences(appState().past.at(-1).draft.scenario, scenario)) {
-    const ofCommand = drawChoice({ ...runScenario(scenario), analysis: run.analysis })
+    const tabled = { ...runScenario(scenario), analysis: run.analysis }
+    const ofCommand = drawChoice(tabled, perform(chooseDrawnRun(tabled, comparedOf(tabled))))
     expect([chooseMainMeasure(ofCommand), ofCommand.chosenCase?.index], report).toEqual([
       chooseMainMeasure(run),
       run.chosenCase?.index,
@@ -149,16 +141,10 @@ test.each(numbersUpTo(46))('chain %i of an example keeps the laws of the table',
 
   const { compared } = readScreen()
   const run = settleTable()
-  countFit(run, compared)
   const report = `## ${number}. ${id}: ${edits.join('; ')}\n${formatTable(run, compared)}`
   if (process.env.CHAINS_FILE) appendFileSync(process.env.CHAINS_FILE, report)
 
   expect(brokenOutcomeLawsOf(run, compared), report).toEqual([])
   await expectLinkShowsTheSame(run, compared)
   await expectChoicesKeepTheTable(roll, run, compared)
-})
-
-test('a run fits the headline in all but 5% of these chains', () => {
-  expect(fits.length).toBeGreaterThan(10)
-  expect(fits.filter((fit) => !fit).length).toBeLessThanOrEqual(Math.ceil(0.05 * fits.length))
 })

@@ -1,5 +1,8 @@
 // Opens an example in the page's store, as a click in the gallery does, and makes edits to it.
 
+import { vi } from 'vitest'
+import { runTrialsHere } from '../../../src/analysis/results/runScenario.ts'
+import { pool } from '../../../src/analysis/workers/pagePool.ts'
 import { loadPage } from '../../../src/app/state/loadPage.ts'
 import { startWorker } from '../../../src/app/state/run.ts'
 import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
@@ -28,6 +31,17 @@ export function tryEdit<Result>(edit: UserEdit, read: () => Result): Result {
   const result = read()
   setAppState(state, true)
   return result
+}
+
+/** Makes a click that can search for a seed, and waits until the page has drawn its run. */
+export async function clickAndWait(click: () => void): Promise<void> {
+  const runTrials = vi.spyOn(pool, 'runTrials').mockImplementation(async (trials) => runTrialsHere(trials))
+  try {
+    click()
+    await vi.dynamicImportSettled()
+  } finally {
+    runTrials.mockRestore()
+  }
 }
 
 /** Opens a healthy system, as a click under New does. */

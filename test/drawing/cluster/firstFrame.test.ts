@@ -1,10 +1,10 @@
 // What the cluster view and the timeline show first, for every preset.
 
 import { expect, test } from 'vitest'
+import { leadOf } from '../../../src/analysis/answer/lead.ts'
 import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { headContentOf } from '../../../src/analysis/results/headline/heads.ts'
 import { hasAmount } from '../../../src/analysis/results/headline/readingWords.ts'
-import { statedMeasures, topicsOf } from '../../../src/analysis/results/headline/topics.ts'
 import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { faultLaneOf } from '../../../src/analysis/results/picture/faultLane.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -67,19 +67,16 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
   const labelsOfHeads = () =>
     run.compared.flatMap((variant) => headContentOf(run, variant, {}).figures.map(({ words }) => words.join('')))
   const labels = (hasSteps(run) ? labelsOfHeads() : labelsOfLanes()).join(' | ').toLowerCase()
-  // A variant has 1 result lane. A second result is in its head.
-  const { main } = topicsOf(run, run.compared)
-  expect(columnIdsOf(run)).toEqual(expect.arrayContaining(statedMeasures(run, run.compared)))
-  const missing = [main].flatMap((id) =>
-    run.compared.flatMap((variant) => {
-      const reading = run.readings[variant][id]
-      const { value, noun, isEndless } = reading
-      const figure = noun ? formatNumber(value) : formatMeasureAmount(run, id, variant)
-      return value > 0 && hasAmount(run.scenario, reading) && !isEndless && !labels.includes(figure)
-        ? `${id}: ${figure}`
-        : []
-    }),
-  )
+  const { measure: id } = leadOf(run, run.compared)
+  expect(columnIdsOf(run)).toContain(id)
+  const missing = run.compared.flatMap((variant) => {
+    const reading = run.readings[variant][id]
+    const { value, noun, isEndless } = reading
+    const figure = noun ? formatNumber(value) : formatMeasureAmount(run, id, variant)
+    return value > 0 && hasAmount(run.scenario, reading) && !isEndless && !labels.includes(figure)
+      ? `${id}: ${figure}`
+      : []
+  })
   expect(missing).toEqual([])
 })
 
