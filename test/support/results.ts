@@ -10,7 +10,9 @@ import { sampleRun } from '../../src/analysis/causes/sampleRun.ts'
 import { testSampledRun, testTable } from '../../src/analysis/causes/testTable.ts'
 import { reasonOf } from '../../src/analysis/export/reason.ts'
 import { reportOf } from '../../src/analysis/export/report.ts'
+import { normalizeSpaces } from '../../src/analysis/export/transcript.ts'
 import { withOnlyTable } from '../../src/analysis/results/analysis.ts'
+import { headContentOf } from '../../src/analysis/results/headline/heads.ts'
 import { shortResultsOf } from '../../src/analysis/results/headline/shortResults.ts'
 import { chooseCompared, comparedOf } from '../../src/analysis/results/mainMeasure.ts'
 import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
@@ -80,6 +82,10 @@ export function headlineTextsOf(scenario: Scenario, compared?: Compared, eventLi
 /** `headline | reason`. */
 export const headlineLine = (...request: Parameters<typeof headlineTextsOf>) =>
   Object.values(headlineTextsOf(...request)).join(' | ')
+
+/** The figures in the head of a variant. */
+export const headFiguresIn = (run: Run, variant: number): string[] =>
+  headContentOf(run, variant, {}).figures.map(({ words }) => normalizeSpaces(words.join('')))
 
 /** `figure, outcome | figure, outcome`. */
 export const bandsLine = (run: Run) =>

@@ -1,7 +1,8 @@
 // Design questions, and the gain and the cost that an engineer expects.
 
 import { describe, expect, test } from 'vitest'
-import { answerEdit, chooseDrawnSeed } from '../../../src/analysis/answer/compare.ts'
+import { answerEdit } from '../../../src/analysis/answer/compare.ts'
+import { chooseDrawnRun } from '../../../src/analysis/answer/drawnRun.ts'
 import { withEachAlone } from '../../../src/analysis/answer/eachAlone.ts'
 import { findEditComparison } from '../../../src/analysis/answer/editComparison.ts'
 import { listSituations } from '../../../src/analysis/answer/situations.ts'
@@ -16,6 +17,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import { takeSnapshot } from '../../../src/entry/cli/snapshot.ts'
 import { analyze, parse, run } from '../../../src/entry/library/index.ts'
+import { testedReportOf } from '../../support/results.ts'
 import { modelOf } from '../../support/run.ts'
 import { sampled } from '../../support/sample.ts'
 import closeAfterOutage from './close-after-outage.json'
@@ -192,7 +194,7 @@ test('the picture gets another seed to show a line, and keeps the faults', () =>
   const killed = propose(blankOf('groups', [fault('crash', 10_000)]), 'session.timeout.ms', 9000)
   const indexes = [1, 2, 3, 4].map((seed) => {
     const scenario = { ...killed, seed }
-    const { index } = perform(chooseDrawnSeed(askAbout(withTableRuns(scenario), 'duplicates'), [0, 1]))
+    const { index } = perform(chooseDrawnRun(askAbout(withTableRuns(scenario), 'duplicates'), [0, 1]))
     if (index > 0)
       expect(scenarioOfCase(modelOf(scenario), scenario, index)).toEqual({ ...scenario, seed: seed + index - 100 })
     return index
@@ -201,6 +203,18 @@ test('the picture gets another seed to show a line, and keeps the faults', () =>
 })
 
 describe('the outputs', () => {
+  test('have the measures of the drawn run in the JSON if it is not the first run', () => {
+    const config = { 'request.timeout.ms': 5000, 'delivery.timeout.ms': 10_000 }
+    const world = { workload: { rate: 2 }, faults: [{ kind: 'kill', node: 0, at: '5s' }] }
+    const scenario = parse({ lab: 'failover', until: '30s', world, variants: [{ config }] })
+    const { headline, variants } = testedReportOf(scenario)
+    const [{ measures, drawnMeasures }] = variants
+    expect(measures.failed.value, headline).toBe(0)
+    expect(drawnMeasures?.failed.value, headline).toBeGreaterThan(0)
+    expect(normalizeSpaces(headline)).toContain(`reports ${drawnMeasures.failed.value} records as failed`)
+    expect(run(scenario).variants[0]).not.toHaveProperty('drawnMeasures')
+  })
+
   test('keep the keys of the JSON, and its links draw their situations', () => {
     const { headline, situations, table, outcomes } = analyze(linked('frozen leader'))
     expect(headline).toBe(formatVerdicts(table))

@@ -68,9 +68,9 @@ test.each([
   expect(lengthWarningOf(run, comparedOf(run)) === undefined).toBe(isEndless)
 })
 
-test('the answer for regions says how often other runs hold an election', () => {
-  const { headline } = testedReportOf(runOf('regions').scenario)
-  expect(headline).toMatch(/^In \d+ of 100 runs, the quorum holds 1 (unnecessary )?election/)
+test('the answer for regions has the election of other runs', () => {
+  const { headline, caveats = [] } = testedReportOf(runOf('regions').scenario)
+  expect([headline, ...caveats].join('. ')).toMatch(/the quorum holds 1 (unnecessary )?election/i)
 })
 
 test('a group that repeats its batches does not seem to almost keep up', () => {

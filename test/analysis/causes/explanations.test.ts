@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { FROM_NEW } from '../../../src/base/scenario/findPreset.ts'
 import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
 import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { testedReportOf } from '../../support/results.ts'
@@ -65,8 +66,14 @@ test.each([
   expect(reason).toMatch(facts)
 })
 
-test('a lucky first run gives way to one that shows what the releases differ in', () => {
-  const { reason, chanceDecides, drawnRun } = testedReportOf(scenarioOf('lucky-first-broker'))
+test('a lucky run with the world of an example stays, and a note has the other runs', () => {
+  const { caveats, drawnRun } = testedReportOf(scenarioOf('lucky-first-broker'))
+  expect(drawnRun).toBeUndefined()
+  expect(caveats[0]).toMatch(/^In 6\d of 100 runs, the client waits at least 150 s for metadata with Kafka 2.6/)
+})
+
+test('a lucky first run of the user’s own gives way to one that shows what the releases differ in', () => {
+  const { reason, chanceDecides, drawnRun } = testedReportOf({ ...scenarioOf('lucky-first-broker'), preset: FROM_NEW })
   expect([chanceDecides, drawnRun > 0]).toEqual([true, true])
   expect(reason).toMatch(/Kafka 2.6: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/)
 })
@@ -84,7 +91,7 @@ test('pre-vote is not blamed for a time without a leader that chance decides', (
 test('a difference that the table calls better is not due to chance, although the drawn run reverses it', () => {
   const { reason, chanceDecides } = testedReportOf(scenarioOf('one-dead-server'))
   expect(chanceDecides).toBe(true)
-  expect(reason).toMatch(/Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/)
+  expect(reason).toMatch(/Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*KIP-601/)
   expect(reason).not.toMatch(/due to chance|causes the difference/)
 })
 
@@ -98,7 +105,7 @@ test('an error of the broker comes before the limit at which the record fails', 
 
 test('the spread is that of plain runs with 100 seeds in a row, all but the first with jitter', () => {
   const scenario = scenarioOf('lucky-first-broker')
-  const { variants, chance, headline } = testedReportOf(scenario)
+  const { variants, chance } = testedReportOf(scenario)
   const values = Array.from(
     { length: 100 },
     (_, n) =>
@@ -107,13 +114,14 @@ test('the spread is that of plain runs with 100 seeds in a row, all but the firs
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[50], max: values[99] })
   expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 24 s/)
-  expect(headline).toMatch(/at least 150 s for metadata with Kafka 2.6, and 10 s with Kafka 2.7$/)
 })
 
 test('with the same first broker, the release decides', () => {
   const scenario = scenarioOf('one-dead-server')
-  const { headline, reason } = testedReportOf({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
-  expect(headline).toMatch(/fails after 60 s with Kafka 2.3, .*after 10 s with Kafka 2.7/)
+  const { headline, reason, variants } = testedReportOf({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
+  expect(headline).toBe('The record gets a TimeoutException with Kafka 2.3, but no records fail with Kafka 2.7')
+  expect(variants.map(({ measures }) => Math.round(measures.blocked.value / 1000))).toEqual([60, 10])
+  expect(reason).toMatch(/Kafka 2.7: .*setup.timeout.ms/)
   expect(reason).not.toMatch(/chance/i)
 })
 

@@ -3,8 +3,6 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { headlineText } from '../../../src/analysis/answer/headline.ts'
-import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { findOccasionalProblem } from '../../../src/analysis/causes/sometimes.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
@@ -14,7 +12,7 @@ import { distributionOf } from '../../../src/analysis/results/outcomes/distribut
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { runFormats } from '../../../src/entry/cli/output.ts'
 import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
-import { withTable } from '../../support/results.ts'
+import { otherResultsOf, withTable } from '../../support/results.ts'
 import { latestScenario } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { review, verify } from '../../support/smallBudgetEntries.ts'
@@ -52,7 +50,8 @@ test.each([
 
 test('each output says that other runs have a problem', async () => {
   const result = tested(oneDeadBroker)
-  const [odds] = headlineText(headlineOf(result, comparedOf(result))).match(/In \d+ of 100 starts.*/)
+  const [odds] = otherResultsOf(result, comparedOf(result))
+  expect(odds).toMatch(/^In \d+ of 100 runs, /)
   for (const format of ['text', 'json', 'svg', 'md'])
     expect(letters(await write(result, format)), format).toContain(letters(odds))
   // A table for a spreadsheet and a sequence diagram have no headline, but they have the range.
@@ -103,9 +102,9 @@ describe('a share', () => {
   test('is not given for elections that each run has', async () =>
     expect(await write(tested(file('slow-quorum')), 'json')).not.toMatch(/elections in (\d+ of|some)/))
 
-  test('stands in the headline, and in no note', async () => {
+  test('is stated once', async () => {
     const result = tested(oneDeadBroker)
-    expect((await write(result, 'md')).match(/of 100 starts, the client waits/g)).toHaveLength(1)
+    expect((await write(result, 'md')).match(/of 100 runs, /g)).toHaveLength(1)
   })
 })
 
@@ -142,7 +141,7 @@ test('faults that start too late leave the result in the headline, and share a w
   )
   expect([headline, ...caveats]).toMatchInlineSnapshot(`
     [
-      "In both variants, the client waits 6 ms for metadata, before any fault starts",
+      "Not tested: the run ends before any fault starts",
       "This scenario forces the client to try broker 1 first. A real client picks at random.",
       "The fault “broker 1 is offline from 20 s” does not affect any call, because the client is already done. Start it earlier, or add a later call. The same goes for 1 more fault.",
     ]
@@ -176,7 +175,7 @@ test('a record that is never acknowledged does not read as lost', () => {
   const { headline, headlineNotes } = run(withWorld(example, { workload: { ...example.world.workload, order: 'ACB' } }))
   expect([headline, headlineNotes]).toMatchInlineSnapshot(`
     [
-      "Kafka 0.8.1: In both variants, no acknowledged records are lost",
+      "The partition keeps 1 acknowledged record in “Kafka 0.8.1, acks=2”, and no write succeeds in “Kafka 0.8.1, acks=all”",
       undefined,
     ]
   `)

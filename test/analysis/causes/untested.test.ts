@@ -59,7 +59,7 @@ describe.each(idle)('%s (%s)', (reason, requirement, scenario) => {
     // A late fault does happen.
     const isLate = reason === 'the client is already done'
     expect(report.headline).toMatch(
-      isLate ? /, before any fault starts$/ : /^Not tested: the fault (“.+” )?has no effect$/,
+      isLate ? /^Not tested: the run ends before any fault starts$/ : /^Not tested: the fault (“.+” )?has no effect$/,
     )
     expect(report.caveats.join(' ')).toContain(reason)
     expect(report.variants[0].untested.join(' ')).toContain(reason)
@@ -255,10 +255,13 @@ describe('a lucky run', () => {
     expect(run(fromLink(report.variants[0].sometimes.link)).variants[0].measures[measure].value).toBeGreaterThan(5000)
   })
 
-  test('a run that has the problem keeps it', () =>
-    expect(tested(file('typically-6-ms')).caveats).toContain(
-      'In 12 of 100 starts, send() returns a failed future after 5 s.',
-    ))
+  test('a run that has the problem keeps it, and the table says how often it occurs', () => {
+    const { variants, outcomes } = tested(file('typically-6-ms'))
+    expect(variants[0].measures.blocked.value).toBe(5000)
+    expect(outcomes.rows.find(({ measure }) => measure === 'blocked').cells[0].text).toContain(
+      'fails after 5 s in 12 of 100 runs',
+    )
+  })
 })
 
 describe('a near miss', () => {

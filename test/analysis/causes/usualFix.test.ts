@@ -26,7 +26,7 @@ test.each([
   ['advice/killed-during-patching', { replicas: 4 }, /^Benefit: writes stop for 9.1 s instead of 71 s/],
   ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /(fails|failed future) after 15 s instead of 60 s$/],
   ['untested/typically-6-ms', { [SETUP]: 3000 }, / 3 s instead of 9.5 s/],
-  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Benefit: in such a run, reading stops for (up to )?2 s instead of 20 s on [^,]+$/],
+  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Benefit: in such a run, reading stops for (up to )?2 s instead of 20 s$/],
 ])('the first entry for %s is %j', (name, set, result) => {
   const [first] = changesFor(file(name))
   expect(first.set).toEqual(set)

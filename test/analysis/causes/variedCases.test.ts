@@ -51,12 +51,13 @@ const onlyBrokerStops = {
   variants: [{ kafka: '4.4', config: { 'max.block.ms': 5000, 'request.timeout.ms': 5000 } }],
 }
 
-test('a run that succeeds only without jitter gives way to one of those that fail', () => {
-  const { variants, headline, reason } = answerTo(onlyBrokerStops)
+test('a run that succeeds only without jitter says that others fail, and links to one', () => {
+  const { variants, caveats } = answerTo(onlyBrokerStops)
   expect(variants[0].measures.failed).toMatchObject({ value: 0, range: { median: 1 } })
-  expect(headline).toBe('The producer fails to send 1 record (TimeoutException)')
-  expect(reason).toContain('rebootstrap')
-  expect(run(fromLink(variants[0].sometimes.link)).variants[0].measures.failed.value).toBe(1)
+  expect(caveats[0]).toMatch(/^In 4\d of 50 runs, the producer fails to send 1 record \(TimeoutException\)/)
+  const failing = fromLink(variants[0].sometimes.link)
+  expect(testedReportOf(failing).reason).toContain('rebootstrap')
+  expect(run(failing).variants[0].measures.failed.value).toBe(1)
 })
 
 test('verify and a sweep find a failure that needs jitter', () => {
@@ -75,8 +76,8 @@ test('a run that fails where most others succeed says so, and offers one', () =>
   })
   const blockedIn = (input) => run(input).variants[0].measures.blocked.value
   const seed = [...Array(20).keys()].find((each) => blockedIn(file(each)) === 60_000)
-  const { variants, headline } = answerTo(file(seed))
-  expect(headline).toMatch(/^In 1\d of 50 starts, /)
+  const { variants, caveats } = answerTo(file(seed))
+  expect(caveats[0]).toMatch(/^In 1\d of 50 runs, /)
   expect(blockedIn(fromLink(variants[0].sometimes.usualLink))).toBeLessThan(1000)
 })
 

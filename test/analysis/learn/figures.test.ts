@@ -85,7 +85,7 @@ test.each([
     'producer/offline/librdkafka?message.timeout.ms=45000',
     'The record fails after 45 s, when the message timeout expires',
   ],
-  ['consumer/crashes/4.4', 'Reading stops for 47 s on 2 partitions. Most of that is the session timeout'],
+  ['consumer/crashes/4.4', 'Reading stops for 47 s. Most of that is the session timeout'],
 ])('%s: %s', (address, expected) => {
   const { state } = parseFigureAddress(`learn/${address}`)
   const { run, all } = pictureIn(editedFigure(state).scenario)

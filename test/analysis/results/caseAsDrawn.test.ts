@@ -16,7 +16,7 @@ function expectCasesAsInTable(scenario) {
   const ownRun = runScenario(scenario)
   const { tableRuns } = perform(sampleRun(ownRun))
   for (const index of CASES) {
-    const drawn = drawChoice(ownRun, { clickedIndex: index })
+    const drawn = drawChoice(ownRun, undefined, { clickedIndex: index })
     for (const [variant, runs] of tableRuns.variants.entries()) {
       const trial = runs.find((each) => each.index === index)
       // The trials of a large system are reduced runs, and those of a race have another delay of select().

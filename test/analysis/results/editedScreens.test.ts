@@ -12,6 +12,7 @@ import { sum } from '../../../src/base/core/sum.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { expectPictureLaws, pictureIn } from '../../support/pictureLaws.ts'
+import { otherResultsOf } from '../../support/results.ts'
 import { editedPreset, latestScenario } from '../../support/run.ts'
 
 /** The picture keeps the question of the example, as in the page. */
@@ -67,9 +68,8 @@ test('a setup timer that does not cover the handshake says what stops it', () =>
 
 test('a count of 0 does not hide a failure', () => {
   const { run, variants } = edited('min-isr-rejects', { acks: '1' })
-  expect(headlineText(headlineOf(run, variants))).toMatch(
-    /no\swrites? (are rejected, but|succeeds\.) .* blocks further writes$/,
-  )
+  expect(headlineText(headlineOf(run, variants))).toBe('In both variants, no writes are rejected')
+  expect(otherResultsOf(run, variants)).toEqual(['In both variants, the partition blocks further writes.'])
 })
 
 test.each([7000, 10_000])('the bar and a lag timer of %i ms have the same late check', (lag) => {

@@ -4,8 +4,6 @@ import { assert, describe, expect, test } from 'vitest'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
 import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
-import { isOfHeadline, textsOf } from '../../../src/analysis/results/notes/note.ts'
-import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
@@ -16,10 +14,8 @@ import { inputOf, inputsOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { testedPreset } from '../../support/presetRuns.ts'
-import { headlineTextsOf, withTable } from '../../support/results.ts'
+import { headFiguresIn, headlineTextsOf, withTable } from '../../support/results.ts'
 import { latestScenario, runOf } from '../../support/run.ts'
-import { sampled } from '../../support/sample.ts'
 
 function fromJson(input: object): Scenario {
   const read = fromFile(JSON.stringify(input))
@@ -42,36 +38,24 @@ describe('a headline', () => {
     expect(headlineTextsOf(withNames(latestScenario('two-dead-of-three'), ...names)).sentence).toBe(expected),
   )
 
-  test('is about the worst of 4 variants that are named after their faults', () => {
+  test('is about the compared ones of 4 variants that are named after their faults', () => {
     const { scenario } = decode(
       'c1.e.zone-fails.1&faults=4&f2=rolling-restart,1,0&f3=pause,2,0-12000&f4=crash,1,0&variants=4&v1.faults=2-off,3-off,4-off&v2.kafka=4.4&v2.min.insync.replicas=2&v2.faults=1-off,3-off,4-off&v3.kafka=4.4&v3.min.insync.replicas=2&v3.faults=1-off,2-off,4-off&v4.kafka=4.4&v4.min.insync.replicas=2&v4.faults=1-off,2-off,3-off&preset=zone-fails&from=0&to=60788&compared=1,4.bf932da2',
     )
-    expect(headlineTextsOf(scenario, comparedOf(runOf(scenario))).sentence).toBe(
-      'Reads stop for about 48 s, in 1 of 3 partitions (up to 12 s in 2 more) with a killed zone and in 1 of 3 with a killed consumer, but writes stop for 13 s with a killed zone, and do not stop with a killed consumer',
+    const run = runOf(scenario)
+    expect(headlineTextsOf(scenario, comparedOf(run)).sentence).toBe(
+      'Reads stop for 48 s with a killed zone, and for 46 s with a killed consumer',
     )
-    expect(headlineTextsOf(scenario, [1, 2]).sentence).toMatch(
-      /^Reads stop for 48 s in 1 of 3 partitions .* with a killed zone/,
-    )
+    expect(headFiguresIn(run, 0)).toContain('no writes for 13 s')
+    expect(headFiguresIn(run, 3)).toContain('1 of 3 partitions affected')
+    expect(headlineTextsOf(scenario, [1, 2]).sentence).not.toContain('killed zone')
   })
-})
-
-test.each(sampled(allPresets()).map(({ id }) => id))('trials only add other seeds to the headline of %s', (id) => {
-  const run = testedPreset(latestScenario(id))
-  const { sentence, linkedWords } = headlineOf(run, comparedOf(run))
-  const odds = linkedWords?.find(({ action }) => action.kind === 'case')
-  const withoutOdds = odds ? sentence.slice(0, odds.from - 1) : sentence
-  const aboutDrawnRun = withoutOdds.filter((part) => typeof part !== 'string' || !part.startsWith('. In a typical run'))
-  const untested = headlineOf({ ...run, analysis: undefined }, comparedOf(run))
-  expect(headlineText({ sentence: aboutDrawnRun })).toBe(headlineText(untested))
 })
 
 test('a headline does not credit the protocol if a timeout differs too', () => {
   const preset = latestScenario('slow-batch')
   const run = runOf(inputOf(preset, 'max.poll.interval.ms').set(preset, [0], 200_000))
-  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/in “Eager rebalancing”, and for .* in “Consumer protocol”$/)
-  expect(textsOf(notesOf(run, [0, 1]).filter(isOfHeadline)).at(-1)).toMatch(
-    /differ in max.poll.interval.ms \(200 s and 300 s\) and group.protocol/,
-  )
+  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/in “eager rebalancing”, and for .* in “consumer protocol”$/)
 })
 
 test('the result of a large system has its scope', () => {
@@ -80,9 +64,9 @@ test('the result of a large system has its scope', () => {
     faults: [{ kind: 'pause', node: 0, at: '5s' }],
     workload: { partitions: 300, rate: '20000/s' },
   }
-  expect(headlineTextsOf(fromJson({ lab: 'failover', until: '60s', world })).sentence).toMatch(
-    / in 10 of 300 partitions \(up to 9.4\ss in 20 more\)$/,
-  )
+  const run = runOf(fromJson({ lab: 'failover', until: '60s', world }))
+  expect(run.readings[0].outage.scope).toMatchObject({ longest: 10, shorter: 20, total: 300 })
+  expect(headFiguresIn(run, 0)).toContain('30 of 300 partitions affected')
 })
 
 describe('"Decided by"', () => {

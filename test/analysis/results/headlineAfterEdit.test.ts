@@ -12,6 +12,7 @@ import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { shownTitle } from '../../../src/base/scenario/shownTitle.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { headFiguresIn } from '../../support/results.ts'
 import { editedPreset } from '../../support/run.ts'
 import scaleOut from './cases/scale-out.json'
 
@@ -21,16 +22,14 @@ function edited(link: string, values: object) {
   return { ...runScenario(Object.entries(values).reduce(set, { ...scenario, preset: link })), question: picture }
 }
 
-test('a record that now fails enters a headline that would be an all-clear', () => {
+test('a record that now fails gets a note below a headline that would be an all-clear', () => {
   const run = edited('twice', { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 })
-  expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/, but the record fails after 30\ss$/)
+  expect(textsOf([findUrgentNote(notesOf(run, [0, 1]))])[0]).toMatch(/the producer reports 1\srecord as failed/)
 })
 
-test('records that now fail get the first note below any other headline', () => {
+test('records that now fail are in the heads below any other headline', () => {
   const run = edited('frozen', { 'request.timeout.ms': 2000, 'delivery.timeout.ms': 3000 })
-  expect(textsOf([findUrgentNote(notesOf(run, [0, 1]))])[0]).toMatch(
-    /fails to send \d+\srecords with a crash, and \d+ with a freeze/,
-  )
+  for (const variant of [0, 1]) expect(headFiguresIn(run, variant).join()).toMatch(/\d+ records failed/)
 })
 
 test('the explanation names pre-vote also with 5 voters', () => {

@@ -69,7 +69,7 @@ test.each([
     'the group never gets a coordinator',
     '#c1.e.endless.1&faults=3&f3=move-coordinator,1,400000&v1.name=max.poll.records%3D1000&v1.max.poll.records=1000&v3.max.poll.records=1000&preset=endless&range=0,1800000&question=rebalances,poll&was=endless.1.8827b61b',
     'lines',
-    /^Only the coordinator can give partitions/,
+    /^Only the coordinator removes members and starts rebalances, and the group has none/,
   ],
   [
     'no other consumer could take over',

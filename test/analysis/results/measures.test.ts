@@ -69,10 +69,10 @@ test('all variants are compared on the most serious measure, unless the user cho
   for (const figure of figures({ ...pause, measure: 'leaderless' })) expect(figure).toMatch(/\d ms/)
 })
 
-test('the headline names the variant whose outcome differs, even if 2 others are open', () => {
+test('the variant whose outcome differs is compared by default, but does not replace a chosen one', () => {
   expect(chooseCompared(runOf(pause))).toEqual([0, 1])
   expect(headlineTextsOf(pause, [0, 2]).sentence).toBe(
-    'The quorum holds 1 election with fetch timeout 700 ms, but no elections with fetch timeout 2000 ms',
+    'With fetch timeout 2000 ms and with fetch timeout 1500 ms, the quorum holds no elections',
   )
 })
 

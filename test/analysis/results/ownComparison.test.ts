@@ -6,12 +6,11 @@ import { headlineOf } from '../../../src/analysis/answer/lead.ts'
 import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { changePrefix } from '../../../src/analysis/results/headline/earlierFigure.ts'
-import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
+import { stateMeasure } from '../../../src/analysis/results/headline/statements.ts'
 import { formatMeasureAmount, measuresBySeverity } from '../../../src/analysis/results/measures.ts'
 import { COMPARISON, findUrgentNote, textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { joinWords } from '../../../src/base/core/wording.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { setVariantName } from '../../../src/base/scenario/edit/edit.ts'
 import { isProposal } from '../../../src/base/scenario/edit/proposal.ts'
@@ -24,7 +23,7 @@ import { withPageQuestion } from '../../../src/entry/cli/snapshot.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { formatOwnTable, marksOf, ownAnswerOf } from '../../support/ownSituation.ts'
 import { CUT_OFF_CONTROLLERS, withProposal, withValues } from '../../support/proposals.ts'
-import { withTable } from '../../support/results.ts'
+import { headFiguresIn, withTable } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const PAIR = [0, 1] as const
@@ -53,7 +52,9 @@ test('a proposal that only lets fewer partitions wait has an effect', () => {
   // With several requests in flight, acks=1 would also put records out of order.
   const inOrder = { 'max.in.flight.requests.per.connection': 1 }
   const run = drawn(withValues(withValues(decode(link).scenario, 0, inOrder), 1, inOrder))
-  expect(headline(run)).toMatch(/in 8 more\) today and in 4 of 12 with the proposal/)
+  const heads = PAIR.map((variant) => headFiguresIn(run, variant))
+  expect(heads[0].join()).not.toContain('partitions affected')
+  expect(heads[1]).toContain('4 of 12 partitions affected')
   // The longest wait is about the same, so a table with only that wait would say that nothing differs.
   expect(tableText(withTable(run, PAIR))).toMatch(/12 of 12 partitions wait.*4 of 12 partitions wait/)
 })
@@ -77,12 +78,10 @@ describe('laws', () => {
     (name, scenario) => {
       for (const proposal of proposalsFor(scenario, Number(name.split(' ')[1]))) {
         const run = runScenario(proposal)
-        for (const measure of measuresBySeverity(run)) {
-          const asked = { ...run, question: { measure, timers: [] } }
-          const { id, sentence } = mainStatementOf(asked, PAIR)
-          if (!/in both variants/i.test(joinWords(sentence))) continue
+        for (const id of measuresBySeverity(run)) {
+          if (!/in both variants/i.test(stateMeasure(run, id, PAIR))) continue
           // Each variant gets the same statement if it is alone.
-          const [today, ofProposal] = PAIR.map((variant) => joinWords(mainStatementOf(asked, [variant]).sentence))
+          const [today, ofProposal] = PAIR.map((variant) => stateMeasure(run, id, [variant]))
           expect(ofProposal, id).toBe(today)
           expect(run.readings[1][id].fails, id).toBe(run.readings[0][id].fails)
         }
@@ -109,31 +108,28 @@ describe('the headline', () => {
     )
   })
 
-  test('names both variants at its end if the second proposal changes nothing', () => {
+  test('names both variants if the second proposal changes nothing', () => {
     const { scenario } = presetOf('my-crash')
     const [today, first] = withProposal(scenario, { 'session.timeout.ms': 10_000 }).variants
     const [, second] = withProposal(scenario, { 'max.poll.interval.ms': 600_000 }).variants
     const run = drawn({ ...scenario, variants: [today, first, { ...second, name: 'Proposal 2' }] })
-    expect(headline(run, [0, 2])).toMatch(/^Reading stops .*, both today and with max.poll.interval.ms=600000$/)
+    expect(headline(run, [0, 2])).toMatch(/^Today and with proposal 2, reading stops for \d+ s$/)
   })
 
   test('has both values of a small difference', () => {
     expect(headline(proposed('my-crash', { 'session.timeout.ms': 44_000 }))).toMatch(/47 s today, and for 45 s with/)
   })
 
-  test('of an old link names the result that differs, and its explanations become one', () => {
+  test('of an old link has the result that differs in its heads, and its explanations become one', () => {
     const run = drawn(decode(CUT_OFF_CONTROLLERS).scenario)
-    expect(headline(run)).toMatch(
-      /he quorum has no leader for 4 s with fetch timeout 2 s, and for 7 s with fetch timeout 5 s$/,
-    )
+    const heads = PAIR.map((variant) => headFiguresIn(run, variant).join())
+    expect(heads).toEqual([expect.stringMatching(/\b4 s/), expect.stringMatching(/\b7 s/)])
     expect(writtenTextsOf(run, PAIR)).toEqual([expect.stringContaining('only after their fetch timeout. ')])
   })
 
-  test('stays with the chosen measure, and goes on with the problem that differs', () => {
+  test('stays with the chosen measure, and the table has the problem that differs', () => {
     const run = drawn({ ...decode(CUT_OFF_CONTROLLERS).scenario, measure: 'elections' })
-    expect(headline(run)).toMatch(
-      /^In both variants, the quorum holds 2 elections, but the quorum has no leader for 4 s /,
-    )
+    expect(headline(run)).toBe('In both variants, the quorum holds 2 elections')
     expect(tableText(run)).toMatch(/4 s \| 7 s/)
   })
 

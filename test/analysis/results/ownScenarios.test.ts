@@ -10,7 +10,7 @@ const crash = (at: string) => [{ kind: 'crash', node: 0, at }]
 test.each<[string, object, RegExp]>([
   ['a session timeout that a broker rejects', { lab: 'groups', world: { faults: crash('10s') }, variants: [{ config: { 'session.timeout.ms': '5s' } }] }, /INVALID_SESSION_TIMEOUT/],
   ['a setting without an effect', { lab: 'groups', variants: [{ config: { 'group.consumer.session.timeout.ms': '50s' } }] }, /applies only with group.protocol=consumer/],
-  ['a fault of a consumer that has the partition in some runs', { lab: 'groups', world: { workload: { partitions: 1 }, faults: crash('20s') } }, /^In 3\d of 100 runs, reading stops for 4\d\ss/],
+  ['a fault of a consumer that has the partition in some runs', { lab: 'groups', world: { workload: { partitions: 1 }, faults: crash('20s') } }, /In 3\d of 100 runs, reading stops for 4\d\ss/],
   ['a fault of a consumer without partitions', { lab: 'groups', view: { drawnRun: 0 }, world: { workload: { partitions: 1 }, faults: crash('20s') } }, /consumer 1 does not stop any reads/],
   ['the lag of skipped time', { lab: 'groups', until: '1h', measure: 'lag', world: { nodes: 1, faults: crash('20s') } }, /a lag of 143,2\d\d records/],
   ['records that are due after the end', { lab: 'requests', until: '10s', world: { faults: [{ kind: 'black hole', node: 0, at: '5s' }], workload: { calls: [{ what: 'send', count: 10, every: '30s' }] } } }, /so its results are not final.* fails to send 3 records/],
@@ -21,6 +21,6 @@ test.each<[string, object, RegExp]>([
 ])('%s', (_, input, expected) => {
   const read = fromFile(JSON.stringify({ until: 'auto', ...input }))
   assert('scenario' in read, JSON.stringify(read))
-  const { headline, reason, note } = testedReportOf(read.scenario)
-  expect(`${headline}. ${reason} ${note}`).toMatch(expected)
+  const { headline, reason, note, caveats = [] } = testedReportOf(read.scenario)
+  expect(`${headline}. ${reason} ${note} ${caveats.join(' ')}`).toMatch(expected)
 })

@@ -3,13 +3,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { headlineText } from '../../../src/analysis/answer/headline.ts'
-import { headlineOf } from '../../../src/analysis/answer/lead.ts'
+import { headlineOf, leadOf } from '../../../src/analysis/answer/lead.ts'
 import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
-import { statedMeasures } from '../../../src/analysis/results/headline/topics.ts'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
 import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
-import { textsOf } from '../../../src/analysis/results/notes/note.ts'
-import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { extraTimerOf, questionAfterEdit, questionOf } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { initialRange } from '../../../src/analysis/results/view.ts'
@@ -28,6 +25,7 @@ import { type Scenario, withWorld } from '../../../src/base/scenario/scenario.ts
 import { worldOf } from '../../../src/base/scenario/variantWorld.ts'
 import { PROCESS } from '../../../src/simulation/cluster/trace/events.ts'
 import { exampleIds } from '../../support/examples.ts'
+import { headFiguresIn, otherResultsOf } from '../../support/results.ts'
 import { sampledInputs, sampledRuns } from '../../support/sample.ts'
 
 type Edit = (scenario: Scenario) => Scenario
@@ -113,7 +111,7 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
       // Without consumers, nothing is read.
       const hasMeasure = inputOf(run.scenario, 'consumers')?.get(run.scenario, 0) !== 0
       if (hasMeasure) expect.soft(run.question, about).toEqual(picture)
-      expect.soft(statedMeasures(run, comparedOf(run))[0], about).toBe(run.question.measure)
+      expect.soft(leadOf(run, comparedOf(run)).measure, about).toBe(run.question.measure)
       if (!edits.some(({ canRename }) => canRename))
         expect.soft(variantNamesOf(run.scenario), about).toEqual(variantNamesOf(scenario))
       if (labOf(scenario).measures[picture.measure].unit === 'ms')
@@ -134,12 +132,10 @@ describe('the question', () => {
   test('stays where a command chooses the most serious measure', () => {
     const run = example('killed-or-frozen', set('request.timeout.ms', 2000), set('delivery.timeout.ms', 3000))
     expect([chooseMainMeasure(run), chooseMainMeasure({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
-    const losses = (of) => notesOf(of, [0, 1]).filter(({ id }) => id === 'harm')
-    expect(losses(run)).toMatchObject([{ action: { measure: 'failed' } }])
-    expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toHaveLength(1)
+    for (const variant of [0, 1]) expect(headFiguresIn(run, variant).join()).toMatch(/\d+ records failed/)
     const picked = edited(run, (scenario) => setMeasure(scenario, 'failed'))
     expect(picked.question).toEqual({ measure: 'failed', timers: expect.arrayContaining(['delivery']) })
-    expect(losses(picked)).toEqual([])
+    expect(otherResultsOf(picked, [0, 1])).toEqual([])
     expect(edited(picked, (scenario) => setMeasure(scenario, undefined)).question).toBe(run.question)
   })
 
@@ -175,9 +171,9 @@ const IDLE = 'connections.max.idle.ms'
 test.each<[id: string, words: RegExp, edits: Edit[]]>([
   ['killed-or-frozen', /with a killed broker, and do not stop without a fault$/, [(scenario) => removeFault(scenario, 1)]],
   ['duplicates', /with idempotence off, .* with idempotence on$/, [set('fault.1.length', 19_000), set('request.timeout.ms', 5000)]],
-  ['idle-connection', /with a 540 s idle timeout, .* with a 200 s idle timeout$/, [set(IDLE, 200_000, [1])]],
-  ['idle-connection', /with a 540 s idle timeout, .* with a 200 s idle timeout$/, [set(IDLE, 600_000, [1]), set(IDLE, 200_000, [1])]],
-  ['idle-connection', /with a 200 s idle timeout, .* with a 300 s idle timeout$/, [set(IDLE, 200_000, [0]), set(IDLE, 300_000, [1])]],
+  ['idle-connection', /with idle timeout 540 s, .* with idle timeout 200 s$/, [set(IDLE, 200_000, [1])]],
+  ['idle-connection', /with idle timeout 540 s, .* with idle timeout 200 s$/, [set(IDLE, 600_000, [1]), set(IDLE, 200_000, [1])]],
+  ['idle-connection', /with idle timeout 200 s, .* with idle timeout 300 s$/, [set(IDLE, 200_000, [0]), set(IDLE, 300_000, [1])]],
   ['idle-connection', /with the default idle timeout, .* with a short idle timeout$/, [set('request.timeout.ms', 5000)]],
   ['zookeeper-or-kraft', /with ZooKeeper.* with KRaft/, [set('request.timeout.ms', 10_000)]],
 ])('a name of %s says what differs: %s', (id, words, edits) => expect(headline(example(id, ...edits))).toMatch(words))

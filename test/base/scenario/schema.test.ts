@@ -120,10 +120,10 @@ describe('docs/scenario.md', () => {
       [
         "Writes stop for 10 s",
         "The client waits 20 s for metadata in “Defaults”, and 2.3 s in “Short timeout”",
-        "The producer fails to send 4 records (TimeoutException) in “Fail fast”, but no records fail in “Defaults”. The slowest record is delivered after 20 s in “Defaults”, and fails after 5 s in “Fail fast”",
+        "The producer fails to send 4 records (TimeoutException) in “Fail fast”, but no records fail in “Defaults”",
         "Writes stop for 12 s in “Defaults”, and for 6.1 s in “Short timeouts”",
         "The quorum holds 2 elections in “Defaults”, but no elections in “Long timeout”",
-        "The partition loses 1 acknowledged record with acks=1, and does not acknowledge any with acks=all",
+        "The partition loses 1 acknowledged record in “acks=1”, and does not acknowledge any in “acks=all”",
         "Reading stops for 47 s in “Defaults”, and for 11 s in “Short session”",
       ]
     `)

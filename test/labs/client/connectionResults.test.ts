@@ -167,7 +167,7 @@ describe('the result for a leader is when the first attempt fails', () => {
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
       expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
-        `"Broker 1 is killed at 1 s and restarts at 5 s. The result depends on the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms causes the difference between the variants."`,
+        `"Broker 1 is killed at 1 s and restarts at 5 s. The result depends on the length of the fault. 3.9, max reconnect backoff 5 s: reconnect.backoff.max.ms causes the difference between the variants."`,
       )
     })
   })

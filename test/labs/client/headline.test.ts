@@ -39,19 +39,19 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). Kafka 2.6 (another seed): The client has no connection timeout, so each attempt lasts until Linux gives up after 127 s. The client can then pick the same broker again. The result depends on the kernel (tcp_syn_retries=6). The difference is due to chance, because the variants have different random seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes 127 s. The result depends on the kernel (tcp_syn_retries=6). Kafka 2.6, another seed: The client has no connection timeout, so each attempt lasts until Linux gives up after 127 s. The client can then pick the same broker again. The result depends on the kernel (tcp_syn_retries=6). The difference is due to chance, because the variants have different random seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Backoff up to 10 s: reconnect.backoff.max.ms causes the difference between the variants.',
+    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Kafka 3.9, backoff up to 10 s: reconnect.backoff.max.ms causes the difference between the variants.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): The client waits 10 s for a backoff (retry.backoff.ms=100). The result depends on retry.backoff.max.ms=1000. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). KIP-1102 introduced this behavior. reconnect.backoff.max.ms causes the difference between the variants.',
+    'Kafka 3.9, rebootstrap: The client waits 10 s for a backoff (retry.backoff.ms=100). The result depends on retry.backoff.max.ms=1000. Kafka 4.0, SYN loss: The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). KIP-1102 introduced this behavior. reconnect.backoff.max.ms causes the difference between the variants.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -98,7 +98,7 @@ describe('edited scenarios', () => {
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6',
-      'Kafka 2.6: Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault. Kafka 3.9 (max block time 1 s): Broker 1 is offline from 0 s to 5.5 s. The limit is max.block.ms=1000.',
+      'Kafka 2.6: Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault. Kafka 3.9, max block time 1 s: Broker 1 is offline from 0 s to 5.5 s. The limit is max.block.ms=1000.',
     ],
     [
       'a broker that does not respond',
@@ -108,7 +108,7 @@ describe('edited scenarios', () => {
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
       'The client waits 2.4 s for metadata with Kafka 0.9 (request timeout 2 s), and 5.1 s with Kafka 3.9 (request timeout 5 s)',
-      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=2000. Kafka 3.9 (request timeout 5 s): Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=5000.',
+      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9, request timeout 2 s: Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=2000. Kafka 3.9, request timeout 5 s: Broker 1 keeps the connection open, but does not answer the request. The client closes the connection after request.timeout.ms=5000.',
     ],
     [
       'a failure that only 1 variant detects',
@@ -125,8 +125,8 @@ describe('edited scenarios', () => {
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
-      'Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): The run stops at 0 ms, before there is a result',
-      'Broker 1 refuses connections. Kafka 2.6 (reconnect backoff 0 ms, retry backoff 0 ms): There is no result to test. Kafka 2.7: The client can only ask broker 1 for metadata, and that broker does not work. So no timeout can help. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
+      'Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops at 0 ms, before there is a result',
+      'Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: There is no result to test. Kafka 2.7: The client can only ask broker 1 for metadata, and that broker does not work. So no timeout can help. Kafka 2.6, reconnect backoff 0 ms, retry backoff 0 ms: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

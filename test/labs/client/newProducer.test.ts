@@ -87,7 +87,7 @@ test('without idempotence, a new producer runs like any other', () => {
 test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
-      "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8. The client waits 10 s for its producer ID with Kafka 3.9",
+      "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
       "Broker 1 is offline. The same happens to broker 2. Kafka 3.9: Broker 2 is offline, so an attempt to connect gets no answer and no error. The producer has to wait for that broker to ask for its producer ID. The result depends on socket.connection.setup.timeout.ms=10000. This release has the new default enable.idempotence=true (KIP-679). Kafka 2.8: Since Kafka 2.7 (KIP-601), the client has its own connection timeout. If a broker does not answer within 10 s, the client tries the next one. The result depends on socket.connection.setup.timeout.ms=10000.",
       "producer ID after 10 s",
       "send() succeeded",
@@ -99,7 +99,7 @@ test('the results say that the ID is late', () => {
 test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
-      "In all 3 variants, the client waits 6 ms for metadata, but the client never gets its producer ID with Kafka 3.9",
+      "With Kafka 3.9 and in “Kafka 3.9 without idempotence”, the client waits 6 ms for metadata. The client never gets its producer ID with Kafka 3.9",
       "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds. So it does not have to wait for any other broker.",
       "no producer ID",
       "send() succeeded",

@@ -88,5 +88,5 @@ test('the story of a count goes on to its last event', () => {
 test('the name of a variant follows its poll interval', () => {
   const example = latestScenario('endless-rebalances')
   const renamed = renameOutdatedVariants(example, setSetting(example, 2, 'max.poll.interval.ms', 1_200_000))
-  expect(variantName(renamed, 2)).toContain('1200 s poll interval')
+  expect(variantName(renamed, 2)).toContain('max poll interval 1200 s')
 })

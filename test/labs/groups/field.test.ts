@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { parse } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 import { testedReportOf } from '../../support/results.ts'
+import { runOf } from '../../support/run.ts'
 
 const fileAt = (path: string): object => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
 
@@ -25,7 +26,8 @@ const largest = {
 
 test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeout', () => {
   const { headline, reason, variants } = reportOf(fileAt('field/fifty-consumers.json'))
-  expect(headline).toMatch(/^Reading stops for .* on 2 partitions/)
+  expect(headline).toMatch(/^Reading stops for 4\d\ss$/)
+  expect(runOf(parse(fileAt('field/fifty-consumers.json'))).readings[0].unread.scope).toMatchObject({ longest: 2 })
   expect(reason).toMatch(/Consumer 31 is killed.*session.timeout.ms=45000/)
   expect(variants[0].measures.unread.value).toBeGreaterThanOrEqual(42_000)
   expect(variants[0].measures.unread.value).toBeLessThanOrEqual(48_000)

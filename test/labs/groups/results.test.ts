@@ -55,19 +55,19 @@ function firstScreen(scenario: Scenario, eventLimit?: number): string {
 
 // biome-ignore format: a case is one line.
 const edits: readonly (readonly [id: string, what: string, change: Edit, expected: RegExp])[] = [
-  ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /^In both variants, reading stops for 5 s on 2 partitions\n/],
+  ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /^In both variants, reading stops for 5 s\n/],
   ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
-  ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /^Reading stops for 7\.\d s with Kafka 2.8, and for 45 s with Kafka 4.4/],
+  ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /^Reading stops for 7\.\d s with Kafka 2.8, and for 45 s in “Kafka 4.4, consumer protocol”/],
   ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9.5 s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /^In both variants, the group has 12 rebalances/],
-  ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, reading stops for 15 s on 1 partition\n/],
+  ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, reading stops for 15 s\n/],
   ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /^In both variants, 1 consumer times out/],
-  ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, reading stops for 4 s on 1 partition/],
-  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In all 3 variants, the group has 1 rebalance/],
-  ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with max.poll.records=429/],
-  ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
-  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up with auto-commit every 5 s/s],
-  ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /Auto-commit every 2 s: /],
+  ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, reading stops for 4 s\n/],
+  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^With .*=428.* and with .*, the group has 1 rebalance\. .*\n.*\n(1 rebalance, 6 s unread( \| |\n)){3}/],
+  ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with [^,]*max.poll.records=429/],
+  ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with group.protocol=consumer/],
+  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up in “auto-commit every 5 s”/s],
+  ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /auto-commit interval 2 s: /],
   ['slow-batch', 'no fault', changeFault({ on: false }), /the group keeps up\n/],
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch.*leaves the group/],
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats after max.poll.interval.ms=3000/],
@@ -76,7 +76,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['slow-batch', 'a second fault', (scenario) => withFault(scenario, { kind: 'close', node: 2, at: 1000, on: true }), /Consumer 2 needs 5 s for one batch, and does not call poll.*leaves the group/],
   ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /Consumer 2 needs 5 s for one batch at 6 s. Consumer 2 is killed at 8.5 s.*session.timeout.ms=1500/],
-  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s on 2 partitions\n.*Consumer 2 does not poll while it waits in commitSync\(\)/],
+  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s\n.*Consumer 2 does not poll while it waits in commitSync\(\)/],
   ['slow-batch', 'a slightly slow link', changeFault({ kind: 'slow link', slower: 100 }), /the group keeps up\n/],
   ['slow-batch', 'the limits of a broker', withSessionLimits, /Reading never resumes.*every join fails with INVALID_SESSION_TIMEOUT. The result depends on session.timeout.ms=1500/s],
   ['kip-62', 'one variant', (scenario) => removeVariant(scenario, 1), /^Reading stops .* 1 consumer removed/s],
@@ -93,10 +93,10 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
   ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Reading stops.*at least 20 s.*\n.*Consumer 2 is killed.*=45000.*This happens only in a longer run/s],
-  ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^With static members, reading stops for 50 s .*, but the group has 1 rebalance instead of 11/],
-  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\. A consumer times out 8 times within 30 min\n.*max.poll.interval.ms=300000/],
+  ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^Reading stops for 2.9 s in “dynamic members”, and for 50 s in “static members”\n.*\n.*11 rebalances \| .*1 consumer removed/],
+  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000.*\n.*removed 8 times/],
   ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch.*leaves the group only after max.poll.interval.ms=300000.*This happens only in a longer run/],
-  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^With cooperative rebalancing, the group processes 484 records twice, but other consumers never stop/],
+  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^The group processes 484 records twice in “cooperative rebalancing”, but does not repeat any in “eager rebalancing”\n/],
 ]
 
 test.each(ownScenarios)('a scenario without a preset: %s', (_, id, change, expected) => {

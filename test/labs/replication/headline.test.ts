@@ -7,7 +7,7 @@ import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { reasonsIn } from '../../support/reasons.ts'
-import { expectCompleteTexts, firstEventOf, headlineTextsOf } from '../../support/results.ts'
+import { expectCompleteTexts, firstEventOf, headFiguresIn, headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -30,15 +30,15 @@ test('a single variant is the only subject', () => {
 
 test('an empty schedule acknowledges nothing', () => {
   expect(texts(setReplication(first, { schedule: '' }))).toEqual([
-    'Kafka 0.8.1: In all 4 variants, no write succeeds',
+    'In “Kafka 0.8.1, acks=0” and in “Kafka 0.8.1, acks=1”, no write succeeds',
     'The producer does not send a record in these steps, so there is nothing to reject or to lose.',
   ])
 })
 
 test('a smaller difference does not hide a loss in both variants', () => {
-  expect(texts(presetScenario('acks-three-two-crashes'), [0, 1])[0]).toMatch(
-    /With acks=3 and with acks=all, the partition loses 1 acknowledged record\. The partition blocks further writes with acks=3/,
-  )
+  const scenario = presetScenario('acks-three-two-crashes')
+  expect(texts(scenario, [0, 1])[0]).toMatch(/acks=3.* and .*acks=all.*, the partition loses 1 acknowledged record$/)
+  expect(headFiguresIn(runOf(scenario), 0)).toContain('writes blocked')
 })
 
 test('no setting is blamed when all brokers are down', () => {
@@ -57,7 +57,7 @@ test.each([
 })
 
 test('a run that stops at its event limit claims no result', () => {
-  expect(texts(first, [1, 3], 5)[0]).toBe('acks=1: The run stops at step 2, before there is a result')
+  expect(texts(first, [1, 3], 5)[0]).toBe('Kafka 0.8.1, acks=1: The run stops at step 2, before there is a result')
 })
 
 test('any two variants and any schedule have well-formed texts that report a loss', () => {

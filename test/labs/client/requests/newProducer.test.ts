@@ -72,7 +72,7 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In all 3 variants, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). Broker 1 keeps the connection open, but does not answer the request. The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails."`,
+      `"With Kafka 3.9 and in “Kafka 3.9 without idempotence”, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). Broker 1 keeps the connection open, but does not answer the request. The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails."`,
     )
   })
 
