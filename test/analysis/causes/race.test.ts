@@ -21,10 +21,11 @@ const adminWith = (selectOvershootMs: number) => ({
 })
 
 test.each([1, 0])('with a select() that is %i ms late, an admin client fails in some runs, without a count', (late) => {
-  const { headline, chance, variants } = analyze(adminWith(late))
-  expect(headline).toMatch(/^In some starts, /)
+  const { headline, caveats, chance, variants } = analyze(adminWith(late))
+  // If the drawn run does not fail, a note says that others do.
+  expect(late ? headline : caveats[0]).toMatch(late ? /fails after 60 s/ : /^In some runs.*fails after 60 s/)
   expect(chance).toMatch(/30 to 60 s.*select\(\)/)
-  expect(`${headline} ${chance}`).not.toMatch(/\d+ of \d+ runs/)
+  expect([headline, ...caveats, chance].join(' ')).not.toMatch(/\d+ of \d+ runs/)
   expect(variants[0].sometimes.measure).toBe('blocked')
 })
 
