@@ -6,6 +6,7 @@ import { findUnprovenWinner } from '../results/headline/openComparison.ts'
 import { chooseResultTone } from '../results/headline/resultTone.ts'
 import { listCompared, nameVariants, wordResult } from '../results/headline/statements.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
+import { isBad } from '../results/measures.ts'
 import { describeCountedPeriod } from '../results/notes/runLength.ts'
 import { distributionOf } from '../results/outcomes/distribution.ts'
 import type { Compared, Headline } from '../results/result.ts'
@@ -25,7 +26,8 @@ export function leadOf(run: Run, compared: Compared): AnswerLead {
   if (doubt) return { ...lead, doubt }
 
   const variants = listCompared(compared)
-  const canBeGood = isGoodNews(run, measure, variants)
+  const isUnproven = findUnprovenWinner(run, measure, variants) !== undefined
+  const canBeGood = (variant: number): boolean => !isUnproven && isAllClear(run, measure, variant)
   const results = variants.flatMap((variant): AnswerResult[] => {
     const words = wordResult(run, measure, variant, compared)
     const tone = chooseResultTone(run, measure, variant)
@@ -35,8 +37,11 @@ export function leadOf(run: Run, compared: Compared): AnswerLead {
   return { ...lead, results, period: describeCountedPeriod(run, variants, measure) }
 }
 
-/** Green reads as an all-clear. So a variant does not get it if other runs have the harm, or if its run is too short to tell. */
-function isGoodNews(run: Run, id: string, variants: readonly number[]): (variant: number) => boolean {
-  const isUnproven = findUnprovenWinner(run, id, variants) !== undefined
-  return (variant) => !isUnproven && !distributionOf(run, id, variant)?.harmed.length
+/** Green reads as an all-clear. So a variant does not get it if it has another problem, or if other runs have this one. */
+function isAllClear(run: Run, id: string, variant: number): boolean {
+  const { measures } = labOf(run.scenario)
+  const readings = run.readings[variant]
+  const hasProblem = Object.keys(readings).some((each) => isBad(readings[each]) && !measures[each].isHarmless)
+  if (hasProblem || readings[id]?.hasNothingToCount) return false
+  return !distributionOf(run, id, variant)?.harmed.length
 }

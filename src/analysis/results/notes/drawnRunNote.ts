@@ -14,9 +14,9 @@ import { phraseOf } from '../headline/variantPhrase.ts'
 import type { ForcedChoice } from '../labModel.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { isInMillis } from '../measures.ts'
-import { compareAmounts } from '../outcomes/amount.ts'
+import { compareAmounts, isHarm } from '../outcomes/amount.ts'
 import { createRunsWriter, isAmountText } from '../outcomes/cell.ts'
-import { distributionOf } from '../outcomes/distribution.ts'
+import { distributionOf, formatShare } from '../outcomes/distribution.ts'
 import { markOf } from '../outcomes/marks.ts'
 import { delayOfFault } from '../outcomes/tableRuns.ts'
 import type { Compared } from '../result.ts'
@@ -103,7 +103,10 @@ function noteUntypicalRun(run: Run, compared: Compared): Note | undefined {
     // "The group keeps up" can be true of runs with very different values.
     if (usual === stateMeasure(run, id, compared, [variant])) continue
 
-    const text = `This run is an unusual one. Usually, ${usual}.`
+    const isUnlucky = isHarm(measure, run.readings[variant][id]) && !isHarm(measure, typical.reading)
+    const text = isUnlucky
+      ? `Only ${formatShare(distribution.harmed, distribution)} have this problem. Usually, ${usual}.`
+      : `This run is an unusual one. Usually, ${usual}.`
     const action = offerRun(run, id, variant, typical.run, true)
     return { id: DRAWN, level: 'fact', variants: [variant], text: [text], needsTrials: true, action }
   }
