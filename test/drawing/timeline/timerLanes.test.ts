@@ -48,7 +48,7 @@ test('a lane draws the request that the result has waited for', () => {
 test('a lane counts its expiries, or says why there is no wait', () => {
   const picture = pictureAt('frozen', { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
   expect([0, 1].map((variant) => laneOf(picture, variant, 'request').captions[0])).toEqual([
-    'Limit of 5 s for broker 1 not reached: the connection was refused',
+    'Limit of 5 s for broker 1 not reached. Later, the connection was refused',
     'Times out 4 times for broker 1, after 5 s each',
   ])
 })

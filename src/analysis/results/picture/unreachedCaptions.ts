@@ -3,7 +3,7 @@
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { type PeriodStop, type Timer, type TimerPeriod, termWithArticle } from '../../../base/core/timers.ts'
 import type { CaptionContext, CaptionSlots } from './captionSlots.ts'
-import { hasExpired, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
+import { hasExpired, hasFailedConnection, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
 
 /** Returns the captions for a lane whose last period does not expire. */
 export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, context: CaptionContext): string[] {
@@ -19,8 +19,15 @@ export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, cont
       `${limit} limit`,
     ]
 
-  const reason = reasonOf(slots, shown, context)
   const shortest = [`Limit of ${limit} not reached`, `${limit} limit`]
+  // The drawn period is over before the connection fails, so the failure is not what ends it.
+  const { failure } = shown
+  if (failure?.stoppedBy && !hasFailedConnection(last)) {
+    const later = `Later, ${FAILURES[failure.stoppedBy]}`
+    return [`Limit of ${limit}${formula}${where} not reached. ${later}`, `${shortest[0]}. ${later}`, ...shortest]
+  }
+
+  const reason = reasonOf(slots, shown, context)
   if (!reason) return [`Limit of ${limit}${formula}${where} not reached`, ...shortest]
 
   // For a timer that restarts all the time, the time that is left says how close it comes to expiring.
