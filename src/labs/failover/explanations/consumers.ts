@@ -10,7 +10,7 @@ import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
 import { COORDINATOR_MOVED } from '../../../simulation/cluster/trace/consumerEvents.ts'
-import { NO_LEADER } from '../../../simulation/cluster/trace/events.ts'
+import { NO_LEADER, SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
@@ -21,7 +21,7 @@ import { consumerName, isOldMemberPart } from '../consumers/results/parts.ts'
 import type { ConsumerPart, ReadPart } from '../consumers/results/readPeriods.ts'
 import { formatLength, longestOf } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
-import { brokerName, isLockedIn } from '../trace/queries.ts'
+import { brokerName, isLockedIn, isSessionExpiry } from '../trace/queries.ts'
 import type { GroupFacts } from './facts.ts'
 
 const NO_CONSUMER_WORKS: WrittenExplanation = {
@@ -35,9 +35,9 @@ export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Writ
   if (timer) return kind === 'session' ? groupWaitsForSession(facts, part, timer) : waitsForBroker(facts, part, timer)
   switch (kind) {
     case 'committing':
-      return coordinatorCannotMove(facts) ?? commitNeedsCoordinator(facts, part)
+      return coordinatorCannotMove(facts) ?? withBrokerSession(facts, part, commitNeedsCoordinator(facts, part))
     case 'no coordinator':
-      return coordinatorCannotMove(facts) ?? groupLacksCoordinator(facts)
+      return coordinatorCannotMove(facts) ?? withBrokerSession(facts, part, groupLacksCoordinator(facts))
     case 'rebalance':
       return partitionWaitsForRebalance(facts, part)
     case 'processing':
@@ -185,6 +185,23 @@ function coordinatorCannotMove({ input, setting }: GroupFacts): WrittenExplanati
     text: `With ${setting(clusterKeys.offsetsReplicas)}, only one broker can be the coordinator of the group. The consumers have to wait until that broker is back.`,
     suspects: [clusterKeys.offsetsReplicas],
     about: ['faults'],
+  }
+}
+
+/** Names the session of a broker, if a wait for the coordinator ends at the instant at which that session expires. */
+function withBrokerSession(
+  { trace, sessionKey, timersOf }: GroupFacts,
+  part: ConsumerPart,
+  explanation: WrittenExplanation,
+): WrittenExplanation {
+  const endsWithSession = eventsOfKind(trace, SESSION).some(
+    (event) => timeOf(trace, event) === part.to && isSessionExpiry(trace, event),
+  )
+  if (!endsWithSession) return explanation
+  return {
+    ...explanation,
+    text: `${explanation.text} The session of the failed broker has to expire first.`,
+    timers: timersOf(sessionKey),
   }
 }
 
