@@ -42,7 +42,9 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
   const change = baselineScenario && changeOf(input, scenario, variants, baselineScenario)
   const isNumber = input.bounds !== undefined
 
-  const label = labelFor(input, scenario, variants)
+  // The slider also edits the other variants with this value, but they can have another name for it.
+  const drawnVariants = variants.filter((variant) => drawn?.includes(variant) ?? true)
+  const label = labelFor(input, scenario, drawnVariants)
   const accessibleLabel = isSplit ? `${label}, ${nameVariants(scenario, variants, drawn)}` : label
   const range = sliderRangeOf(input)
 
@@ -62,7 +64,7 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
       {range && <ValueSlider input={input} variants={variants} label={accessibleLabel} range={range} />}
       <small className="input-note">
         <span className="input-key">
-          <DottedName text={subtitleOf(input, scenario, variants)} />
+          <DottedName text={subtitleOf(input, scenario, drawnVariants)} />
         </span>
         {change && !isNumber && <span className="earlier">was {change.was}</span>}
         {change && <ResetButton change={change} />}

@@ -11,7 +11,7 @@ export function shownKeyIn(input: Input, scenario: Scenario, variant: number): s
   return key && documentedKeyOf(key).replace(/^consumer\./, '')
 }
 
-/** The key of each client among these variants. Of several releases of one client, the last one counts. */
+/** The key of each client and group protocol among these variants. Of several releases of one client, the last one counts. */
 export function shownKeysOf(input: Input, scenario: Scenario, variants: readonly number[]): string[] {
   const byClients = new Map(
     variants.map((variant) => {
@@ -19,7 +19,9 @@ export function shownKeysOf(input: Input, scenario: Scenario, variants: readonly
       const key = shownKeyIn(input, scenario, variant)
       // The input is in bytes, but librdkafka's key can be in KiB. It is then shown as `key × 1024`.
       const factor = 1024 / Number(input.writtenIn?.(scenario, variant, 1024) ?? 1024)
-      const clients = `${usesLibrdkafka(own, 'producer')} ${usesLibrdkafka(own, 'consumers')}`
+      // With group.protocol=consumer, a setting of the broker takes the place of the client's.
+      const isOfBroker = key?.startsWith('group.consumer.') === true
+      const clients = `${usesLibrdkafka(own, 'producer')} ${usesLibrdkafka(own, 'consumers')} ${isOfBroker}`
       return [clients, factor === 1 ? key : `${key} × ${factor}`]
     }),
   )
