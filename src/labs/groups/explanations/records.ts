@@ -20,7 +20,7 @@ import { ASSIGNED, POLL_TIMEOUT } from '../../../simulation/group/trace/events.t
 import { SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../../../simulation/group/trace/rules.ts'
 import { suspectsOf } from '../../shared/group/events/suspects.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { caughtUpAt, countWorkingConsumers, isOverloaded, usualLagOf } from '../results/lag.ts'
+import { caughtUpAt, countWorkingConsumers, isAtCapacity, isOverloaded, usualLagOf } from '../results/lag.ts'
 import type { GroupEntry } from './facts.ts'
 
 /** Returns a rate per second, with decimals only if it is small. */
@@ -63,6 +63,11 @@ export const groupIsOverloaded: GroupEntry = ({ world }) => {
 export const groupIsFastEnough: GroupEntry = ({ world }) => {
   const busy = Math.min(countWorkingConsumers(world), world.partitions)
   if (busy === 0 || isOverloaded(world)) return undefined
+  if (isAtCapacity(world))
+    return {
+      text: 'In the end, a consumer can process its records exactly as fast as they arrive. So its lag stops growing, but does not shrink.',
+      suspects: listLoadSuspects(world),
+    }
   const arriving = formatRate(world.partitions / world.recordEvery)
   if (world.timePerRecord === 0)
     return { text: `The consumers need no time to process their ${arriving} records per second.` }
@@ -74,6 +79,7 @@ export const groupIsFastEnough: GroupEntry = ({ world }) => {
 
 export const groupKeepsUp: GroupEntry = (run) => {
   if (run.lag > usualLagOf(run.world)) return undefined
+  if (isAtCapacity(run.world)) return { text: 'Each consumer processes its records at least as fast as they arrive.' }
   const caughtUpMs = caughtUpAt(run)
   if (caughtUpMs === undefined) return { text: 'Each consumer processes its records faster than they arrive.' }
   return {

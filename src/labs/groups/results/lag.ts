@@ -68,15 +68,21 @@ function measureSecondHalf(run: GroupRun): LagGain {
 const readLagSamples = (trace: Trace): readonly number[] => (trace.series as GroupSeries).lag
 
 /** Returns whether the records of the busiest consumer arrive faster than it processes them. */
-export function isOverloaded(world: GroupWorld): boolean {
-  const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
+export const isOverloaded = (world: GroupWorld): boolean => busiestWorkMsOf(world) > world.recordEvery
+
+/** Returns whether the busiest consumer processes its records exactly as fast as they arrive. */
+export const isAtCapacity = (world: GroupWorld): boolean => busiestWorkMsOf(world) === world.recordEvery
+
+/** Returns the time that the busiest consumer needs for one record of each of its partitions. It is 0 without a consumer. */
+function busiestWorkMsOf(world: GroupWorld): number {
+  const { partitions, timePerRecord, latency, config, consumers } = world
   const consumerCount = countWorkingConsumers(world)
-  if (consumerCount <= 0) return false
+  if (consumerCount <= 0) return 0
   // Assignors spread the partitions evenly, so the busiest consumer has its share, rounded up.
   const mostPartitions = Math.ceil(partitions / consumerCount)
   // commitSync() takes a round trip for each batch.
   const commitMsPerRecord = consumers[0].commitsSync ? (2 * latency) / config.maxPollRecords : 0
-  return mostPartitions * (timePerRecord + commitMsPerRecord) > recordEvery
+  return mostPartitions * (timePerRecord + commitMsPerRecord)
 }
 
 /** A consumer works even while one of these faults lasts. */
