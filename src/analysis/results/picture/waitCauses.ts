@@ -126,7 +126,7 @@ function describeSeveralShares(wait: CaptionedWait, endingTimeout: Timer | undef
   const [largest] = wait.shares
   const largestTwo = wait.shares.slice(0, 2).sort((a, b) => a.from - b.from)
   const pairForms = describePair(largestTwo, wait)
-  if (!endingTimeout) return { details: [...pairForms, `, including ${describeShare(largest, wait)}`] }
+  if (!endingTimeout) return { details: [...pairForms, `, including ${describeShareAlone(largest, wait)}`] }
 
   const isOfEndingTimeout = (share: Share<EndedPart>): boolean => isTimed(share) && share.timerId === endingTimeout.id
   // The timeout that ends the wait also takes the largest share, in one expiry or in several.
@@ -151,4 +151,12 @@ function describePair(pair: readonly Share<EndedPart>[], wait: CaptionedWait): s
 /** Returns the time of a share with its name, such as `9 s session timeout`. */
 function describeShare(share: Share<EndedPart>, { isExact, context }: CaptionedWait): string {
   return `${formatResultDuration(share.total, isExact)} ${nameOfShare(share, context)}`
+}
+
+/** Returns the same for a share without the ones before it. "2 s until the fault ends" would seem to start with the wait. */
+function describeShareAlone(share: Share<EndedPart>, wait: CaptionedWait): string {
+  const waitsForFault = share.end === 'fault' && share.workFrom === undefined
+  const startsLater = wait.shares.some(({ from }) => from < share.from)
+  if (!waitsForFault || !startsLater) return describeShare(share, wait)
+  return `${formatResultDuration(share.total, wait.isExact)} of waiting for the fault to end`
 }
