@@ -12,7 +12,7 @@ import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import { countReachableVoters } from '../results/workingLeader.ts'
 import { findExpiredStateTimer, listSynWaits } from '../trace/queries.ts'
-import type { Entry, RunFacts } from './facts.ts'
+import type { Entry, Facts, RunFacts } from './facts.ts'
 import { faultTimesOf } from './leaderLoss.ts'
 import { describeMissingMajority, majorityOf, ONLY_VOTER } from './mechanisms.ts'
 
@@ -82,7 +82,7 @@ const explainWaitForMajority: Entry = (facts) => {
   const countsElections = measure === 'elections'
   const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
   if (countsElections && !hasPreVote && failsBeforeReturn)
-    return { text: `${shortage} The quorum holds elections before then, but nobody can win them.` }
+    return { text: `${shortage} The quorum starts elections earlier, but nobody can win until then.` }
   if (!countsElections && listSynWaits(trace, { from: backAt, to: gap.to }).length > 0)
     return {
       text: `${shortage} Even then, they have to wait for new connections, because TCP pauses longer and longer between its attempts.`,
@@ -115,6 +115,26 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   }
 }
 
+/** A shorter time without a majority adds too little to a gap to be worth a sentence. */
+const MIN_MENTIONED_SHARE = 0.25
+
+/** Adds a time without a majority that is too short to be the main reason for the gap. */
+export function withMajorityPause(
+  { trace, loss, measure }: Facts,
+  explanation: WrittenExplanation | undefined,
+): WrittenExplanation | undefined {
+  if (!loss || measure !== 'leaderless' || isAboutMajority(explanation)) return explanation
+  const pause = loss.withoutMajority.find((range) => lengthOf(range) >= MIN_MENTIONED_SHARE * lengthOf(loss.gap))
+  if (!pause || pause.to === trace.until) return explanation
+  return withConclusion(
+    explanation,
+    `From ${formatDuration(pause.from)} to ${formatDuration(pause.to)}, too few controllers can work together for a majority.`,
+  )
+}
+
+/** An explanation that is about the majority has no suspects. */
+const isAboutMajority = (explanation: WrittenExplanation | undefined): boolean => explanation?.suspects?.length === 0
+
 /** An election that succeeds can come before the loss of the majority, which matters more. */
 export function withLostMajority(
   run: RunFacts,
@@ -122,9 +142,7 @@ export function withLostMajority(
 ): WrittenExplanation | undefined {
   const { trace, world, readings } = run
   const staysWithoutLeader = readings.leaderless?.atLeast && !majorityAt(trace, world, trace.until - 1).exists
-  // An explanation that is about the majority has no suspects.
-  const isTold = explanation?.suspects?.length === 0
-  if (!staysWithoutLeader || isTold) return explanation
+  if (!staysWithoutLeader || isAboutMajority(explanation)) return explanation
   if (run.hasPreVote)
     return withConclusion(
       explanation,

@@ -33,6 +33,7 @@ import {
   majorityReturns,
   onlyVoter,
   withLostMajority,
+  withMajorityPause,
 } from './majority.ts'
 import { describeLoss, mentionPortion } from './mentions.ts'
 import { leaderRepeatsAnnouncement, observerSearches, threadLoops, threadSleeps } from './sideEffects.ts'
@@ -125,7 +126,7 @@ const isAboutNetwork = (explanation: WrittenExplanation | undefined): boolean =>
 
 /** The entries about a slow network describe a healthy run, so a fault that has taken the leader away is named first. */
 function explainDisruption(facts: Facts): WrittenExplanation | undefined {
-  const explanation = disruptions(facts)
+  const explanation = withMajorityPause(facts, disruptions(facts))
   if (!explanation || !facts.loss || !isAboutNetwork(explanation)) return explanation
   return {
     ...explanation,
