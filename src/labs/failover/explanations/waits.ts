@@ -159,20 +159,20 @@ function leadsAsLong({ periods }: Facts, part: WaitEpisode['part']): boolean {
   return periods.some((ofPartition) => ofPartition.some(coversPart))
 }
 
-/** Returns one sentence about a further portion of a wait. */
+/** Returns one sentence about a further portion of a wait, which can come before or after the main one. */
 export function mentionWait(facts: Facts, { main: { part }, amount }: Portion<WaitEpisode>): WrittenExplanation {
   const time = formatResultDuration(amount)
-  if (part.kind === 'no consumer') return { text: `For another ${time}, no consumer is running.` }
+  if (part.kind === 'no consumer') return { text: `The wait also includes ${time} in which no consumer is running.` }
   if (isConsumerPart(part))
     return { text: `The consumers also wait ${time} for ${describeAwaited(facts.trace, part)}.` }
   const broker = facts.nameOf(part.broker, part)
   switch (part.kind) {
     case 'leader failed':
-      return { text: `For another ${time}, ${broker} is still the leader.` }
+      return { text: `The wait also includes ${time} in which ${broker} is still the leader.` }
     case 'follower failed':
-      return { text: `For another ${time}, the leader waits for its follower, ${broker}.` }
+      return { text: `The wait also includes ${time} in which the leader waits for its follower, ${broker}.` }
     case 'too few replicas':
-      return { text: `For another ${time}, too few replicas are in sync.` }
+      return { text: `The wait also includes ${time} in which too few replicas are in sync.` }
     case 'backoff':
       return { text: `The producer also pauses for ${time} between its attempts.` }
     case 'producer waits':
