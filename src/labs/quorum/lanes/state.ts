@@ -28,6 +28,7 @@ import {
 import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { FETCH_TIMER, LOG, MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET, RECORDS_APPENDED } from '../../../simulation/quorum/trace/rules.ts'
+import { keepsLeader } from '../results/elections.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeOf, raftNodeName } from '../trace/queries.ts'
@@ -56,7 +57,8 @@ type RunFacts = {
 export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const run = readRunFacts(trace, world)
   const labels = new Labels()
-  const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
+  const gapLabel = keepsLeader(trace, world) ? 'leader unavailable' : 'no leader'
+  const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at, gapLabel))
   return {
     id: 'state',
     name: 'Leader',
@@ -135,15 +137,15 @@ function findEventOfSpan(trace: Trace, startAt: number, state: StateInterval | u
   return faultEvent === NO_EVENT && state ? state.event : faultEvent
 }
 
-/** Returns the look of a whole quorum, which names the working leader with the highest epoch. */
-function findLookOfQuorum(run: RunFacts, at: number): Look {
+/** Returns the look of a whole quorum, which names the working leader with the highest epoch. Without one, it has `gapLabel`. */
+function findLookOfQuorum(run: RunFacts, at: number, gapLabel: string): Look {
   let leader: StateInterval | undefined
   for (const voter of run.world.voters) {
     const state = findStateAt(run, voter, at)
     if (!state || !isWorkingLeader(run, voter, at)) continue
     if (!leader || state.epoch > leader.epoch) leader = state
   }
-  if (!leader) return { tone: 'plain', label: 'no leader', state: undefined }
+  if (!leader) return { tone: 'plain', label: gapLabel, state: undefined }
   return { tone: 'leads', label: `${raftNodeName(run.trace, leader.node)} leads`, state: leader }
 }
 

@@ -24,7 +24,7 @@ import {
   type StateInterval,
   stateBefore,
 } from './history.ts'
-import { isConnectedToMajority } from './workingLeader.ts'
+import { isConnectedToMajority, listLeaderlessGaps } from './workingLeader.ts'
 
 /** The timer or action that started an election. */
 export type Trigger = {
@@ -198,3 +198,7 @@ export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateIn
   electionsOf(trace, world).some(({ won }) => won)
     ? undefined
     : quorumHistory(trace).states.find(({ event }) => findExpiredStateTimer(trace, event) === 'check-quorum')
+
+/** Returns whether the same leader continues after each time in which it is unavailable. */
+export const keepsLeader = (trace: Trace, world: QuorumWorld): boolean =>
+  electionsOf(trace, world).length === 0 && listLeaderlessGaps(trace, world).at(-1)?.to !== trace.until

@@ -11,7 +11,7 @@ import { NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import type { quorumMeasures } from '../measures.ts'
 import type { QuorumWordingId } from '../wordings.ts'
-import { type Election, electionsOf, fetchTimeouts } from './elections.ts'
+import { type Election, electionsOf, fetchTimeouts, keepsLeader } from './elections.ts'
 import { observerRecovery, outageAt, quorumHistory } from './history.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { healthyTicksOf, isRepeat } from './repeats.ts'
@@ -82,8 +82,8 @@ function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading 
 
   const { event } = gaps[0]
   const lastsToEnd = lastGap.to === trace.until
-  const keepsLeader = !lastsToEnd && electionsOf(trace, world).length === 0
-  if (keepsLeader) return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, event }
+  if (keepsLeader(trace, world))
+    return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, event }
 
   // A quorum that changes its leader again and again can be between 2 leaders when the run ends. So a short last gap
   // after other gaps does not show that the leader is lost for good.
