@@ -9,6 +9,7 @@ import { chooseMainMeasure } from '../mainMeasure.ts'
 import {
   formatMeasureAmount,
   formatMeasureFigure,
+  isBad,
   isProblem,
   measuresBySeverity,
   writeFigureWords,
@@ -70,6 +71,8 @@ export function describeNoFailure(run: Run, variant: number): string {
 function isWorthNaming(run: Run, variant: number, measureId: string): boolean {
   const measure = labOf(run.scenario).measures[measureId]
   const reading = run.readings[variant][measureId]
+  // A flag is no count. One that is set but harmless, such as a pause before a lasting block, would contradict the result.
+  if (measure.isFlag) return isBad(reading)
   if (isProblem(measure, reading)) return true
   if (measure.unit !== 'count' || !reading?.value) return false
   // The count is harmless here. But if only another variant named it, it would seem to be 0.
