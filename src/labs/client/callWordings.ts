@@ -54,7 +54,7 @@ export const callWordings = {
       say`${a.name} returns a failed future after ${a.amount} ${a.variant}, and after ${b.amount} ${b.variant}`,
     pairWith: {
       'call returns': (a, b) =>
-        say`${a.name} returns a failed future after ${a.amount} ${a.variant}, and returns after ${b.amount} ${b.variant}`,
+        say`${a.name} returns a failed future after ${a.amount} ${a.variant}, and returns normally after ${b.amount} ${b.variant}`,
     },
   },
   'call never returns': shortWording(({ name, mark }) => say`${name} ${mark('never returns')}`, {
