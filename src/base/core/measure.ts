@@ -198,8 +198,6 @@ export type Reading<WordingId extends string = string> = {
 export type Scope = {
   readonly longest: number
   readonly shorter: number
-  /** The longest of those shorter waits, in ms. */
-  readonly shorterMs?: number
   readonly total: number
   /** Records for further partitions wait about as long, because the producer's buffer or a connection is full. */
   readonly holdsUpOthers?: true

@@ -22,38 +22,64 @@ import type { Run } from '../run.ts'
 import { offerRun } from './drawnRunNote.ts'
 import { HARM, LOSS, type Note } from './note.ts'
 
-type Statement = Pick<Note, 'variants' | 'text' | 'action' | 'needsTrials'>
+/** Work that is lost comes first, then work that fails, and then any other harm. */
+const LOST_RANK = 0
+const SERIOUS_RANK = 1
+const MILD_RANK = 2
+
+/** `runCount` is the number of runs with the harm. It is infinite if the drawn run has it. */
+type Statement = Pick<Note, 'variants' | 'text' | 'action' | 'needsTrials'> & {
+  readonly isSerious: boolean
+  readonly runCount: number
+}
 
 /** The runs of one variant that have a harm which the drawn run lacks. */
-type OtherRuns = { readonly variant: number; readonly runs: readonly MeasuredRun[]; readonly share: string }
+type OtherRuns = {
+  readonly variant: number
+  readonly runs: readonly MeasuredRun[]
+  readonly share: string
+  readonly isSerious: boolean
+}
 
-/** Returns the note about the most serious harm that the headline lacks, if there is one. */
+/** Returns the note about the most serious harm that the headline lacks, if there is one. Of mild ones, it is the most frequent. */
 export function noteHarm(run: Run, compared: Compared): Note | undefined {
   const { scenario } = ownRunOf(run)
   const ids = new Set([...labOf(scenario).outcomes.map(({ id }) => id), chooseMainMeasure(run)])
-  const lossesFirst = [...ids].sort((a, b) => Number(isLostWork(scenario, b)) - Number(isLostWork(scenario, a)))
-  for (const id of lossesFirst) {
+  const harms = [...ids].flatMap((id) => {
     const statement = stateDrawnHarm(run, id, compared) ?? stateOtherRuns(run, id, compared)
-    if (!statement) continue
-    // An unchanged example has its harm and its luck on purpose.
-    const level = isUnchangedPreset(scenario) ? 'fact' : 'warning'
-    return { ...statement, id: isLostWork(scenario, id) ? LOSS : HARM, level }
-  }
-  return undefined
+    if (!statement) return []
+    const rankOfOthers = statement.isSerious ? SERIOUS_RANK : MILD_RANK
+    return { ...statement, rank: isLostWork(scenario, id) ? LOST_RANK : rankOfOthers }
+  })
+  const leastRank = Math.min(...harms.map(({ rank }) => rank))
+  const worstHarms = harms.filter(({ rank }) => rank === leastRank)
+  const mostRuns = Math.max(...worstHarms.map(({ runCount }) => runCount))
+  const harm = worstHarms.find(({ runCount }) => leastRank < MILD_RANK || runCount === mostRuns)
+  if (!harm) return undefined
+
+  const { rank, isSerious: _isSerious, runCount: _runCount, ...note } = harm
+  // An unchanged example has its harm and its luck on purpose.
+  return { ...note, id: rank === LOST_RANK ? LOSS : HARM, level: isUnchangedPreset(scenario) ? 'fact' : 'warning' }
+}
+
+/** Returns whether the headline states no harm for a variant. A timeout that expires without a consequence is none. */
+function soundsHarmless(run: Run, variant: number): boolean {
+  const mainId = chooseMainMeasure(run)
+  return Boolean(labOf(run.scenario).measures[mainId].isHarmless) || !isBad(run.readings[variant][mainId])
 }
 
 /** The head of a variant has its other harms. So only a loss needs a note, and any harm behind an all-clear. */
 function stateDrawnHarm(run: Run, id: string, compared: Compared): Statement | undefined {
-  const mainId = chooseMainMeasure(run)
-  if (id === mainId) return undefined
+  if (id === chooseMainMeasure(run)) return undefined
   const measure = labOf(run.scenario).measures[id]
-  const isAllClear = listCompared(compared).every((variant) => !isBad(run.readings[variant][mainId]))
+  const isAllClear = listCompared(compared).every((variant) => soundsHarmless(run, variant))
   if (measure.isHarmless) return undefined
   if (!isAllClear && !isLostWork(run.scenario, id)) return undefined
   const variants = listCompared(compared).filter((variant) => isProblem(measure, run.readings[variant][id]))
   if (variants.length === 0) return undefined
   const text = `${capitalize(stateMeasure(run, id, compared, variants))}.`
-  return { variants, text: [text], action: { kind: 'measure', measure: id } }
+  const isSerious = variants.some((variant) => isSeriousHarm(measure, run.readings[variant][id]))
+  return { variants, text: [text], action: { kind: 'measure', measure: id }, isSerious, runCount: Infinity }
 }
 
 function stateOtherRuns(run: Run, id: string, compared: Compared): Statement | undefined {
@@ -80,6 +106,8 @@ function stateOtherRuns(run: Run, id: string, compared: Compared): Statement | u
     variants: found.map((each) => each.variant).sort(),
     text: [sentences.filter(Boolean).join(' ')],
     needsTrials: true,
+    isSerious: found.some((each) => each.isSerious),
+    runCount: runs.length,
     action: offerRun(run, id, variant, example.run, false),
   }
 }
@@ -93,15 +121,15 @@ function findOtherRuns(run: Run, id: string, variant: number): OtherRuns | undef
   if (measure.unit === 'ms' && (drawn?.isCutOff || drawn?.atLeast)) return undefined
 
   const serious = distribution.runs.filter(({ reading }) => isSeriousHarm(measure, reading))
-  if (serious.length > 0) return { variant, runs: serious, share: formatShare(serious, distribution) }
+  if (serious.length > 0) return { variant, runs: serious, share: formatShare(serious, distribution), isSerious: true }
 
-  // A milder harm counts only in the headline's own measure, and only if it is far worse than the drawn run.
-  if (id !== chooseMainMeasure(run)) return undefined
+  // A milder harm counts in the headline's own measure, or behind an all-clear. It must be far worse than the drawn run.
+  if (id !== chooseMainMeasure(run) && !soundsHarmless(run, variant)) return undefined
   const { unlucky, harmed } = distribution
   const runs = unlucky.length === 0 && !isHarm(measure, drawn) ? harmed : unlucky
   if (runs.length === 0 || compareAmounts(measure, drawn, findMiddle(runs).reading, thresholds.otherCase) !== 'worse')
     return undefined
-  return { variant, runs, share: formatShare(runs, distribution) }
+  return { variant, runs, share: formatShare(runs, distribution), isSerious: false }
 }
 
 /** Returns the sentence that keeps a variant from being blamed for a rare harm that all of `variants` can have. */

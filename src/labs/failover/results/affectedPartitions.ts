@@ -1,4 +1,4 @@
-// Counts the partitions that a wait is about, as in "Writes stop for 9 s in 10 of 30 partitions".
+// Counts the partitions that a wait is about, as in "10 of 30 partitions affected".
 //
 // The waits of the records are only a sample. With 5 records per second, each of 30 partitions gets one every 6 s. If all
 // of them are blocked for 9 s, their records wait between 3 s and 9 s. So the count of the partitions that cannot take a
@@ -56,10 +56,7 @@ export function countAffectedPartitions(
   const longest = countWaitingFor(longMs)
   if (total === 1 || longest === 0) return undefined
   const affected = countWaitingFor(Math.min(longMs, usualMs + NOTABLE_MS))
-  if (affected === longest) return { longest, shorter: 0, total }
-  const longWaiting = findPartitionsWaiting(waits, longMs)
-  const longestOfOthers = longestOf(waits.filter(({ partition }) => !longWaiting.has(partition)))
-  return { longest, shorter: affected - longest, shorterMs: longestOfOthers ? lengthOf(longestOfOthers) : 0, total }
+  return { longest, shorter: affected - longest, total }
 }
 
 /** Returns the length from which a wait is about as long as the longest of these. */
