@@ -29,6 +29,7 @@ import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { nameVariants } from '../headline/statements.ts'
 import { formatVariantPrefix } from '../headline/variantNames.ts'
+import { chooseMainMeasure } from '../mainMeasure.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
@@ -44,10 +45,13 @@ const VARIANT_REFERENCE = /\bv(\d)\b/g
 /** Returns the text of the answer. Returns undefined if the run supports none, or did not test the question. */
 export const answerOf = (run: Run, compared: Compared): string | undefined => findAnswer(run, compared)?.text
 
-/** Returns the same text, but a yes or a no follows its question. */
+/** Returns the same text for a picture, in which a yes or a no follows its question. It is left out below a headline about something else. */
 export function answerWithQuestionOf(run: Run, compared: Compared): string | undefined {
+  const preset = sourcePresetOf(run.scenario)
+  const askedId = preset?.picture?.measure
+  if (askedId !== undefined && askedId !== chooseMainMeasure(run)) return undefined
   const answer = findAnswer(run, compared)
-  return answer?.isYesOrNo ? `${sourcePresetOf(run.scenario)?.question} ${answer.text}` : answer?.text
+  return answer?.isYesOrNo ? `${preset?.question} ${answer.text}` : answer?.text
 }
 
 function findAnswer(run: Run, compared: Compared): FoundAnswer | undefined {
