@@ -62,7 +62,7 @@ export const variantName = (scenario: Scenario, index: number): string => varian
 /** Returns the pieces of each variant's name. */
 export const composedNamesOf = memoize((scenario: Scenario): ComposedName[] => {
   const differences = scenario.variants.map((_, index) => findDifferencesFromPeers(scenario, index))
-  const names = differences.map((own, index) => composeName(scenario, index, limitDifferences(own, differences.flat())))
+  const names = differences.map((own, index) => composeName(scenario, index, limitDifferences(own, differences)))
   return names.map((name, index) => {
     const isAmbiguous = names.some((other) => other !== name && joinName(other) === joinName(name))
     return { ...name, suffix: isAmbiguous ? ` (${index + 1})` : '' }
@@ -146,12 +146,21 @@ const toPartAfterWith = (text: string): NamePart => ({ text, fitsAfterWith: true
 
 /**
  * Replaces the differences that do not fit into a name by their count: `acks=1, 2 more differences`. It keeps those that
- * are rarest among `ofAllVariants`, because they tell the variant from the most others.
+ * tell the variant from the one that is most like it, and then those that tell it from the most others.
  */
-function limitDifferences(differences: readonly NamePart[], ofAllVariants: readonly NamePart[]): readonly NamePart[] {
+function limitDifferences(
+  differences: readonly NamePart[],
+  byVariant: readonly (readonly NamePart[])[],
+): readonly NamePart[] {
   if (differences.length <= MAX_PARTS) return differences
-  const countOwners = (part: NamePart): number => ofAllVariants.filter(({ text }) => text === part.text).length
-  const listed = differences.toSorted((a, b) => countOwners(a) - countOwners(b)).slice(0, MAX_PARTS - 1)
+  const has = (parts: readonly NamePart[], { text }: NamePart): boolean => parts.some((part) => part.text === text)
+  const countShared = (parts: readonly NamePart[]): number => differences.filter((part) => has(parts, part)).length
+  const others = byVariant.filter((parts) => parts !== differences)
+  const [nearest = []] = others.toSorted((a, b) => countShared(b) - countShared(a))
+  const countOwners = (part: NamePart): number => others.filter((parts) => has(parts, part)).length
+  const listed = differences
+    .toSorted((a, b) => Number(has(nearest, a)) - Number(has(nearest, b)) || countOwners(a) - countOwners(b))
+    .slice(0, MAX_PARTS - 1)
   const count = formatCount(differences.length - listed.length, 'more difference')
   return [...listed, toPartAfterWith(count)]
 }
