@@ -51,7 +51,8 @@ export function NewFault({ request, site, finish }: Props) {
   const faultsOf = ({ id }: FaultSubject): number[] => faultsInForce(scenario, { ...site, subjects: [id] }, at)
   // A click in Cluster has named the node and the moment.
   const isClicked = request.details !== undefined
-  const preselected = isClicked ? preselectClickedSubject(scenario, site, at) : preselectSubject(scenario, site, at)
+  // It is that of the time at which the menu opens, so that typing another time does not change the node.
+  const preselected = (isClicked ? preselectClickedSubject : preselectSubject)(scenario, site, request.at)
   const offered = isClicked || site.link ? subjects : withAllNodes(scenario, subjects)
   const subject = offered.find(({ id }) => id === chosen) ?? preselected
   if (!subject) return null
