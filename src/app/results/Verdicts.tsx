@@ -1,6 +1,7 @@
 // Gain and Cost, above the picture. A comparison has both for each option, and an edited example has the cost of its edit.
 
 import type { ReactNode } from 'react'
+import { OWN } from '../../analysis/answer/situations.ts'
 import type { Answer, AnswerVerdict } from '../../analysis/answer/types.ts'
 import { describeMoreCosts, listVerdictLines, type VerdictLine } from '../../analysis/answer/words.ts'
 import { findComparedColumns } from '../../analysis/results/comparison/ownComparison.ts'
@@ -53,11 +54,16 @@ export function EditCost({ isEditable }: Pick<Props, 'isEditable'>) {
   const line = listVerdictLines(answer ?? beforeAnyRuns(comparison)).find(({ label }) => label === 'Cost')
   if (!line) return null
   const { side, column } = line
+  // The picture has the same faults, and its one run can have another figure.
+  const isOfOwnFaults = side?.kind === 'measured' && side.situation === OWN
   const canOpen = answer && isEditable && side?.kind === 'measured'
   const open = canOpen ? () => openEditLine(comparison, answer, { ...side, column }) : undefined
   return (
     <p className="verdicts of-edit">
-      <Line line={line} onClick={open} />
+      <Line
+        line={isOfOwnFaults ? { ...line, qualifier: `${line.qualifier}, in a typical run` } : line}
+        onClick={open}
+      />
     </p>
   )
 }
