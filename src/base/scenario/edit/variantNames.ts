@@ -125,7 +125,8 @@ function readNamedValues(preset: Preset, scenario: Scenario, index: number): unk
 const isSameFault = (a: object, b: object): boolean => isEqual({ ...a, resumes: 0 }, { ...b, resumes: 0 })
 
 const namedTopicsOf = memoize(({ scenario, namedInputs = [] }: Preset) => {
-  const { releaseAndClients: _, faults: __, ...values } = listDifferences(scenario)
+  // A name can say that a variant has another seed, but none says which.
+  const { releaseAndClients: _, faults: __, seed: ___, ...values } = listDifferences(scenario)
   const topics = [...Object.keys(values), ...namedInputs]
   // Kafka 0.8.1 calls the setting request.required.acks.
   if (topics.includes('acks')) topics.push(formerNames.acks)
