@@ -8,6 +8,7 @@ import { isOwnScenario } from '../results/comparison/ownComparison.ts'
 import { chooseMainMeasure } from '../results/mainMeasure.ts'
 import { orderForTable } from '../results/outcomes/rowNames.ts'
 import { withOwnRun } from '../results/outcomes/tableRuns.ts'
+import { withGuess } from '../results/picture/comparisonQuestion.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { linesOf, ownRunsOf, subjectOf } from './answer.ts'
@@ -17,8 +18,9 @@ import { chooseSeed, type DrawnSeed } from './typicalRun.ts'
 /** `measure` is an id. */
 export type DrawnChoice = Pick<DrawnSeed, 'index' | 'typicalIndex'> & { readonly measure: string }
 
-/** `run` must have the runs of its table. */
-export function* chooseDrawnRun(run: Run, compared: Compared): Experiment<DrawnChoice> {
+/** `shownRun` must have the runs of its table. */
+export function* chooseDrawnRun(shownRun: Run, compared: Compared): Experiment<DrawnChoice> {
+  const run = withGuess(shownRun)
   const ownRun = withOwnRun(run)
   const { scenario, question } = ownRun
   const kept = { measure: chooseMainMeasure(run), index: 0 }

@@ -48,7 +48,7 @@ export default function ClusterView({ run, isEditable, canBreak, children }: Pro
     state.view.fitted.shownUntil ? String(selectedEvent(state)?.variant ?? 0) : drawnVariantsIn(run, state).join(),
   )
   const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
-  const isEdited = useAppState((state) => state.view.fitted.kept !== undefined)
+  const isEdited = useAppState((state) => state.view.fitted.openedRun !== undefined)
   const preferred = useAppState((state) => selectedEvent(state)?.variant)
   const pick = (variant: number, target: ClickTarget, event: Event): void => {
     const at = shownInstant(cursorTime(appState()), variant)

@@ -1,33 +1,29 @@
 import { type RefObject, useLayoutEffect } from 'react'
+import { useAnalysis } from '../state/analysis.ts'
 import { isDrag, useAppState } from '../state/state.ts'
 
 /**
- * Keeps an element at least as high as it was before each edit, so that a shorter text does not move the picture. It has
- * the attribute `data-kept` then. A longer text makes it grow, except during a drag, when nothing may move under the
- * pointer. Another scenario or another width of the window ends all that.
+ * Keeps the height of an element during a drag, when nothing may move under the pointer. After an edit, it stays at least
+ * as high until the tests of the result are complete, because a note that the edit has removed can then come back.
  */
 export function useKeptHeight(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = box.current
     if (!element) return undefined
-    let windowWidth = 0
     // The store calls this before React renders the new run.
-    const stop = useAppState.subscribe((now, before) => {
+    const stopEdits = useAppState.subscribe((now, before) => {
       const isDragging = isDrag(now.gesture)
       if (isDragging !== isDrag(before.gesture)) element.style.height = isDragging ? heightOf(element) : ''
-      if (now.view.fitted.kept === before.view.fitted.kept) return
-      if (!now.view.fitted.kept) return releaseHeight(element)
+      if (!now.view.fitted.openedRun) releaseHeight(element)
       // Measuring in each frame of a drag would force a layout.
-      if (isDragging && element.hasAttribute('data-kept')) return
-      windowWidth = innerWidth
-      element.style.minHeight = heightOf(element)
-      element.toggleAttribute('data-kept', true)
+      else if (now.edits !== before.edits && !element.style.minHeight) element.style.minHeight = heightOf(element)
     })
-    const onResize = (): void => (innerWidth === windowWidth ? undefined : releaseHeight(element))
-    addEventListener('resize', onResize)
+    const stopTests = useAnalysis.subscribe((now, before) => {
+      if (before.isTesting && !now.isTesting) releaseHeight(element)
+    })
     return () => {
-      stop()
-      removeEventListener('resize', onResize)
+      stopEdits()
+      stopTests()
     }
   }, [box])
 }
@@ -36,5 +32,4 @@ const heightOf = (element: HTMLElement): string => `${element.getBoundingClientR
 
 export function releaseHeight(element: HTMLElement | null): void {
   element?.style.removeProperty('min-height')
-  element?.removeAttribute('data-kept')
 }

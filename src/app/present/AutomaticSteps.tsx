@@ -86,7 +86,7 @@ export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
 
 function useSteps(run: StoredRun, compared: Compared, tab: AutomaticStep['tab']): readonly AutomaticStep[] {
   return useMemo(() => {
-    const isKept = appState().view.fitted.kept && tab !== 'cluster'
+    const isKept = appState().view.fitted.preferredAxis && tab !== 'cluster'
     const range = isKept ? visibleRange(appState()) : undefined
     return withSentMessages(run, automaticStepsOf(run, { compared, tab, range }))
   }, [run, compared, tab])

@@ -9,7 +9,7 @@ import { type AppState, appState, type Draft, type StoredRun, setAppState, useAp
 import { commitDraft } from '../state/undo.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { applyView, writeStoredView } from '../state/view/storedView.ts'
-import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
+import { asChosenAxis, cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
 import type { ViewChange } from '../state/view/viewState.ts'
 import { draftOfStep, hasOtherValues } from './stepValues.ts'
 
@@ -125,5 +125,5 @@ function showView({ view = {}, sharesAxis }: PresentedStep, { scenario, traces }
 function showSharedAxis(steps: readonly PresentedStep[]): void {
   const views = steps.flatMap(({ sharesAxis, view }) => (sharesAxis && view) || [])
   const range = { from: Math.min(...views.map(({ from = 0 }) => from)), to: Math.max(...views.map(({ to = 0 }) => to)) }
-  if (range.from < range.to) changeView({ range, opens: range, kept: { axisEnd: range.to } })
+  if (range.from < range.to) changeView(asChosenAxis(range))
 }

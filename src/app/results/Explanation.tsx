@@ -38,7 +38,6 @@ export const SharedExplanation = () => (
   </Place>
 )
 
-/** It keeps its height when an edit shortens the text, so that the lanes stay in place. */
 function Place({ className, children }: { readonly className: string; readonly children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null)
   const isShown = use(ShowsExplanations)

@@ -3,7 +3,7 @@
 import type { DrawnChoice } from '../../analysis/answer/drawnRun.ts'
 import type { TableRuns } from '../../analysis/results/analysis.ts'
 import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
-import { chooseQuestionOfOutcome } from '../../analysis/results/picture/comparisonQuestion.ts'
+import { chooseQuestionOfOutcome, withGuess } from '../../analysis/results/picture/comparisonQuestion.ts'
 import { hasChosenMoment } from '../../analysis/results/story/defaultSelection.ts'
 import { comparedIn } from './results.ts'
 import { redraw } from './run.ts'
@@ -32,6 +32,6 @@ export function followTable(tableRuns: TableRuns, { index, measure }: DrawnChoic
   return redraw({
     index,
     isClicked: false,
-    ask: (drawn) => chooseQuestionOfOutcome(drawn, listLaneGroups(drawn), compared, measure),
+    ask: (drawn) => chooseQuestionOfOutcome(withGuess(drawn), listLaneGroups(drawn), compared, measure),
   })
 }

@@ -1,9 +1,9 @@
 // Sends the scenario to the worker after each valid edit, and stores the latest result. It also reports its progress in
 // data attributes of the root element, which the browser tests wait for.
 //
-// A new run is compared with two earlier ones. If the user opens an example with a timeout of 30 s, and drags it first to
-// 20 s and then to 10 s, the baseline is the run with 30 s, and is drawn as a dashed outline. The run before the gesture
-// is the one with 20 s. It decides what the picture keeps, such as its measure and its time axis.
+// If the user opens an example with a timeout of 30 s, and drags it first to 20 s and then to 10 s, the baseline is the
+// run with 30 s. It is drawn as a dashed outline, and the picture keeps its measure and its time axis if it can. The run
+// with 20 s leaves nothing behind.
 
 import { OWN, scenarioOfRun } from '../../analysis/answer/situations.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
@@ -32,11 +32,13 @@ import {
 } from './state.ts'
 import { baselineScenarioIn } from './view/baseline.ts'
 import { withViewChanged } from './view/changeView.ts'
+import { isLiveRun } from './view/hiddenFuture.ts'
 import { playIfLive } from './view/playback.ts'
 import { extraTimersIn } from './view/question.ts'
 import { questionFor } from './view/questionAfterRun.ts'
+import { isAxisHeld, preferredAxisIn } from './view/rangeAfterEdit.ts'
 import { drawnIndexOf, isDrawnIn, type Redraw, stateAfterRedraw, withCase } from './view/redraw.ts'
-import { axisEnd, keptAxisEnd, visibleRange } from './view/view.ts'
+import { axisEnd, isZoomed, keptAxisEnd, visibleRange } from './view/view.ts'
 import { isSameExample, keepsAxis, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 import type { ViewState } from './view/viewState.ts'
 
@@ -65,8 +67,6 @@ type RunTracker = {
   pending: readonly RunRequest[]
   /** The last baseline that was run, so that further edits do not run it again. `run` is undefined if it has crashed. */
   baseline: { readonly scenario: Scenario; readonly run: StoredRun | undefined } | undefined
-  /** The run before the last edit, or before the whole drag or typing that this edit is part of. */
-  runBeforeGesture: StoredRun | undefined
 }
 
 const tracker: RunTracker = {
@@ -74,7 +74,6 @@ const tracker: RunTracker = {
   lastRequestId: 0,
   pending: [],
   baseline: undefined,
-  runBeforeGesture: undefined,
 }
 
 /** The reply to a request whose run has not crashed. */
@@ -107,7 +106,21 @@ export function requestRun(reason: RunReason, restored?: ViewState): void {
   if (cannotRun({ draft })) return skipRun()
   setAppState({ edits: edits + 1 })
   setRootData('asked', edits + 1)
+  if (reason === 'edited') startFromOpened()
   send(reason, restored)
+}
+
+/** Remembers the picture before the first edit, and takes back the length that an earlier edit has given the run. */
+function startFromOpened(): void {
+  const state = appState()
+  const { run, draft, view, openings, gesture } = state
+  if (run?.openings !== openings) return
+  const openedRun = view.fitted.openedRun ?? ownRunOf(run)
+  const next = withViewChanged(state, { openedRun, preferredAxis: preferredAxisIn(state, run) })
+  const keepsLength = view.fitted.hasOwnLength || isDrag(gesture) || isLiveRun(run) || !isSameExample(openedRun, draft)
+  const { until } = openedRun.scenario
+  if (keepsLength || until === draft.scenario.until) setAppState({ view: next.view })
+  else setAppState({ view: next.view, draft: { ...draft, scenario: setUntil(draft.scenario, until) } })
 }
 
 /** Runs the current scenario without counting an edit: at the start, or again after a crash or Stop. */
@@ -280,7 +293,8 @@ function planToAxisEnd(
   const isEdit = reason !== 'opened' && !restored
   if (isEdit && state.run?.openings === state.openings) {
     if (!keepsAxis(state.view, state.run, scenario)) return undefined
-    axisEndMs = Math.max(axisEndMs, visibleRange(state).to)
+    const staysVisible = isAxisHeld(state) || isZoomed(state.view)
+    axisEndMs = staysVisible ? visibleRange(state).to : preferredAxisIn(state, state.run).visible.to
   }
   return planToTime(page.model, toRun, plan, Math.ceil(axisEndMs))
 }
@@ -297,8 +311,8 @@ function showReply(reply: WorkerResponse, request: RunRequest): void {
   const result = toStoredRun(reply, request.scenario, request)
   if (request.redraw) return showRedrawn(result, request.redraw)
 
-  rememberEarlierRuns(reply, request)
-  const run: StoredRun = { ...result, question: questionFor(result, tracker.runBeforeGesture, request) }
+  rememberBaseline(reply, request)
+  const run: StoredRun = { ...result, question: questionFor(result, request) }
   const longerMs = findLongerLength(run, request)
   if (longerMs) return repeatWithLength(longerMs)
 
@@ -326,27 +340,11 @@ function acceptReply(reply: WorkerResponse): RunRequest | undefined {
   return isFirstResult ? { ...request, reason: 'opened' } : request
 }
 
-/** Updates the two runs that the new one is compared with. */
-function rememberEarlierRuns(reply: RunReply, request: RunRequest): void {
-  const { baselineScenario, scenario, reason } = request
-  if (isNewBaseline(baselineScenario)) {
-    const run = reply.was && toStoredRun(reply.was, baselineScenario, request)
-    tracker.baseline = { scenario: baselineScenario, run }
-  }
-
-  const { run: drawnRun, past } = appState()
-  const lastRun = drawnRun && ownRunOf(drawnRun)
-  const isEditOfLastRun =
-    reason !== 'opened' && lastRun && isSameExample(lastRun, toStoredRun(reply, scenario, request))
-  if (!isEditOfLastRun) {
-    tracker.runBeforeGesture = undefined
-    return
-  }
-  // All edits of a gesture share one step of Undo, which has the scenario from before the gesture.
-  const scenarioBeforeGesture = past.at(-1)?.draft.scenario
-  const continuesGesture = tracker.runBeforeGesture && tracker.runBeforeGesture.scenario === scenarioBeforeGesture
-  const isRepeatedRun = lastRun.scenario === scenario
-  if (!continuesGesture && !isRepeatedRun) tracker.runBeforeGesture = lastRun
+function rememberBaseline(reply: RunReply, request: RunRequest): void {
+  const { baselineScenario } = request
+  if (!isNewBaseline(baselineScenario)) return
+  const run = reply.was && toStoredRun(reply.was, baselineScenario, request)
+  tracker.baseline = { scenario: baselineScenario, run }
 }
 
 function toStoredRun({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario, request: RunRequest): StoredRun {
@@ -357,9 +355,10 @@ function toStoredRun({ outcome, variants, drawnUntil }: RunOutput, scenario: Sce
 /** Returns the length in ms that the run needs to show the outcome of the latest edit, or undefined if it keeps its length. */
 function findLongerLength(run: StoredRun, { reason, scenario }: RunRequest): number | undefined {
   const { view, draft } = appState()
+  const { openedRun, hasOwnLength } = view.fitted
   const isLatestEdit = reason === 'edited' && scenario === draft.scenario
-  if (!isLatestEdit || view.fitted.hasOwnLength || !tracker.runBeforeGesture) return undefined
-  return lengthAfterEdit(run, tracker.runBeforeGesture)
+  if (!isLatestEdit || hasOwnLength || !openedRun || !isSameExample(openedRun, run)) return undefined
+  return lengthAfterEdit(run, openedRun)
 }
 
 /** Runs the scenario again for `until` ms. This is part of the edit, so it adds no step of Undo. */
@@ -372,7 +371,7 @@ function repeatWithLength(until: number): void {
 /** Returns the state with the range, the measure and the timers that the picture of a new run shows. */
 function chooseView(run: StoredRun, { gesture, reason, restored }: RunRequest): AppState {
   const state = appState()
-  const change = viewAfterRun({ ...state, gesture }, run, reason, tracker.runBeforeGesture, restored)
+  const change = viewAfterRun({ ...state, gesture }, run, reason, restored)
   const next = withViewChanged(state, change)
   // New lanes would move the picture under the pointer, so they wait for the end of a gesture.
   const extraTimers = state.gesture ? state.view.fitted.extraTimers : extraTimersIn(run, next.view.chosen.compared)

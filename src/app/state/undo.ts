@@ -24,7 +24,7 @@ export function commitDraft(
   const { draft: before, view, past, future, gesture: last, notice, setAside = before } = appState()
   const continuesGesture = isSameGesture(gesture, last)
   const remembered = continuesGesture ? past : [...past, { draft: before, view, gesture }].slice(-MAX_UNDO_STEPS)
-  const setsLength = reason === 'edited' && draft.scenario.until !== remembered.at(-1)?.draft.scenario.until
+  const setsLength = reason === 'edited' && draft.scenario.until !== before.scenario.until
   setAppState({
     draft,
     view:
@@ -75,6 +75,8 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
     gesture: undefined,
     view: changedView(isOther ? step.view : view, {
       baselineScenario: step.view.chosen.baselineScenario,
+      openedRun: step.view.fitted.openedRun,
+      preferredAxis: step.view.fitted.preferredAxis,
       drawnRun: step.view.chosen.drawnRun,
       situation: step.view.chosen.situation,
       palesFuture: false,

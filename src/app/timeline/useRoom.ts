@@ -1,15 +1,15 @@
 import { type RefObject, useLayoutEffect } from 'react'
 import { sum } from '../../base/core/sum.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
-import { appState, setAppState, useAppState } from '../state/state.ts'
+import { appState, isDrag, setAppState, useAppState } from '../state/state.ts'
 
 const ABOVE_LANES = '.notices, .answer, .timelines-top, .shared-explanation, .timeline-header > :last-child'
 /** What takes room beside the lanes themselves. The minimap comes and goes with the zoom, and must not move lanes. */
 const AROUND_LANES = '.shared-explanation, .timeline-axis, .timeline-header, .other-variants, .timelines-last-row'
 
 /**
- * Puts the space that is left for the lanes on the first screen into the state. It is measured for each scenario and
- * after a resize, but not after an edit, so that no lane moves. An embedded page has no limit.
+ * Puts the space that is left for the lanes on the first screen into the state. It is measured whenever the
+ * window or a text above the lanes changes its size, except during a drag. An embedded page has no limit.
  */
 export function useRoom(picture: RefObject<HTMLElement | null>): void {
   const subject = useAppState(({ run, view }) => [run?.openings, run?.variants.length, view.chosen.allVariants].join())
@@ -20,7 +20,7 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
     if (!view || !page) return undefined
     const slide = view.closest('.present .timelines')
     const measure = (): void => {
-      if (matchMedia('print').matches || view.clientWidth === 0) return
+      if (matchMedia('print').matches || view.clientWidth === 0 || isDrag(appState().gesture)) return
       const bottom = slide ? slide.getBoundingClientRect().bottom - slide.scrollTop : innerHeight - scrollY
       const taken = sum([...view.querySelectorAll<HTMLElement>(AROUND_LANES)].map((part) => part.offsetHeight))
       const scale = fontScaleOf(document.documentElement)
@@ -35,14 +35,13 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
     measure()
     // The heads can wrap a frame after their width has changed.
     let frame = 0
-    const { edits } = appState()
     const measureSoon = (): void => {
       cancelAnimationFrame(frame)
       frame = requestAnimationFrame(() => {
         frame = requestAnimationFrame(measure)
       })
     }
-    const resized = new ResizeObserver(() => (slide || appState().edits === edits) && measureSoon())
+    const resized = new ResizeObserver(measureSoon)
     for (const part of page.querySelectorAll(ABOVE_LANES)) resized.observe(part)
     if (slide) for (const part of [slide, ...view.querySelectorAll(AROUND_LANES)]) resized.observe(part)
     addEventListener('resize', measureSoon)

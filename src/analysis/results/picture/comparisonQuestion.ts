@@ -1,9 +1,9 @@
 // Makes the picture of the user's own scenario show the outcome that matters most.
 //
 // For example, a proposal with acks=1 ends an outage, and loses records. A picture of the outage would say that the proposal
-// only helps. So the measure is chosen anew when the user adds or removes a fault or a difference. The first run makes a
-// guess, and the question stays open until the table has chosen (answer/drawnRun.ts). Another value of the same
-// setting keeps the measure, and so does everything once the user has chosen a row.
+// only helps. So the measure is chosen anew if a scenario has other faults or differences than it was opened with. The first
+// run makes a guess, and the question stays open until the table has chosen (answer/drawnRun.ts). Another value of the
+// same setting keeps the measure, and so does everything once the user has chosen a row.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
@@ -33,6 +33,11 @@ export function questionForOutcome(run: AskedRun, groups: readonly LaneGroup[], 
   if (question.isPinned || question.moments) return question
   const measure = chooseMeasure(run, compared) ?? question.measure
   return { ...chooseQuestionOfOutcome(run, groups, compared, measure), isOpen: true }
+}
+
+/** Returns the run with its own question, in place of one that is only held until its table is complete. */
+export function withGuess<Shown extends Run>(run: Shown): Shown {
+  return run.question?.guess ? { ...run, question: run.question.guess } : run
 }
 
 /** Returns the run's question, unless the run has a harm of a more serious class. The choice of a row or of a claim stays. */

@@ -43,7 +43,7 @@ export function questionAfterEdit(runBeforeEdit: Run, run: Run, groups: readonly
   // timers back, unless the user's own comparison has chosen another measure.
   const presetQuestion = findPresetQuestion(run)
   const isOnlyExample = !findOwnComparison(run.scenario, comparedOf(run))
-  // A slider can pass a value without that measure, such as no consumers.
+  // The scenario can have been opened without that measure, for example without consumers.
   const regainsMeasure = presetQuestion !== undefined && isSameKind && !canAsk(runBeforeEdit, presetQuestion)
   const fitsPreset = isOnlyExample || regainsMeasure || presetQuestion?.measure === lastQuestion?.measure
   // A link in a document can show a claim, whose question marks events (`moments`). The preset's question does not

@@ -9,16 +9,21 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { changedInputsOf, inputOf, inputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import { mainInputsOf } from '../../../base/scenario/inputs/mainInputs.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
-import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 
 /** Lists of variants that share a field. */
 export type Groups = readonly (readonly number[])[]
 
-export type InputLayout = {
-  /** The rows are chosen anew when this changes. */
-  readonly key: string
-  readonly rows: readonly { readonly id: string; readonly groups: Groups }[]
+export type InputLayout = { readonly rows: readonly { readonly id: string; readonly groups: Groups }[] }
+
+/** What the rows depend on, besides the scenario. */
+type LayoutChoices = {
+  /** The scenario before the user's edits. Variants that have their own fields there keep them. */
+  readonly baseline?: Scenario | undefined
+  /** The fields that the user has split or joined, by the id of their input. */
+  readonly chosenGroups?: ReadonlyMap<string, Groups>
+  /** The inputs that stay in the drawer, although they are no longer changed. */
+  readonly keptIds?: readonly string[]
 }
 
 /** The setting that does the same job in a release that lacks the key. */
@@ -58,11 +63,10 @@ function withClient(input: Input): Input {
     : input
 }
 
-/** The main inputs, and then other changed values. Rows of the `previous` layout keep their places, and new ones follow them. */
-export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputLayout {
+/** The main inputs, and then other changed values. */
+export function layOutInputs(scenario: Scenario, choices: LayoutChoices = {}): InputLayout {
+  const { baseline, chosenGroups, keptIds = [] } = choices
   const preset = basePresetOf(scenario)
-  const key = [scenario.lab, preset?.id, componentOf(scenario.world.workload)].join()
-  const kept = previous?.key === key ? previous.rows : []
   const main = mainInputsOf(scenario)
   const isCovered = (id: string): boolean =>
     id === 'until' ||
@@ -71,18 +75,17 @@ export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputL
   const changed = changedInputsOf(scenario).filter(
     (input) => !isCovered(input.id) && !(preset && hasValuesOf(preset.scenario, input, scenario)),
   )
-  const wanted = [...new Set([...kept.map(({ id }) => id), ...main, ...changed.map(({ id }) => id)])].filter(
-    (id) => id !== 'until',
-  )
+  const wanted = [...new Set([...main, ...keptIds, ...changed.map(({ id }) => id)])].filter((id) => id !== 'until')
   const inputs = panelInputsOf(scenario, wanted)
   const ids = [...wanted.filter((id) => inputs.has(id)), 'until']
-  const sameVariants = kept.every(({ groups }) => groups.flat().every((variant) => variant < scenario.variants.length))
+  const inputsBefore = baseline && panelInputsOf(baseline, wanted)
   const rows = ids.flatMap((id) => {
     const input = inputs.get(id)
-    const earlier = sameVariants ? kept.find((row) => row.id === id)?.groups : undefined
+    const inputBefore = inputsBefore?.get(id)
+    const earlier = chosenGroups?.get(id) ?? (baseline && inputBefore && groupVariants(inputBefore, baseline))
     return input ? [{ id, groups: groupVariants(input, scenario, earlier) }] : []
   })
-  return { key, rows }
+  return { rows }
 }
 
 /** Whether each variant has a value that the preset has too, or the default. */

@@ -1,25 +1,38 @@
 // The layout of the inputs in the app state. The sliders and the drawer share it.
 
 import { useMemo } from 'react'
+import { basePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../../drawing/timeline/editGesture.ts'
 import { type AppState, appState, setAppState, useAppState } from '../../state/state.ts'
 import { type Groups, groupVariants, type InputLayout, layOutInputs, panelInputsOf } from './layout.ts'
 
-let current: { readonly layout: InputLayout; readonly scenario: Scenario; readonly openings: number } | undefined
-
-/** The layout that each scenario had, for Undo. */
-const layouts = new WeakMap<Scenario, InputLayout>()
-
-/** Rows keep their places from edit to edit, and do not change at all while the user types or drags. */
-function inputLayoutIn({ draft: { scenario }, gesture, openings }: AppState): InputLayout {
-  const kept = current?.openings === openings && current.scenario.lab === scenario.lab ? current : undefined
-  if (kept && (kept.scenario === scenario || gesture !== undefined)) return kept.layout
-  current = { layout: (kept && layouts.get(scenario)) ?? layOutInputs(scenario, kept?.layout), scenario, openings }
-  layouts.set(scenario, current.layout)
-  return current.layout
+type CurrentLayout = {
+  /** Names the opening of a scenario and its kind. With another key, nothing is kept. */
+  readonly key: string
+  readonly scenario: Scenario
+  readonly layout: InputLayout
+  readonly chosenGroups: ReadonlyMap<string, Groups>
 }
+
+let current: CurrentLayout | undefined
+
+/** The rows do not change while the user types or drags. */
+function currentLayoutIn({ draft: { scenario }, view, gesture, openings }: AppState): CurrentLayout {
+  const key = [openings, scenario.lab, basePresetOf(scenario)?.id, componentOf(scenario.world.workload)].join()
+  const kept = current?.key === key ? current : undefined
+  if (kept && (kept.scenario === scenario || gesture !== undefined)) return kept
+  const hasFewerVariants = kept && scenario.variants.length < kept.scenario.variants.length
+  const chosenGroups = kept && !hasFewerVariants ? kept.chosenGroups : new Map<string, Groups>()
+  const keptIds = kept?.layout.rows.map(({ id }) => id) ?? []
+  const layout = layOutInputs(scenario, { baseline: view.chosen.baselineScenario, chosenGroups, keptIds })
+  current = { key, scenario, layout, chosenGroups }
+  return current
+}
+
+export const inputLayoutIn = (state: AppState): InputLayout => currentLayoutIn(state).layout
 
 /** An input, and the variants that share each of its fields. */
 export type ShownInput = {
@@ -74,15 +87,11 @@ export function splitInput(input: Input): void {
 export const joinInput = (input: Input): void => setGroups(input.id, groupVariants(input, appState().draft.scenario))
 
 function setGroups(id: string, groups: Groups): void {
-  const {
-    draft: { scenario },
-    openings,
-  } = appState()
-  const { key, rows } = inputLayoutIn(appState())
+  const before = currentLayoutIn(appState())
+  const { rows } = before.layout
   const at = rows.findIndex((row) => row.id === id)
-  const layout = { key, rows: at < 0 ? [...rows, { id, groups }] : rows.with(at, { id, groups }) }
-  current = { layout, scenario, openings }
-  layouts.set(scenario, layout)
+  const layout = { rows: at < 0 ? [...rows, { id, groups }] : rows.with(at, { id, groups }) }
+  current = { ...before, layout, chosenGroups: new Map(before.chosenGroups).set(id, groups) }
   // The layout is no part of the state, so its readers must be told.
   setAppState({})
 }

@@ -52,19 +52,25 @@ export function chooseExampleFields(
   return fields.filter((field) => isLatency(field) || otherFields.includes(field))
 }
 
-/** Returns the usual fields with the leading inputs in front. The last usual ones make room, so that their number stays. */
+/**
+ * Returns the usual fields in their order, after those that the user compares. A deciding input follows them, before the
+ * latency. The last usual ones make room, so that their number stays.
+ */
 export function withLeadingFields(
   usualFields: readonly SliderField[],
   { compared, deciding }: LeadingInputs,
   drawnVariants: readonly number[],
 ): readonly SliderField[] {
   const hasField = ({ input }: ShownInput): boolean => usualFields.some((field) => field.input.id === input.id)
-  const leading = [...compared, ...deciding.filter((shown) => !hasField(shown))]
-  const remaining = usualFields.filter((field) => leading.every(({ input }) => input.id !== field.input.id))
-  const fields = [...leading.flatMap((shown) => createFields(shown, drawnVariants)), ...remaining]
-  const otherFields = fields.filter((field) => !isLatency(field))
+  const fieldsOf = (inputs: readonly ShownInput[]): SliderField[] =>
+    inputs.flatMap((shown) => createFields(shown, drawnVariants))
+  const [first, added] = [fieldsOf(compared), fieldsOf(deciding.filter((shown) => !hasField(shown)))]
+  const remaining = usualFields.filter((field) => compared.every(({ input }) => input.id !== field.input.id))
+  const lastOther = remaining.findLastIndex((field) => !isLatency(field))
+  const fields = [...first, ...remaining.toSpliced(lastOther + 1, 0, ...added)]
   const surplus = fields.length - Math.max(usualFields.length, MAX_FIELDS)
-  const droppedFields = surplus > 0 ? otherFields.slice(-surplus) : []
+  const byImportance = [...first, ...added, ...remaining].filter((field) => !isLatency(field))
+  const droppedFields = surplus > 0 ? byImportance.slice(-surplus) : []
   return fields.filter((field) => !droppedFields.includes(field))
 }
 

@@ -57,10 +57,10 @@ export function withoutEdits(view: ViewState): ViewState {
     question: undefined,
     drawnRun: undefined,
     situation: undefined,
-    // The length of the axis that was kept over edits, and whether the user has set the length of the run.
-    kept: undefined,
+    openedRun: undefined,
+    preferredAxis: undefined,
     hasOwnLength: false,
-    // The visible range, the range that the page had chosen, and the history of zooms.
+    // The visible range, and the range that the page had chosen.
     range: undefined,
     opens: undefined,
     picksRange: true,

@@ -10,7 +10,7 @@ import { comparedIn } from '../results.ts'
 import { type AppState, appState } from '../state.ts'
 import { changeView, type ViewAction } from './changeView.ts'
 import { extraTimersIn } from './question.ts'
-import { activeOverlay, selectedEvent } from './view.ts'
+import { activeOverlay, asChosenAxis, selectedEvent } from './view.ts'
 
 export function includeInCompared(variant: number): void {
   changeView((state) => withVariantCompared(state, variant))
@@ -43,8 +43,7 @@ export function withVariantCompared(state: AppState, addedVariant: number): View
   // `opens` is the time range that the page has chosen. It follows the new pair, but a range that the user chose is kept.
   const isRangeAutomatic = view.chosen.range === view.fitted.opens
   if (!isRangeAutomatic) return change
-  const range = initialRange(run, compared)
-  return { ...change, range, opens: range }
+  return { ...change, ...asChosenAxis(initialRange(run, compared)) }
 }
 
 /** Returns today, or else the variant of the pair that was chosen last. Until the user chooses one, it is that of the selected event. */

@@ -1,30 +1,17 @@
 // The lanes that the lab's picture has until the user asks for more.
 //
-// They are chosen when a scenario opens (laneNeeds.ts). An edit never leaves out more, and brings back the lane of a timer
-// that now expires or decides the result.
+// They are those of the scenario before the user's edits (laneNeeds.ts), and the lane of each timer that now expires or
+// decides the result.
 
-import {
-  chooseLeftOutLanes,
-  keepUnneeded,
-  type LaneNeeds,
-  withoutLanes,
-} from '../../../analysis/results/picture/laneNeeds.ts'
+import { chooseLeftOutLanes, keepUnneeded, withoutLanes } from '../../../analysis/results/picture/laneNeeds.ts'
 import type { TimelineLanes } from '../../../analysis/results/picture/timelineLanes.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { AppState, StoredRun } from '../state.ts'
 import { drawnVariantsIn, visibleLanes } from './visibleLanes.ts'
 
-type Omission = {
-  /** Says which picture it is: the opening of a scenario, its drawn variants, its outcome and the claim that it shows. */
-  readonly picture: string
-  /** The lanes that are left out, each with the need that it had when that was decided. */
-  readonly leftOut: LaneNeeds
-  /** The last lanes in which no other lane has had to come back. */
-  readonly checked?: TimelineLanes
-}
-
-let omission: Omission | undefined
+/** `picture` names the opening of a scenario, its drawn variants, its outcome and the claim that it shows. */
+let last: { readonly picture: string; readonly lanes: TimelineLanes; readonly leftOut: string[] } | undefined
 
 /** Returns the keys of the lanes that only "More lanes" shows. */
 export function listLeftOutLanes(state: AppState): string[] {
@@ -33,15 +20,12 @@ export function listLeftOutLanes(state: AppState): string[] {
   if (!run || !before.run) return []
   const { question } = run
   const picture = [run.openings, drawnVariantsIn(run, state), question?.measure, question?.moments].join(' ')
-  if (omission?.picture !== picture) {
-    omission = { picture, leftOut: chooseLeftOutLanes(before.run, visibleLanes(before).groups) }
-  }
   const lanes = visibleLanes(state)
-  // A lane that came back during a gesture would move the picture under the pointer.
-  if (!gesture && omission.checked !== lanes) {
-    omission = { picture, leftOut: keepUnneeded(omission.leftOut, run, lanes.groups), checked: lanes }
-  }
-  return [...omission.leftOut.keys()]
+  // A lane that came or went during a gesture would move the picture under the pointer.
+  if (last?.picture === picture && (gesture || last.lanes === lanes)) return last.leftOut
+  const leftOutBefore = chooseLeftOutLanes(before.run, visibleLanes(before).groups)
+  last = { picture, lanes, leftOut: [...keepUnneeded(leftOutBefore, run, lanes.groups).keys()] }
+  return last.leftOut
 }
 
 const filteredLanes = memoize((_: TimelineLanes) => new Map<string, TimelineLanes>())

@@ -123,8 +123,8 @@ export function rangeToPlay(state: AppState, run: StoredRun, cursorAt: number = 
   if (isResultAhead && !isZoomed(state.view)) return { from: 0, to: resultAt }
 
   const { range } = state.view.chosen
-  const { opens: automaticRange, kept: keptByEdit } = state.view.fitted
-  const showsFirstView = range !== undefined && range === automaticRange && !keptByEdit
+  const { opens: automaticRange, preferredAxis } = state.view.fitted
+  const showsFirstView = range !== undefined && range === automaticRange && !preferredAxis
   const endAt = showsFirstView ? range.to : run.until
   return { from: 0, to: Math.min(Math.ceil(endAt), run.until) }
 }

@@ -20,7 +20,6 @@ import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import { comparedIn } from '../results.ts'
 import type { StoredRun } from '../state.ts'
-import type { ViewState } from './viewState.ts'
 
 /** Returns the lanes of each variant. */
 export const listLaneGroups = ({ variants }: StoredRun): LaneGroup[] => variants.map(({ group }) => group)
@@ -38,7 +37,7 @@ export function extraTimersIn(
 /** Returns the keys that store a run's question in a link. There are none if its recipient gets that question anyway. */
 export function writeQuestion(run: StoredRun, compared?: Compared): View {
   if (!run.question) return {}
-  const { isOpen, ...question } = run.question
+  const { isOpen, guess: _, ...question } = run.question
   // A slider can leave a measure that the recipient's table would not choose. A stored one counts as kept.
   const isKept = !isOpen && !question.isProvisional && isOwnScenario(run.scenario, comparedIn(run, compared))
   return !isKept && isEqual(question, chooseDefaultQuestion(run)) ? {} : viewOfQuestion(question)
@@ -48,25 +47,6 @@ export function writeQuestion(run: StoredRun, compared?: Compared): View {
 const chooseDefaultQuestion = memoize(
   (run: StoredRun): PictureQuestion => questionOf({ ...run, question: undefined }, listLaneGroups(run)),
 )
-
-/**
- * Returns the question for the run after an edit. An edit must not remove or move a lane. If it would, the extra timers
- * that are in view become part of the question, and so of the link. For example, the request timeout has an extra lane
- * because it expires. The user raises it, and it no longer decides the result, but its lane stays.
- */
-export function withKeptLanes(
-  run: StoredRun & { readonly question: PictureQuestion },
-  view: ViewState,
-): PictureQuestion {
-  const { question } = run
-  // The view still has the extra timers of the run before the edit.
-  const oldExtraTimers = view.fitted.extraTimers?.filter((id) => !question.timers.includes(id)) ?? []
-  if (oldExtraTimers.length === 0) return question
-
-  const newExtraTimers = extraTimersIn(run, view.chosen.compared) ?? []
-  const lanesStayInPlace = oldExtraTimers.every((id, index) => id === newExtraTimers[index])
-  return lanesStayInPlace ? question : withAddedTimers(question, oldExtraTimers)
-}
 
 /** Returns the question about a measure that the user has chosen. */
 export function pinMeasure(run: StoredRun, measure: string, compared: Compared): PictureQuestion {

@@ -1,10 +1,11 @@
 // Chooses the question of a new run, which is the measure and the timers to draw.
 
-import { findOwnComparison } from '../../../analysis/results/comparison/ownComparison.ts'
+import { findOwnComparison, isOwnScenario } from '../../../analysis/results/comparison/ownComparison.ts'
 import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import {
   changesDifferences,
   changesFaults,
+  chooseQuestionOfOutcome,
   questionForHarm,
   questionForOutcome,
   questionOnOpening,
@@ -13,12 +14,13 @@ import { questionAfterEdit, questionOf, withAddedTimers } from '../../../analysi
 import type { Compared } from '../../../analysis/results/result.ts'
 import type { Run } from '../../../analysis/results/run.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
+import { differsInValues } from '../../../base/scenario/link/was.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { comparedIn } from '../results.ts'
 import { appState, isDrag, type StoredRun } from '../state.ts'
 import { withViewChanged } from './changeView.ts'
-import { listLaneGroups, withKeptLanes } from './question.ts'
+import { listLaneGroups } from './question.ts'
 import { isSameExample, type RunReason, viewAfterRun } from './viewAfterRun.ts'
 import type { ViewState } from './viewState.ts'
 
@@ -30,53 +32,66 @@ type RunOrigin = {
 
 type AskedRun = StoredRun & { readonly question: PictureQuestion }
 
-/** A drag keeps the question. While the user types, it follows from `previous`, the run before the first keystroke. */
-export function questionFor(run: StoredRun, previous: StoredRun | undefined, origin: RunOrigin): PictureQuestion {
-  const { reason, gesture, restored } = origin
-  const { view, run: last } = appState()
+/** A drag keeps the question. After an edit, it follows from that of the scenario as it was opened. */
+export function questionFor(run: StoredRun, { reason, gesture, restored }: RunOrigin): PictureQuestion {
+  const { view, run: lastRun } = appState()
   const groups = listLaneGroups(run)
   const { question, compared } = (restored ?? view).chosen
-  if (!last || reason === 'opened' || restored || isDrag(gesture)) {
+  if (!lastRun || reason === 'opened' || restored || isDrag(gesture)) {
     const askedRun = { ...run, question: questionOf({ ...run, question }, groups) }
     const isOpened = reason === 'opened' && !restored
     if (isOpened) return questionOnOpening(askedRun, groups, comparedIn(askedRun, compared), question)
     return restored ? askedRun.question : asKept(askedRun.question)
   }
 
-  // The user can have chosen a row since the run before the edit.
-  const earlierRun = previous ?? ownRunOf(last)
-  const runBeforeEdit = question?.isPinned ? { ...earlierRun, question } : earlierRun
-  const kept = withAddedTimers(questionAfterEdit(runBeforeEdit, run, groups), question?.added)
+  const openedRun = view.fitted.openedRun ?? { ...ownRunOf(lastRun), question }
+  const isAsOpened = isSameExample(openedRun, run) && !differsInValues(openedRun.scenario, run.scenario)
+  const hasSameChoice = !question?.isPinned || question.measure === openedRun.question?.measure
+  const start = question?.isPinned ? question : withoutPin(openedRun.question)
+  const hasSameMeasure = openedRun.scenario.measure === run.scenario.measure
+  if (isAsOpened && hasSameChoice && hasSameMeasure) return questionOf({ ...run, question: start }, groups)
+
+  const runBeforeEdits = { ...openedRun, question: start }
+  const kept = withAddedTimers(questionAfterEdit(runBeforeEdits, run, groups), question?.added)
   const askedRun = { ...run, question: questionOf({ ...run, question: asKept(kept) }, groups) }
-  const nextCompared = findNextCompared(askedRun, previous, reason)
-  const chosen = needsNewMeasure(runBeforeEdit, askedRun)
+  const nextCompared = findNextCompared(askedRun, reason)
+  const chosen = needsNewMeasure(runBeforeEdits, askedRun)
     ? questionForOutcome(askedRun, groups, nextCompared)
     : askedRun.question
   // The table of a comparison chooses among the differences, and an example has its harm on purpose.
   const isChosenElsewhere = findOwnComparison(run.scenario, nextCompared) || isUnchangedPreset(run.scenario)
   const next = isChosenElsewhere ? chosen : questionForHarm({ ...run, question: chosen }, groups, nextCompared)
-  const keepsLanes = reason === 'edited' && isSameExample(last, run) && last.variants.length === run.variants.length
-  return keepsLanes ? withKeptLanes({ ...run, question: next }, view) : next
+  return holdUntilTable({ ...run, question: next }, ownRunOf(lastRun), nextCompared)
 }
 
-const asKept = ({ isOpen: _, ...question }: PictureQuestion): PictureQuestion => question
+const asKept = ({ isOpen: _, guess: __, ...question }: PictureQuestion): PictureQuestion => question
 
-/** Returns whether an edit brings the first problem, or changes the faults or the differences. */
-function needsNewMeasure(runBeforeEdit: Run, run: AskedRun): boolean {
-  const hasFirstProblem = runBeforeEdit.question?.isProvisional && !run.question.isProvisional
-  if (hasFirstProblem) return true
+/** The user can have left the row that was chosen before the edits. */
+const withoutPin = (question: PictureQuestion | undefined): PictureQuestion | undefined =>
+  question?.isPinned ? undefined : question
 
-  if (changesFaults(runBeforeEdit.scenario, run.scenario)) return true
+/** Returns whether the edits bring the first problem, or change the faults or the differences. */
+function needsNewMeasure(openedRun: Run, run: AskedRun): boolean {
+  const hasFirstProblem = openedRun.question?.isProvisional && !run.question.isProvisional
+  return hasFirstProblem || changesSubject(openedRun, run)
+}
 
-  // The scenario runs once more after a drag, and only the step of Undo still knows that it was one.
-  const followsDrag = isDrag(appState().past.at(-1)?.gesture)
-  return !followsDrag && changesDifferences(runBeforeEdit.scenario, run.scenario)
+const changesSubject = ({ scenario: before }: Run, { scenario: after }: Run): boolean =>
+  changesFaults(before, after) || changesDifferences(before, after)
+
+/** After a new value, the table is likely to choose the last measure again. So that stays until the table is complete. */
+function holdUntilTable(run: AskedRun, lastRun: Run, compared: Compared): PictureQuestion {
+  const guess = run.question
+  const measure = lastRun.question?.measure ?? guess.measure
+  const awaitsTable = !guess.isPinned && !guess.moments && isOwnScenario(run.scenario, compared)
+  if (!awaitsTable || measure === guess.measure || changesSubject(lastRun, run)) return guess
+  return { ...chooseQuestionOfOutcome(run, listLaneGroups(run), compared, measure), guess }
 }
 
 /** Returns the variants that the page is going to draw. Of three or four, an edit can bring another one into view. */
-function findNextCompared(run: AskedRun, previous: StoredRun | undefined, reason: RunReason): Compared {
+function findNextCompared(run: AskedRun, reason: RunReason): Compared {
   if (run.variants.length <= 2) return comparedIn(run)
   const state = appState()
-  const { view } = withViewChanged(state, viewAfterRun(state, run, reason, previous))
+  const { view } = withViewChanged(state, viewAfterRun(state, run, reason))
   return comparedIn(run, view.chosen.compared)
 }

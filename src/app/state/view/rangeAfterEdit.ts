@@ -1,23 +1,27 @@
-// Chooses the visible time range after an edit. It stays if it can, so that the user sees only the result move.
+// Chooses the visible time range after an edit. It is the range from before all edits if it can be, so that the user sees
+// only the result move. The edits in between play no part.
 //
-// The range grows to hold the result, the timers that come nearest to expiry, and the faults that have moved. It shrinks
+// That range grows to hold the result, the timers that come nearest to expiry, and the faults that have moved. It shrinks
 // only if another kind of fault has made the result too small to see. For example, the axis for offline brokers is 300 s
 // long. The user then kills the brokers instead, which costs only 312 ms.
 
 import { chooseMainMeasure } from '../../../analysis/results/mainMeasure.ts'
+import { changesFaults } from '../../../analysis/results/picture/comparisonQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
+import type { Run } from '../../../analysis/results/run.ts'
 import { storyIn } from '../../../analysis/results/story/story.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { resultRangeOf } from '../../../analysis/results/text/resultRange.ts'
-import { isEqual } from '../../../base/core/isEqual.ts'
-import { lengthOf, type Range } from '../../../base/core/range.ts'
+import { initialRange } from '../../../analysis/results/view.ts'
+import { lengthOf, type Range, sameRange } from '../../../base/core/range.ts'
 import { enabledFaultsOf, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type AppState, isDrag, type StoredRun } from '../state.ts'
 import type { ViewAction } from './changeView.ts'
 import { hidesFuture } from './hiddenFuture.ts'
-import { isZoomed, visibleRange } from './view.ts'
+import { axisEnd, isZoomed, rangeWithin, visibleRange } from './view.ts'
+import type { PreferredAxis, ViewState } from './viewState.ts'
 
 /** A range that grows or shrinks gets this share of its length as a margin. */
 const MARGIN_SHARE = 0.08
@@ -26,38 +30,62 @@ const SMALLEST_READABLE_SHARE = 0.05
 /** The shorter axis is this many times as long as the wait, which leaves room for its labels. */
 const AXIS_TO_WAIT_RATIO = 2.5
 
+/** Returns the axis that an edit starts from. Before the first edit, that is the present one, without a zoom. */
+export function preferredAxisIn({ view }: AppState, lastRun: StoredRun): PreferredAxis {
+  const { preferredAxis, opens } = view.fitted
+  if (preferredAxis) return preferredAxis
+  const range = hasUsersRange(view) ? opens : view.chosen.range
+  const visible = rangeWithin(range, axisEnd({ run: lastRun, view }))
+  return { subject: describeSubject(lastRun), range, opens, visible }
+}
+
+const describeSubject = (run: StoredRun): string =>
+  [chooseMainMeasure(run), run.chosenCase?.situation, run.variants.length].join()
+
+/** Returns whether the user has zoomed in, or out to the whole run. */
+const hasUsersRange = (view: ViewState): boolean =>
+  isZoomed(view) || (view.chosen.range === undefined && view.fitted.opens !== undefined)
+
 /**
- * Returns the change of the view for a new run. `state` still has the previous run, and `runBefore` is the one before
- * the edit or the whole drag. `compared` has the indexes of the variants in the picture. In the result, `range` is the
- * visible range. Setting `opens` to the same object says that the page has chosen it, and not the user.
+ * Returns whether the visible range must stay. It does not move under the pointer or during playback. Nor does it move
+ * while the Cluster tab hides what comes after the cursor, because that would give the outcome away.
  */
-export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compared, runBefore: StoredRun): ViewAction {
+export const isAxisHeld = (state: AppState): boolean => isDrag(state.gesture) || state.playing || hidesFuture(state)
+
+/**
+ * Returns the change of the view for a new run. `state` still has the previous run. `compared` has the indexes of the
+ * variants in the picture. In the result, `range` is the visible range. Setting `opens` to the same object says that the
+ * page has chosen it, and not the user.
+ */
+export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compared): ViewAction {
+  const { view, run: lastRun = run } = state
   // A lab that counts steps has no time axis.
   if (isStepBased(run.scenario)) return {}
-  const visible = visibleRange(state)
-  const hasUserZoomed = isZoomed(state.view)
-  // The axis does not move under the pointer or during playback. Nor does it move while the Cluster tab hides what
-  // comes after the cursor, because that would give the outcome away.
-  const isAxisFixed = isDrag(state.gesture) || state.playing || hidesFuture(state)
-
-  const mayRefit = !isAxisFixed && !hasUserZoomed && !isEqual(listFaultKinds(run), listFaultKinds(runBefore))
-  const shorterRange = mayRefit ? findShorterRange(run, compared, lengthOf(visible)) : undefined
-  if (shorterRange) return { range: shorterRange, opens: shorterRange }
-
-  let instantsToShow: number[] = []
-  if (!isAxisFixed) {
-    // A user who has zoomed in is not taken to the result. But they still see a fault that they have just moved.
-    const resultInstants = hasUserZoomed ? [] : listResultInstants(run, compared)
-    const faultEnds = mayRefit ? listEndsOfOwnFaults(run, compared) : []
-    instantsToShow = [...resultInstants, ...faultEnds, ...listMovedFaultInstants(run, runBefore)]
+  if (isAxisHeld(state)) {
+    // Without a stored range, the whole run is visible. So another length needs a range, just to keep the axis as it is.
+    const range = visibleRange(state)
+    return view.chosen.range || run.until === range.to ? {} : { range, opens: range }
   }
-  const hiddenInstants = instantsToShow.filter((at) => at < visible.from || at > visible.to)
 
-  // Without a stored range, the whole run is visible. So a longer run needs a range, just to keep the axis as it is.
-  const endWithoutChange = state.view.chosen.range?.to ?? run.until
-  if (hiddenInstants.length === 0 && endWithoutChange <= visible.to) return {}
-  const range = widenRange(visible, hiddenInstants, run.until)
-  return hasUserZoomed ? { range } : { range, opens: range }
+  const preferred = preferredAxisIn(state, lastRun)
+  const range = chooseRange(run, compared, preferred, view.fitted.openedRun ?? lastRun)
+  const isWholeRun = sameRange(range, { from: 0, to: run.until })
+  const isUnchanged = sameRange(range, preferred.visible) && (preferred.range !== undefined || isWholeRun)
+  const automatic = isUnchanged ? { range: preferred.range, opens: preferred.opens } : { range, opens: range }
+  return hasUsersRange(view) ? { opens: automatic.opens } : automatic
+}
+
+function chooseRange(run: StoredRun, compared: Compared, preferred: PreferredAxis, openedRun: Run): Range {
+  const isSameSubject = describeSubject(run) === preferred.subject
+  const start = isSameSubject ? preferred.visible : rangeWithin(initialRange(run, compared), run.until)
+  const hasOtherFaults = isSameSubject && changesFaults(openedRun.scenario, run.scenario)
+  const shorterRange = hasOtherFaults ? findShorterRange(run, compared, lengthOf(start)) : undefined
+  if (shorterRange) return shorterRange
+
+  const faultEnds = hasOtherFaults ? listEndsOfOwnFaults(run, compared) : []
+  const instants = [...listResultInstants(run, compared), ...faultEnds, ...listMovedFaultInstants(run, openedRun)]
+  const isAsOpened = run.traces.every(({ digest }, variant) => digest === openedRun.traces[variant]?.digest)
+  return isAsOpened ? start : widenRange(start, instants, run.until)
 }
 
 /** A user who builds a system wants to see all of a new fault, such as each step of a rolling restart. The lab knows its extent. */
@@ -112,12 +140,10 @@ function listResultInstants(run: StoredRun, compared: Compared): number[] {
   return instants
 }
 
-/** Returns the starts and ends of faults that the edit has set, as far as they are within the run. */
-function listMovedFaultInstants(run: StoredRun, runBefore: StoredRun): number[] {
-  const instantsBefore = listFaultInstants(runBefore.scenario)
+/** Returns the starts and ends of faults that the edits have set, as far as they are within the run. */
+function listMovedFaultInstants(run: StoredRun, openedRun: Run): number[] {
+  const instantsBefore = listFaultInstants(openedRun.scenario)
   return listFaultInstants(run.scenario).filter((at) => at <= run.until && !instantsBefore.includes(at))
 }
 
 const listFaultInstants = ({ world }: Scenario): number[] => world.faults.flatMap(({ at, until }) => [at, until ?? at])
-
-const listFaultKinds = ({ scenario }: StoredRun): string[] => enabledFaultsOf(scenario).map(({ kind }) => kind)

@@ -9,6 +9,8 @@ import { comparedIn } from '../results.ts'
 import type { AppState, StoredRun } from '../state.ts'
 import { type ViewAction, withViewChanged } from './changeView.ts'
 import { extraTimersIn } from './question.ts'
+import { rangeAfterEdit } from './rangeAfterEdit.ts'
+import { asChosenAxis } from './view.ts'
 import { viewAfterRun } from './viewAfterRun.ts'
 
 export type Redraw = {
@@ -54,8 +56,11 @@ export function stateAfterRedraw(state: AppState, lastRun: StoredRun, caseRun: S
   if (isOtherSubject)
     change = { ...change, selected: undefined, playhead: undefined, playing: false, palesFuture: false }
   // An axis that an edit or a link has kept stays for the same measure, and so does that of a run which the user chooses.
-  const isFirstPicture = isOtherCase && !redraw.isClicked && !state.view.fitted.kept
-  if (isOtherSituation) change = { ...change, ...fitRange(run, compared), revealed: [] }
+  const { preferredAxis } = state.view.fitted
+  const isFirstPicture = isOtherCase && !redraw.isClicked && !preferredAxis
+  const isChoiceOfTable = !redraw.isClicked && !redraw.compared && !run.question?.isPinned
+  if (isOtherSituation) change = { ...change, ...asChosenAxis(initialRange(run, compared)), revealed: [] }
+  else if (isChoiceOfTable && preferredAxis) change = { ...change, ...rangeAfterEdit(state, run, compared) }
   else if (isOtherSubject || isFirstPicture) change = { ...change, ...refitRange(state, run, compared) }
 
   const next = withViewChanged(state, {
@@ -72,10 +77,5 @@ export function stateAfterRedraw(state: AppState, lastRun: StoredRun, caseRun: S
 
 /** A zoom of the user's stays. */
 function refitRange({ view: { chosen, fitted } }: AppState, run: StoredRun, compared: Compared): ViewAction {
-  return chosen.range === fitted.opens ? fitRange(run, compared) : {}
-}
-
-function fitRange(run: StoredRun, compared: Compared): ViewAction {
-  const range = initialRange(run, compared)
-  return { range, opens: range, kept: undefined }
+  return chosen.range === fitted.opens ? asChosenAxis(initialRange(run, compared)) : {}
 }

@@ -125,9 +125,8 @@ function writeKeptAxis(state: AppState, runEndAt: number): View | undefined {
   const { run, view } = state
   const isRunOfThisScenario = run?.openings === state.openings
   if (!isRunOfThisScenario || isStepBased(run.scenario)) return undefined
-  // `kept` is set once an edit has kept the axis. Without it and without `opens`, the page has no axis of its own to
-  // store.
-  if (!view.fitted.kept && !view.fitted.opens) return undefined
+  // Without an edit and without `opens`, the page has no axis of its own to store.
+  if (!view.fitted.openedRun && !view.fitted.opens) return undefined
 
   const visible = visibleRange(state)
   const keys: View = { range: [Math.floor(visible.from), Math.ceil(visible.to)] }

@@ -5,7 +5,7 @@
 // stay, so the bar is a third as long. Undo returns to the picture that the scenario had.
 //
 // In a view, `range` is the visible time range, and `opens` is the one that the page has chosen. They are the same object
-// until the user zooms. `kept` says how far the axis reaches, even if an edit has made the run shorter.
+// until the user zooms.
 
 import { ownRunOf } from '../../../analysis/results/outcomes/tableRuns.ts'
 import type { EventRef } from '../../../analysis/results/result.ts'
@@ -22,11 +22,11 @@ import { followsPlayhead } from './hiddenFuture.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
 import {
+  asChosenAxis,
   findLiveClusterRange,
   hasResultWithEnd,
   lastEventRef,
   selectedEvent,
-  visibleRange,
   withResultFitted,
 } from './view.ts'
 import type { ViewState } from './viewState.ts'
@@ -38,16 +38,10 @@ export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
 type StateWithRun = AppState & { readonly run: StoredRun }
 
 /**
- * Returns the change of the view for a new run. `state` still has the last run. `runBeforeGesture` is the run before the
- * edit or the whole drag. After Undo or Redo, `restored` is the view that the scenario had.
+ * Returns the change of the view for a new run. `state` still has the last run. After Undo or Redo, `restored` is the
+ * view that the scenario had.
  */
-export function viewAfterRun(
-  state: AppState,
-  run: StoredRun,
-  reason: RunReason,
-  runBeforeGesture?: StoredRun,
-  restored?: ViewState,
-): ViewAction {
+export function viewAfterRun(state: AppState, run: StoredRun, reason: RunReason, restored?: ViewState): ViewAction {
   const lastRun = state.run
   if (!lastRun || reason === 'opened') return viewAfterOpening(state, run)
 
@@ -57,26 +51,23 @@ export function viewAfterRun(
   const stateWithNewRun = withViewChanged({ ...state, run }, { selected: sameEvent })
   const hasSameVariants = lastRun.variants.length === run.variants.length
   if (!hasSameVariants || !isSameExample(lastRun, run)) {
-    // The two pictures cannot be compared, so the axis is not kept.
     const pairChange = hasSameVariants ? {} : renumberCompared(stateWithNewRun, lastRun, reason)
-    const rangeChange = refitUnlessZoomed(withViewChanged(stateWithNewRun, pairChange))
-    return { selected: sameEvent, ...pairChange, kept: undefined, ...rangeChange }
+    const nextState = withViewChanged(stateWithNewRun, pairChange)
+    const change = { selected: sameEvent, ...pairChange }
+    // Another example is not compared with the one that was opened.
+    if (!isSameExample(lastRun, run)) return { ...change, openedRun: undefined, ...refitUnlessZoomed(nextState) }
+    return { ...change, ...rangeAfterEdit(state, run, comparedIn(run, nextState.view.chosen.compared)) }
   }
 
   const pairChange = restored ? { compared: restored.chosen.compared } : keepCompared(stateWithNewRun, lastRun)
   const nextState = withViewChanged(stateWithNewRun, pairChange)
   const change: ViewAction = { ...pairChange, selected: selectionAfterEdit(state, nextState, lastRun) }
   if (restored) return { ...change, ...restoreAxis(state.view, restored) }
-  // The variants and the example are the same here, so this means that the user has set the length of the run. The old
-  // axis is then not kept.
-  if (!keepsAxis(state.view, lastRun, ownRunOf(run).scenario)) {
-    return { ...change, kept: { axisEnd: 0 }, ...refitUnlessZoomed(nextState) }
-  }
+  // The example is the same here, so this means that the user has set the length of the run.
+  if (!keepsAxis(state.view, lastRun, ownRunOf(run).scenario)) return { ...change, ...refitUnlessZoomed(nextState) }
 
   const compared = comparedIn(run, nextState.view.chosen.compared)
-  const rangeChange = rangeAfterEdit(state, run, compared, runBeforeGesture ?? lastRun)
-  const axisEnd = Math.max(state.view.fitted.kept?.axisEnd ?? 0, visibleRange(state).to)
-  const changeWithAxis: ViewAction = { ...change, ...rangeChange, kept: { axisEnd } }
+  const changeWithAxis: ViewAction = { ...change, ...rangeAfterEdit(state, run, compared) }
   // During playback or in a live run, a click on a node adds or ends a fault, and also selects that node. That
   // selection is cleared, so that the side column can show the state machine of the node that reacts to the fault.
   const releasesNode =
@@ -84,16 +75,18 @@ export function viewAfterRun(
   return releasesNode ? { ...changeWithAxis, node: undefined } : changeWithAxis
 }
 
-/** Returns whether an edit keeps the time axis. It does not if the variants change, or if the user sets the length of the run. */
+/** Returns whether an edit keeps the time axis. It does not if the example changes, or if the user sets the length of the run. */
 export function keepsAxis({ fitted }: ViewState, lastRun: StoredRun, scenario: Scenario): boolean {
   if (!isSameExample(lastRun, { scenario })) return false
-  if (lastRun.variants.length !== scenario.variants.length) return false
   const hasUserSetLength = fitted.hasOwnLength && ownRunOf(lastRun).scenario.until !== scenario.until
   return !hasUserSetLength
 }
 
 /** Returns whether two runs have the same lab, kind of workload and preset. An edit can convert a scenario to another. */
-export function isSameExample({ scenario: a }: StoredRun, { scenario: b }: Pick<StoredRun, 'scenario'>): boolean {
+export function isSameExample(
+  { scenario: a }: Pick<StoredRun, 'scenario'>,
+  { scenario: b }: Pick<StoredRun, 'scenario'>,
+): boolean {
   if (a.lab !== b.lab || a.world.workload.kind !== b.world.workload.kind) return false
   return sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
 }
@@ -118,19 +111,18 @@ function viewAfterOpening({ view }: AppState, run: StoredRun): ViewAction {
 }
 
 function chooseRange(run: StoredRun, view: ViewState): ViewAction {
-  const range = initialRange(run, comparedIn(run, view.chosen.compared))
-  return { range, opens: range }
+  return asChosenAxis(initialRange(run, comparedIn(run, view.chosen.compared)))
 }
 
 /** Chooses the range anew. If the user has zoomed, their range stays, and the page's outdated choice is dropped. */
 function refitUnlessZoomed({ run, view }: StateWithRun): ViewAction {
-  return hasAutomaticRange(view) ? chooseRange(run, view) : { opens: undefined }
+  return hasAutomaticRange(view) ? chooseRange(run, view) : { opens: undefined, preferredAxis: undefined }
 }
 
 /** Brings back the axis of a step of Undo. A zoom of the user's stays. */
 function restoreAxis(view: ViewState, restored: ViewState): ViewAction {
   const range = hasAutomaticRange(view) ? restored.chosen.range : view.chosen.range
-  return { kept: restored.fitted.kept, opens: restored.fitted.opens, range }
+  return { opens: restored.fitted.opens, range }
 }
 
 const hasAutomaticRange = ({ chosen, fitted }: ViewState): boolean => chosen.range === fitted.opens

@@ -1,6 +1,7 @@
 // The view of a scenario. Opening a scenario replaces it as a whole, and undoing that brings the earlier one back.
 
 import type { Compared, EventRef } from '../../../analysis/results/result.ts'
+import type { Run } from '../../../analysis/results/run.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { ReviewDraft, View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
@@ -9,9 +10,14 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
-export type KeptPicture = {
-  /** The axis reaches at least this far in ms, even if the run has become shorter. */
-  readonly axisEnd: number
+/** The axis that edits keep while it fits their result. `range` and `opens` are those of the view before the edits. */
+export type PreferredAxis = {
+  /** Says what that picture was about. Another subject gets an axis of its own. */
+  readonly subject: string
+  readonly range: Range | undefined
+  readonly opens: Range | undefined
+  /** The range that was visible, also if that was the whole run. */
+  readonly visible: Range
 }
 
 /** The part of the view that a link stores. */
@@ -69,7 +75,7 @@ export type FittedView = {
   readonly opening: number
   /** The ids of the timers that decide the result, and are not in the question. They change only at the end of a gesture. */
   readonly extraTimers: readonly string[] | undefined
-  /** The range that was chosen for the result, or kept over edits. Undefined if that is the whole run. */
+  /** The range that the page has chosen for the result. Undefined if that is the whole run. */
   readonly opens: Range | undefined
   /** The range that the example or the link came with. */
   readonly given: Range | undefined
@@ -77,8 +83,10 @@ export type FittedView = {
   readonly picksRange: boolean
   /** Whether Cluster chooses its own moment. It does once the user has opened that tab, so a link keeps the moment of the story. */
   readonly picksMoment: boolean
-  /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
-  readonly kept: KeptPicture | undefined
+  /** The run of the scenario as it was opened, with its question. Undefined until the first edit. */
+  readonly openedRun: Run | undefined
+  /** Undefined until the first edit, and again when the user has had the axis fitted to something. */
+  readonly preferredAxis: PreferredAxis | undefined
   /** The user has set the length of the run, so no edit extends it. */
   readonly hasOwnLength: boolean
   /** The compared variant that the user chose last. */
@@ -136,7 +144,8 @@ export const initialView: ViewState = {
     given: undefined,
     picksRange: false,
     picksMoment: false,
-    kept: undefined,
+    openedRun: undefined,
+    preferredAxis: undefined,
     hasOwnLength: false,
     chosenLast: undefined,
     revealed: [],
