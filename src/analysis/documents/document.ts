@@ -22,7 +22,7 @@ type ConditionalVerdict = {
 type ClaimPicture = Pick<PictureQuestion, 'measure' | 'timers'> & {
   /** The indexes of the 2 variants that are drawn. */
   readonly compared: readonly [first: number, second: number]
-  /** The event that is selected. */
+  /** The event that is selected. It is in a variant in which the claim shows, such as the one that loses a record. */
   readonly moment: string
   /** Events that send or receive a message, in any variant. A claim that has them opens in Messages. */
   readonly messages?: readonly string[]

@@ -123,7 +123,7 @@ export const kafka1555: KafkaDocument = {
       text: 'A loss like that of case 3.1 does happen right after a change of the leader.',
       preset: 'stale-watermark-join',
       inputs: ['min.insync.replicas'],
-      picture: { compared: [0, 1], measure: 'lost', timers: [], moment: 'v2, STAYS_OUT', tab: 'cluster' },
+      picture: { compared: [0, 1], measure: 'lost', timers: [], moment: 'v1, ELECTED, C', tab: 'cluster' },
       findings: [
         {
           verdict: 'holds',

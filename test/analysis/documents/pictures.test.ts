@@ -58,6 +58,11 @@ describe.each(claims)('$address', ({ claim, address }) => {
     expect(decode(encode(scenario)).scenario.view).toEqual(scenario.view)
   })
 
+  test('opens on a variant in which its measure occurs, if it does in any', () => {
+    const occurs = (variant) => run.readings[variant][question.measure].severity !== 'none'
+    expect(occurs(scenario.view.selected[0])).toBe(compared.some(occurs))
+  })
+
   test('has its moment and all that it counts in view', () => {
     const [variant, event] = scenario.view.selected
     expect(compared).toContain(variant)
