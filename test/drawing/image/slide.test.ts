@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { documents } from '../../../src/analysis/documents/documents.ts'
+import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
+import { documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
 import { verdictSlideOf } from '../../../src/analysis/documents/verdictSlide.ts'
 import type { Snapshot } from '../../../src/analysis/export/snapshot.ts'
 import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
@@ -9,6 +10,7 @@ import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
 import { withSentMessages } from '../../../src/app/present/sentMessages.ts'
 import { memoize } from '../../../src/base/core/memoize.ts'
+import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { toSlide } from '../../../src/drawing/image/slide/slide.ts'
 import { toVerdictSlide } from '../../../src/drawing/image/slide/verdicts.ts'
@@ -82,6 +84,22 @@ describe.each(documents)('the example of $number', ({ example, claims }) => {
     expect(flawsOfSlide(slide)).toEqual([])
     for (const { title, isOurs = false } of claims) expect(texts.includes(title), title).toBe(!isOurs)
   })
+})
+
+describe('a download has each variant that the page draws', () => {
+  function expectAllVariants(snapshot: Snapshot) {
+    const slide = toSlide(snapshot, { caption: 'A claim', sentence: ['This sentence needs a second line. '.repeat(4)] })
+    // Only the name of a variant has this font.
+    expect(slide.text.match(/<tspan font-size="15" font-weight="bold"/g)).toHaveLength(snapshot.drawn.length)
+    expect(flawsOfSlide(slide).filter((flaw) => flaw.includes('outside'))).toEqual([])
+  }
+
+  const addresses = documents.flatMap(({ number, claims }) => claims.map((_, n) => addressOfClaim(number, n)))
+  test.each(addresses)('in %s', (address) => expectAllVariants(snapshotIn(exampleAt(address).scenario, {})))
+
+  test.each(tabsOf(presetOf('offline-servers').scenario))('with a large cluster, in the tab %s', (tab) =>
+    expectAllVariants(snapshotIn(setNodeCount(presetOf('offline-servers').scenario, 12), { tab })),
+  )
 })
 
 test('the slide that says that a record is sent has its arrow, and nothing of what follows', () => {

@@ -1,4 +1,4 @@
-// The cluster on a slide: the variants side by side, or one of them if they need more room. Sizes are in pixels.
+// The cluster on a slide: the variants side by side. Sizes are in pixels.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
 import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
@@ -15,7 +15,7 @@ import { MARGIN, moved } from '../block.ts'
 import { hidesFuture } from '../headline.ts'
 import { onBand, shownHeadOf, tallest } from '../heads.ts'
 import { slideHeadBlock } from './head.ts'
-import { type PictureVersion, type SlidePicture, withFewerVariants, ZOOMS } from './picture.ts'
+import { type PictureVersion, type SlidePicture, withSmallerVersions, ZOOMS } from './picture.ts'
 import { withPlainCards } from './plainCards.ts'
 import type { SlideWords } from './words.ts'
 
@@ -29,7 +29,7 @@ export function clusterPicture(snapshot: Snapshot, { namesTime }: Pick<SlideWord
   const { scenario, drawn, shownUntil, cursor } = snapshot
   if (!shownUntil) {
     const note = namesTime ? undefined : `The state at ${formatShortInstant(scenario, cursor)}`
-    return { note, versions: withFewerVariants(snapshot).flatMap(listVersions) }
+    return { note, versions: withSmallerVersions(listVersions(snapshot)) }
   }
   // The variants share the cursor, so while they are told in turn, only the last one is drawn. The caption has its time.
   return { versions: listVersions({ ...snapshot, drawn: slideVariantsOf(drawn, shownUntil).slice(-1) }) }

@@ -15,7 +15,7 @@ import { tallest } from '../heads.ts'
 import { diagramsBlock, excerptsOf, historiesOf, messageHeadsOf } from '../messages.ts'
 import type { Sheet } from '../sheet.ts'
 import { slideHeadBlock } from './head.ts'
-import { type PictureVersion, type SlidePicture, withFewerVariants, ZOOMS } from './picture.ts'
+import { type PictureVersion, type SlidePicture, withSmallerVersions, ZOOMS } from './picture.ts'
 
 /** A narrower diagram wraps most of its labels. In pixels. */
 const WIDTH_PER_LIFELINE = 120
@@ -25,7 +25,7 @@ const MAX_TEXTS = 12
 export function messagesPicture(snapshot: Snapshot): SlidePicture {
   // All messages of a range are a list to scroll through, so a slide has the story.
   const story = { ...snapshot, allMessages: false, drawn: slideVariantsOf(snapshot.drawn, snapshot.shownUntil) }
-  return { note: 'Time is not drawn to scale', versions: withFewerVariants(story).flatMap(listVersions) }
+  return { note: 'Time is not drawn to scale', versions: withSmallerVersions(listVersions(story)) }
 }
 
 function listVersions(snapshot: Snapshot): PictureVersion[] {

@@ -1,7 +1,5 @@
 // What a tab offers to a slide. Sizes are in pixels.
 
-import type { Snapshot } from '../../../analysis/export/snapshot.ts'
-import { toldVariantOf } from '../../../analysis/present/toldVariants.ts'
 import type { ImageBlock } from '../block.ts'
 import type { Sheet } from '../sheet.ts'
 
@@ -25,15 +23,15 @@ export type SlidePicture = {
 
 /** The factors by which a picture grows if it has the room. With a larger one, its text would rival the headline. */
 export const ZOOMS: readonly number[] = [1.25, 1.125, 1]
+/** A picture without room shrinks in steps of this factor, down to a size at which even four large clusters fit. */
+const SHRINKING = 0.9
+const LEAST_ZOOM = 0.05
 
-/** Returns the snapshot with all of its variants, then with the compared ones, and then with the one that is told or selected. */
-export function withFewerVariants<Shown extends Snapshot>(snapshot: Shown): Shown[] {
-  const { drawn, compared, selected, shownUntil } = snapshot
-  const wanted = toldVariantOf(shownUntil) ?? selected?.variant
-  const only = drawn.find((variant) => variant === wanted) ?? drawn[0]
-  const pair = drawn.filter((variant) => compared.includes(variant))
-  const choices = [drawn]
-  if (pair.length > 1 && pair.length < drawn.length) choices.push(pair)
-  if (drawn.length > 1) choices.push([only])
-  return choices.map((variants) => ({ ...snapshot, drawn: variants }))
+/** Returns the versions, and then ever smaller copies of them. A slide rather shrinks than leaves out a variant. */
+export function* withSmallerVersions(versions: readonly PictureVersion[]): Generator<PictureVersion> {
+  yield* versions
+  const atFullSize = versions.filter(({ zoom = 1 }) => zoom === 1)
+  for (let zoom = SHRINKING; zoom > LEAST_ZOOM; zoom *= SHRINKING) {
+    for (const version of atFullSize) yield { ...version, zoom }
+  }
 }

@@ -1,8 +1,8 @@
 // A slide: a caption, one sentence and a picture, as an SVG image in 16:9.
 //
 // The smallest text of our pictures has 12 px. A slide is laid out in 960x540 and shown in 1280x720, so that text gets 16 px,
-// which the back of a room can read. A picture that is too high must therefore leave something out, and not shrink. Each
-// tab lists its versions from the complete one to the shortest, and the slide takes the first that fits.
+// which the back of a room can read. A picture that is too high first leaves out details, but never a variant. Only
+// then does it shrink. Each tab lists its versions from the complete one to the smallest, and the slide takes the first that fits.
 
 import { headlineText } from '../../../analysis/answer/headline.ts'
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
@@ -56,7 +56,7 @@ export function slideOf(
   return documentOf(sheet, described, { xml: body, height: LAYOUT_SIZE.height }, SLIDE_SIZE)
 }
 
-/** Returns the first version that fits. If none does, as in a cluster of 60 brokers, the last one shrinks. */
+/** Returns the first version that fits. If none does, the last one shrinks. */
 function fitPicture(versions: Iterable<PictureVersion>, sheet: Sheet, height: number): string {
   let last: ImageBlock = gap(0)
   for (const { zoom = 1, draw } of versions) {

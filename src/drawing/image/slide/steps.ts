@@ -1,4 +1,4 @@
-// A table of steps on a slide. It has the steps that fit its width, and its rows get lower before a variant is left out.
+// A table of steps on a slide. It has the steps that fit its width, and its rows get lower before it shrinks.
 
 import type { Snapshot } from '../../../analysis/export/snapshot.ts'
 import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
@@ -10,7 +10,7 @@ import { GAP } from '../../steps/sizes.ts'
 import type { ImageBlock } from '../block.ts'
 import { headBlock, onBand, shownHeadOf } from '../heads.ts'
 import { stepsBlock } from '../steps.ts'
-import { LAYOUT_SIZE, type PictureVersion, type SlidePicture, withFewerVariants } from './picture.ts'
+import { LAYOUT_SIZE, type PictureVersion, type SlidePicture, withSmallerVersions } from './picture.ts'
 
 /** The factors for the height of the rows. Below the last, a record would touch the edge of its cell. */
 const STRETCHES = [1.5, 1.25, 1.1, 1, 0.9, 0.8, 0.75]
@@ -20,8 +20,8 @@ const LEAST_STACKED_STRETCH = 0.9
 export function stepsPicture(snapshot: Snapshot & StepRun): SlidePicture {
   const begun = { ...snapshot, drawn: slideVariantsOf(snapshot.drawn, snapshot.shownUntil) }
   const { range, note } = chooseSteps(begun)
-  const choices = withFewerVariants({ ...begun, range })
-  return { note, versions: choices.flatMap((shown) => STRETCHES.map((stretch) => versionOf(shown, stretch))) }
+  const versions = STRETCHES.map((stretch) => versionOf({ ...begun, range }, stretch))
+  return { note, versions: withSmallerVersions(versions) }
 }
 
 /** Returns the time of the steps that fit side by side. They end with the step that is told, or else with the last one. */
