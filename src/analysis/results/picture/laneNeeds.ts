@@ -7,10 +7,10 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Timer } from '../../../base/core/timers.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { findComparedColumns } from '../comparison/ownComparison.ts'
 import { writtenExplanationOf } from '../explanations/written.ts'
 import type { Run } from '../run.ts'
-import { chooseQuestionAbout, questionOf, timersBehind } from './pictureQuestion.ts'
-import { findPresetQuestion } from './presetQuestion.ts'
+import { questionOf, timersBehind } from './pictureQuestion.ts'
 
 /** From the least needed. */
 const NEED = { playsNoPart: 0, doesNotExpire: 1, expires: 2, stays: 3 } as const
@@ -23,16 +23,18 @@ const laneKeyOf = ({ id }: Lane, variant: number): string => `${variant} ${id}`
 /** A timer that expires, but does not decide the result, gets a lane only while its variant has fewer timers than this. */
 const USUAL_TIMER_COUNT = 2
 
-/** Returns the lanes to leave out, each with its need. A variant always keeps its most needed timer. */
+/** Returns the lanes to leave out, each with its need. A variant keeps its most needed timer, except in a comparison. */
 export function chooseLeftOutLanes(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
   const needs = laneNeedsOf(run, groups)
+  // A timer that decides nothing still has a grip to try. A comparison has its values in the table.
+  const leastTimerCount = findComparedColumns(run.scenario) ? 0 : 1
   const leftOut = new Map<string, number>()
   for (const [variant, { lanes }] of groups.entries()) {
     const keys = lanes.map((lane) => laneKeyOf(lane, variant))
     const byNeed = [...needs].filter(([key]) => keys.includes(key)).sort(([, a], [, b]) => b - a)
     for (const [place, [key, need]] of byNeed.entries()) {
       const hasFreePlace = need === NEED.expires && place < USUAL_TIMER_COUNT
-      if (place > 0 && need !== NEED.stays && !hasFreePlace) leftOut.set(key, need)
+      if (place >= leastTimerCount && need !== NEED.stays && !hasFreePlace) leftOut.set(key, need)
     }
   }
   return leftOut
@@ -55,8 +57,9 @@ export const withoutLanes = (groups: readonly LaneGroup[], keys: readonly string
 
 /** Returns the needs of the timers in `groups`, which has one group for each variant of the run. */
 function laneNeedsOf(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
-  const { measure } = questionOf(run, groups)
-  const namedIds = listNamedTimers(run, groups)
+  const { measure, timers, added = [], moments } = questionOf(run, groups)
+  // A claim of a document chooses each of its timers. Any other question can have some that only fill it up.
+  const namedIds = moments ? timers : added
   const needs = new Map<string, number>()
   for (const [variant, group] of groups.entries()) {
     if (group.lanes.length === 0) continue
@@ -78,16 +81,6 @@ function laneNeedsOf(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
     }
   }
   return needs
-}
-
-/** Returns the ids of the timers that a link asks for, beyond those that the page would choose for its example. */
-function listNamedTimers(run: Run, groups: readonly LaneGroup[]): readonly string[] {
-  const { measure, timers, added = [], moments } = questionOf(run, groups)
-  // A claim of a document chooses each of its timers.
-  if (moments) return timers
-  const drawn = [...groups.keys()].filter((variant) => groups[variant].lanes.length > 0)
-  const usualIds = (findPresetQuestion(run) ?? chooseQuestionAbout(run, groups, drawn, measure)).timers
-  return timers.filter((id) => added.includes(id) || !usualIds.includes(id))
 }
 
 /** Returns whether the drawn variants that have a timer give it different values. */
