@@ -36,6 +36,8 @@ function writePart(system: Scenario, part: SentencePart): string {
   if (typeof part === 'string') return part
   if (part.kind === 'release') return releaseName(system.variants[0].kafka)
   if (part.kind === 'clients') return part.name
+  // A note has a sentence of its own for the settings.
+  if (part.kind === 'setting') return ''
   const input = inputOf(system, part.id)
   const value = Number(input?.get(system, 0) ?? inputOf(system, part.fallbackId ?? '')?.get(system, 0))
   return input?.bounds?.unit === 'ms' ? formatMillis(value) : `${formatDecimal(value)} ${part.nounFor(value)}`

@@ -18,17 +18,16 @@ import { openSettings } from '../state/panels.ts'
 /** `described` are the variants whose settings it lists. */
 type Props = { readonly system: Scenario; readonly described: readonly number[] }
 
+/** `statedKeys` are the settings that the sentence has already named. */
+type SummaryProps = Props & { readonly statedKeys: readonly string[]; readonly omitsDiffering?: boolean | undefined }
+
 type OwnSetting = { readonly key: string; readonly value: Value; readonly variant: number; readonly owner: Owner }
 
 /** Up to this many settings stand in the sentence itself. */
 const MAX_NAMED = 2
 
 /** `3 settings are configured.` The number opens their list. It includes those that only state a default. */
-export function OwnSettings({
-  system,
-  described,
-  omitsDiffering,
-}: Props & { readonly omitsDiffering?: boolean | undefined }) {
+export function OwnSettings({ system, described, statedKeys, omitsDiffering }: SummaryProps) {
   const settings = settingsOf(system, described).filter(
     (setting) => !omitsDiffering || isInAllVariants(system, setting),
   )
@@ -36,7 +35,7 @@ export function OwnSettings({
   // Next to a proposal with settings of its own, "No setting is configured" would seem to be wrong.
   if (count === 0 && settingsOf(system, [...system.variants.keys()]).length > 0) return null
   // A setting of one variant among several must not read as one of the whole system.
-  const canName = described.length === 1
+  const canName = described.length === 1 && !settings.some(({ key }) => statedKeys.includes(key))
   const text = summarize(settings, count, canName)
   return (
     <>

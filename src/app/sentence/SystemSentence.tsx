@@ -1,9 +1,11 @@
 import { Fragment, type ReactNode } from 'react'
+import { realKeyOf } from '../../analysis/results/applied.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
+import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { inputOf, releaseInput, setInput } from '../../base/scenario/inputs/inputs.ts'
-import { labOf } from '../../base/scenario/labs.ts'
+import { componentOf, labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { SentencePart, SystemSize } from '../../base/scenario/sentence.ts'
 import { Field } from '../controls/Field.tsx'
@@ -39,8 +41,10 @@ export function SystemSentence(props: Props) {
   const { system, described, assumedSizes = [], isReleaseAssumed = false, renderClients, stateSize } = props
   const variants = described.map((variant) => system.variants[variant])
   const parts = labOf(system).ownSystem?.sentenceOf({ ...system, variants }) ?? []
+  const statedKeys = parts.filter((part) => typeof part !== 'string' && part.kind === 'setting').map(({ id }) => id)
   const viewOf = (part: Exclude<SentencePart, string>): ReactNode => {
     if (part.kind === 'release') return <Releases {...{ system, described }} isAssumed={isReleaseAssumed} />
+    if (part.kind === 'setting') return describeSetting({ ...system, variants }, part.id)
     if (part.kind === 'clients') return renderClients(part.name)
     return <SizeField {...{ system, described, stateSize }} size={part} isAssumed={assumedSizes.includes(part.id)} />
   }
@@ -50,15 +54,24 @@ export function SystemSentence(props: Props) {
         typeof part === 'string' ? (
           part.slice(typeof parts[n - 1] === 'object' ? punctuationOf(part).length : 0)
         ) : (
-          <span key={n} className="system-part">
+          <span key={n} className={part.kind === 'setting' ? undefined : 'system-part'}>
             {viewOf(part)}
             {punctuationOf(parts.at(n + 1))}
           </span>
         ),
       )}{' '}
-      <OwnSettings system={system} described={described} omitsDiffering={props.omitsDiffering} />
+      <OwnSettings {...{ system, described, statedKeys }} omitsDiffering={props.omitsDiffering} />
     </div>
   )
+}
+
+/** Returns words such as ` with acks=all`, or none if no variant has the setting. */
+function describeSetting({ variants, world }: Scenario, id: string): string {
+  const settings = variants.map((variant) => effectiveValueOf(variant, id, componentOf(world.workload)))
+  const texts = settings
+    .filter((setting) => setting !== undefined)
+    .map(({ key, value }) => `${realKeyOf(key)}=${value}`)
+  return texts.length > 0 ? ` with ${[...new Set(texts)].join(' or ')}` : ''
 }
 
 type ValueProps = Pick<Props, 'system' | 'described'> & { readonly isAssumed: boolean }

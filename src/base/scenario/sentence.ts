@@ -15,12 +15,13 @@ export type SystemSize = {
   readonly fallbackId?: string
 }
 
-/** Plain words, or a value that can be edited in place. */
+/** Plain words, a value that can be edited in place, or a setting. */
 export type SentencePart =
   | string
   | SystemSize
   | { readonly kind: 'release' }
   | { readonly kind: 'clients'; readonly name: string }
+  | { readonly kind: 'setting'; readonly id: string }
 
 export const release: SentencePart = { kind: 'release' }
 
@@ -29,6 +30,9 @@ export function counted(id: string, singular: string, plural = `${singular}s`): 
 }
 
 export const durationOf = (id: string): SystemSize => counted(id, '', '')
+
+/** Returns the part that states a setting even if it has its default: ` with acks=all`. It is empty if the release lacks it. */
+export const withSetting = (id: string): SentencePart => ({ kind: 'setting', id })
 
 export const zones = counted('zones', 'zone')
 export const partitions = counted('partitions', 'partition')

@@ -2,7 +2,15 @@
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { clientsOf, counted, partitions, recordRate, release, type SentencePart } from '../../base/scenario/sentence.ts'
+import {
+  clientsOf,
+  counted,
+  partitions,
+  recordRate,
+  release,
+  type SentencePart,
+  withSetting,
+} from '../../base/scenario/sentence.ts'
 import { hasZoneLatency, producerIndexOf } from '../../simulation/network/zones.ts'
 import { zoneNetworkOf, zoneOf, zonesOf } from '../shared/zones.ts'
 import { modeOf } from './behavior/releases.ts'
@@ -25,12 +33,14 @@ export function sentenceOf(scenario: Scenario): SentencePart[] {
   ]
   // A size of 0 means that the size is not simulated.
   const size = failoverOf(scenario).recordSize ? [' of ', recordSize] : []
-  const topic = [' to ', partitions, ' with ', replicas, ', for ', consumers]
+  const topic = [withSetting('acks'), ' to ', partitions, ' with ', replicas, ', for ', consumers]
+  const protocol = hasConsumers(scenario) ? [withSetting('group.protocol')] : []
   return [
     ...cluster,
     ...writes,
     ...size,
     ...topic,
+    ...protocol,
     `.${describeProducerZone(scenario)}`,
     ...listControllerParts(scenario),
   ]

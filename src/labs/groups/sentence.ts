@@ -9,10 +9,18 @@ import {
   recordRate,
   release,
   type SentencePart,
+  withSetting,
 } from '../../base/scenario/sentence.ts'
 
 export function sentenceOf(scenario: Scenario): SentencePart[] {
   const group = [release, ' with a group of ', counted('nodes', 'consumer'), '. ']
   const reads = [clientsOf(scenario, ['consumers']), ' clients read ', recordRate, ' from ', partitions]
-  return [...group, ...reads, ', and need ', durationOf('timePerRecord'), ' for each record.']
+  return [
+    ...group,
+    ...reads,
+    withSetting('group.protocol'),
+    ', and need ',
+    durationOf('timePerRecord'),
+    ' for each record.',
+  ]
 }

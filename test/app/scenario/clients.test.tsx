@@ -186,9 +186,15 @@ describe('the choice of a client', () => {
     expect([variants[0].config.cluster ?? {}, variants[0].parked, isExample]).toEqual([{}, undefined, undefined])
   })
 
+  test('states acks and the protocol of the group, although they are defaults', () => {
+    openLab(exampleOf(labReviewOf(frozen)))
+    const { container } = render(<SystemSentences />)
+    expect(container.textContent).toMatch(/with acks=all to .* with group\.protocol=classic\./)
+  })
+
   test('gives the own settings of a review their native names', () => {
     const { scenario } = withPastedSettings(withClient(frozen, 'librdkafka'), 'request.timeout.ms=8000')
-    const { container } = render(<OwnSettings system={scenario} described={[0]} />)
+    const { container } = render(<OwnSettings system={scenario} described={[0]} statedKeys={[]} />)
     fireEvent.click(within(container).getByRole('button'))
     expect([...container.querySelectorAll('code')].map((each) => each.textContent)).toContain('request.timeout.ms=8000')
   })
