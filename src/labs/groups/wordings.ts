@@ -30,15 +30,15 @@ const neverResumesOrStops = (a: PairSlots, b: PairSlots): ResultWords =>
 
 export const groupWordings = {
   ...sharedGroupWordings,
-  'reading stops': { ...readingStops, figure: ({ amount }) => say`${amount} unread` },
-  'reading stops repeatedly': { ...readingStops, figure: ({ amount }) => say`${amount} unread in the longest gap` },
+  'reading stops': { ...readingStops, figure: ({ amount }) => say`${amount} without reading` },
+  'reading stops repeatedly': { ...readingStops, figure: ({ amount }) => say`up to ${amount} without reading` },
   'reading never resumes': shortWording(({ mark, detail }) => say`reading ${mark('never resumes')} on ${detail}`, {
     'reading stops': neverResumesOrStops,
     'reading stops repeatedly': neverResumesOrStops,
   }),
   'always read': {
     clause: ({ mark }) => say`every partition ${mark('is always read')}`,
-    figure: () => say`nothing unread`,
+    figure: () => say`reading does not stop`,
   },
 
   'no removal': {

@@ -56,14 +56,14 @@ function firstScreen(scenario: Scenario, eventLimit?: number): string {
 // biome-ignore format: a case is one line.
 const edits: readonly (readonly [id: string, what: string, change: Edit, expected: RegExp])[] = [
   ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /^In both variants, reading stops for 5 s\n/],
-  ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
+  ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s without reading).* \| \1/m],
   ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /^Reading stops for 7\.\d s with Kafka 2.8, and for 45 s in “Kafka 4.4, consumer protocol”/],
   ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9.5 s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /^In both variants, the group has 12 rebalances/],
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, reading stops for 15 s\n/],
   ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /^In both variants, 1 consumer times out/],
   ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, reading stops for 4 s\n/],
-  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^With .*=428.* and with .*, the group has 1 rebalance\. .*\n.*\n(1 rebalance, 6 s unread( \| |\n)){3}/],
+  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^With .*=428.* and with .*, the group has 1 rebalance\. .*\n.*\n(1 rebalance, 6 s without reading( \| |\n)){3}/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with [^,]*max.poll.records=429/],
   ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with group.protocol=consumer/],
   ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up in “auto-commit every 5 s”/s],
@@ -91,7 +91,7 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 
 // biome-ignore format: a case is one line.
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
-  ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
+  ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s without reading, 1 consumer removed \| 15 s without reading, keeps up/],
   ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Reading stops.*at least 20 s.*\n.*Consumer 2 is killed.*=45000.*This happens only in a longer run/s],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^Reading stops for 2.9 s in “dynamic members”, and for 50 s in “static members”\n.*\n.*11 rebalances \| .*1 consumer removed/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000.*\n.*removed 8 times/],
@@ -152,8 +152,8 @@ test('the advice says that its number of records includes a margin', () =>
   ))
 
 test.each([
-  ['endless-rebalances', /^356 s unread in the longest gap$/],
-  ['consumer-crash', /^\d+ s unread$/],
+  ['endless-rebalances', /^up to 356 s without reading$/],
+  ['consumer-crash', /^\d+ s without reading$/],
 ])('the unread time of %s says whether there are other gaps', (id, expected) =>
   expect(formatMeasureFigure(runOf(presetScenario(id)), 'unread', 0)).toMatch(expected),
 )

@@ -31,7 +31,7 @@ const cases: readonly Case[] = [
   ['M21', 'consumer', 'metadata.max.age.ms=30', 'metadata.max.age.ms=30000', 'requests', 'no metadata requests'],
   ['M21', 'producer', 'connections.max.idle.ms=60', 'connections.max.idle.ms=60000', 'requests', 'the producer needs 1 connection'],
   ['M21', 'topic', 'retention.ms=60', 'retention.ms=60000', undefined, 'do not use this setting'],
-  ['M22', 'consumer', 'sesion.timeout.ms=120000', '-sesion.timeout.ms session.timeout.ms=120000', 'groups', 'to 122 s unread'],
+  ['M22', 'consumer', 'sesion.timeout.ms=120000', '-sesion.timeout.ms session.timeout.ms=120000', 'groups', 'to 122 s without reading'],
   ['M22', 'consumer', 'sesion.timeout.ms=5000', '', 'groups', 'No consumer gets a partition'],
   ['M22', 'consumer', 'socket.keepalive.enable=true', '', undefined, 'Kafka ignores this setting'],
   ['M22', 'producer', 'min.insync.replicas=2', 'Set min.insync.replicas=2 for the topic, if it has more than 2 replicas.', 'replication', 'does not acknowledge'],

@@ -247,7 +247,7 @@ test('a consumer of librdkafka without periodic commits is compared on its repea
   expect(finding).toMatchObject({ fix: { verifiedBy: 'run' } })
   expect(chooseMainMeasure(runScenario(finding.scenario))).toBe('duplicates')
   expect(toPlainText(finding?.withFix ?? [])).toMatchInlineSnapshot(
-    `"In the run "A consumer crashes", the result changes from 9 records processed twice (47 s unread) to 3 records processed twice (47 s unread)."`,
+    `"In the run "A consumer crashes", the result changes from 9 records processed twice (47 s without reading) to 3 records processed twice (47 s without reading)."`,
   )
 })
 
