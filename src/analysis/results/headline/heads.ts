@@ -7,8 +7,9 @@ import { formatNumber } from '../../../base/core/text/number.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
-import { componentOf } from '../../../base/scenario/labs.ts'
+import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { findComparedColumns } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { columnNameOf } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -89,7 +90,7 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
   const { hasResultLane, at, was: baselineRun } = options
   // A result's lane already draws the main measure, so the head then has only the other problems.
   const otherProblems = otherOutcomesOf(run, variant)
-  if (hasResultLane) return otherProblems
+  if (hasResultLane) return otherProblems.filter((problem) => !isLeftToTable(run, variant, problem))
 
   const mainFigure: HeadFigure = { ...writeHeadFigure(run, variant, chooseMainMeasure(run), at), isMain: true }
   if (at === undefined) {
@@ -105,6 +106,12 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
   return [mainFigure, ...begunProblems.map(({ id }) => writeHeadFigure(run, variant, id, at))]
 }
 
+/** Returns whether a problem is a count that the table of a comparison has. Work that fails or is lost stays in the head. */
+function isLeftToTable({ scenario, readings }: Run, variant: number, { id, isFailure }: OutcomeText): boolean {
+  if (isFailure || readings[variant][id]?.severity === 'failure') return false
+  return labOf(scenario).measures[id].unit === 'count' && findComparedColumns(scenario) !== undefined
+}
+
 /** Returns the name of a measure and its value at an instant, or else its final value. */
 function writeHeadFigure(run: Run, variant: number, measureId: string, at: number | undefined): HeadFigure {
   const cellAtCursor = at === undefined ? undefined : describeMeasureAt(run, variant, measureId, at)
@@ -115,6 +122,8 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
 function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
+  // The other heads of a comparison have no counts that this one could deny.
+  if (hasResultLane && findComparedColumns(run.scenario)) return describeNoFailure(run, variant)
   if (hasResultLane) return describeNoFailure(run, variant) || describeAvoidedCount(run, variant)
 
   // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
