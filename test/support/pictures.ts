@@ -7,12 +7,13 @@ import { overlap } from '../../src/drawing/cluster/shapes.ts'
 import { textWidth } from '../../src/drawing/svg/text.ts'
 
 /** The lanes and the first view of each variant, as the page has them. */
-export const variantsOf = memoize((run) =>
-  run.traces.map((trace, variant) => {
-    const { builder, opens } = partOf(run.scenario.lab, 'engine').lanes(trace, run.model.compile(run.scenario, variant))
+export const variantsOf = memoize((run) => {
+  const runs = run.traces.map((trace, variant) => ({ trace, input: run.model.compile(run.scenario, variant) }))
+  return runs.map(({ trace, input }) => {
+    const { builder, opens } = partOf(run.scenario.lab, 'engine').lanes(trace, input, runs)
     return { group: buildLanes(builder), opens }
-  }),
-)
+  })
+})
 
 function boxOf({ tag, text, attributes }) {
   if (tag === 'rect') return attributes

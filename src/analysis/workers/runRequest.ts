@@ -64,9 +64,9 @@ function* runWithLanes(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOu
   const outcome = yield* simulations
 
   const variants: VariantOutput[] = []
-  for (const [variant, trace] of outcome.traces.entries()) {
-    const input = inputOfTrace(plan, variant, trace)
-    const { builder, ...viewHints } = engine.lanes(trace, input)
+  const runs = outcome.traces.map((trace, variant) => ({ trace, input: inputOfTrace(plan, variant, trace) }))
+  for (const { trace, input } of runs) {
+    const { builder, ...viewHints } = engine.lanes(trace, input, runs)
     // The lanes are built in steps, with a pause before each.
     let isBuilt = false
     while (!isBuilt) {

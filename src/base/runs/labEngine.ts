@@ -28,9 +28,18 @@ export type LabEngine = {
   measureExtras?(trace: Trace, readings: Readings, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
   progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
-  /** Starts building the lanes of a finished run. `opens` is what to show first. */
-  lanes(trace: Trace, input: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
+  /**
+   * Starts building the lanes of a finished run. `opens` is what to show first. `variants` are the runs of the whole
+   * scenario, including this one, so that all their lanes can be about the same thing.
+   */
+  lanes(
+    trace: Trace,
+    input: RunInput,
+    variants?: readonly FinishedRun[],
+  ): { readonly builder: LaneBuilder; readonly opens?: InitialView }
 }
+
+export type FinishedRun<Input = RunInput> = { readonly trace: Trace; readonly input: Input }
 
 /** What to show first: an instant and the time range around it. The variant with the highest `rank` is shown. */
 export type InitialView = {

@@ -54,11 +54,11 @@ function runBaseline(scenario: Scenario): Run | undefined {
  */
 function addLanes(run: Run): ShownRun {
   const { scenario, model, traces } = run
-  const variants = traces.map((trace, variant) => {
-    // The lanes need the input that the trace was made from. A large run can have been simulated in less detail than the
-    // scenario asks for, and `asSimulated` accounts for that.
-    const input = model.compile(asSimulated(scenario, trace), variant)
-    const { builder, opens: initialView } = partOf(scenario.lab, 'engine').lanes(trace, input)
+  // The lanes need the input that the trace was made from. A large run can have been simulated in less detail than the
+  // scenario asks for, and `asSimulated` accounts for that.
+  const runs = traces.map((trace, variant) => ({ trace, input: model.compile(asSimulated(scenario, trace), variant) }))
+  const variants = runs.map(({ trace, input }) => {
+    const { builder, opens: initialView } = partOf(scenario.lab, 'engine').lanes(trace, input, runs)
     return { group: buildLanes(builder), opens: initialView }
   })
   return { ...run, variants }

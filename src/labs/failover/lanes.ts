@@ -8,16 +8,19 @@ import { PROCESS } from '../../simulation/cluster/trace/events.ts'
 import { clientPeriods, foldClientPeriods } from '../shared/client/timers/periods.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { longestOf } from './results/periods.ts'
+import { chooseShownPartition } from './results/shownPartition.ts'
 import { hasRollingRestart, stateLane } from './stateLane.ts'
 
-export function failoverLanes(run: FailoverRun): LaneGroup {
+/** `variants` are the runs of the whole scenario. */
+export function failoverLanes(run: FailoverRun, variants: readonly FailoverRun[]): LaneGroup {
   const { input, trace } = run
+  const partition = chooseShownPartition(run, variants)
   const ofProducer = foldClientPeriods(
     clientPeriods(trace, { ...input, world: { ...input.world, producer: input.producer } }, 'producer'),
   )
   const periods = [...(trace.periods ?? []), ...ofProducer].sort((a, b) => a.armedAt - b.armedAt)
   // The lengths of outages are the result, and folds would shrink the longest ones.
-  return { lanes: [], toScale: true, periods, state: stateLane(run) }
+  return { lanes: [], toScale: true, periods, state: stateLane({ ...run, partition }), partition }
 }
 
 /** The range of all outages, of the `gaps` in reading, of the first loss and of a whole rolling restart. */

@@ -1,10 +1,12 @@
 // The lane of state: who leads the partition behind the result. The bar of a rolling restart does not say when each
-// broker is down, so a small cluster then has a row for each broker. If several replicas fail, the ISR has a row.
+// broker is down, so a small cluster then has a row for each broker. If a follower stalls or several replicas fail, the ISR
+// has a row.
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { detailed, labelText } from '../../base/core/lanes/label.ts'
 import type { Lane, NodeLane, Tone, Track } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
+import { effectOnBroker } from '../../simulation/cluster/input/faultEffects.ts'
 import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
 import { zoneOf } from '../shared/zones.ts'
@@ -30,17 +32,17 @@ export function stateLane(run: FailoverRun): Lane {
       'Leader',
       input.brokers.map((broker) => brokerTrack(run, broker, labels)),
     )
-  if (!failsSeveralReplicas(input, partition)) return laneOf('Leader', [leaderTrack(run, labels)])
+  if (!isAboutIsr(input, partition)) return laneOf('Leader', [leaderTrack(run, labels)])
   return laneOf('Partition', [{ ...leaderTrack(run, labels), name: 'leader' }, isrTrack(run, labels)])
 }
 
 /** Returns what each broker does, and where the controller is if it can fail. */
-export function nodeStatesOf(run: FailoverRun): NodeLane[] {
+export function nodeStatesOf(run: FailoverRun, partition: number = run.partition): NodeLane[] {
   const { trace, input } = run
   const { zones } = input.workload
   const brokers = input.brokers.map((broker) => {
     const about = zones > 1 ? `zone ${zoneOf(broker, zones)}` : ''
-    const state = toNodeLane(trace, brokerName(trace, broker), brokerStatesOf(run, broker))
+    const state = toNodeLane(trace, brokerName(trace, broker), brokerStatesOf({ ...run, partition }, broker))
     return { ...state, id: `broker ${broker + 1}`, about }
   })
   return input.controllers ? [...brokers, toNodeLane(trace, 'controller', controllerStatesOf(run))] : brokers
@@ -52,10 +54,13 @@ export function toNodeLane(trace: Trace, node: string, states: readonly BrokerSt
 }
 
 /** The faults decide this, and not the run, so that the lane keeps its height while a slider moves. */
-function failsSeveralReplicas(input: FailoverInput, partition: number): boolean {
+function isAboutIsr(input: FailoverInput, partition: number): boolean {
   if (hasRollingRestart(input)) return false
   const hasFault = (replica: number): boolean => input.faults.some(({ broker }) => broker === replica)
   const replicas = input.assignments[partition]
+  // A stalled follower changes only the ISR, so the leader alone would show nothing.
+  if (input.faults.some(({ kind, broker }) => effectOnBroker(kind).state === 'cut' && replicas.includes(broker)))
+    return true
   const failing = replicas.filter(hasFault)
   // If all replicas fail at once, as in a cluster with one zone, the ISR explains nothing.
   const startTimes = new Set(input.faults.map(({ at }) => at))
@@ -68,7 +73,8 @@ function isrTrack(run: FailoverRun, labels: Labels): Track {
   const needed = effectiveMinIsr(input, partition, input.assignments[partition].length)
   const spans = new TrackColumns('span', labels)
   for (const { from, to, isr, event } of isrStatesOf(run, partition)) {
-    if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, event)
+    const isComplete = isr.length === input.assignments[partition].length
+    if (isr.length >= needed) spans.push(from, to, isComplete ? 'healthy' : 'changing', `${isr.length} in sync`, event)
     else
       spans.push(
         from,

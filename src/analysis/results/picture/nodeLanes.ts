@@ -52,7 +52,7 @@ export function nodeLanesOf(
     return timerLaneOf(run, variant, drawnTimer, new Set(), shownUntilMs)
   }
 
-  const states = readStatesOnce(trace, run, variant)
+  const states = readStatesOnce(trace, run, variant, picture.partition)
   const nodeNames = new Set(states.map(({ node }) => node))
   const timers = listPictureTimers(run, variant, picture.lanes).map((timer) => {
     const periods = variantPeriods.filter((period) => period.timer === timer.id && period.armedAt <= trace.until)
@@ -76,7 +76,8 @@ export function nodeLanesOf(
 }
 
 const readStatesOnce = memoize(
-  (trace: Trace, { model, scenario }: Run, variant: number) => model.nodeStates?.(trace, scenario, variant) ?? [],
+  (trace: Trace, { model, scenario }: Run, variant: number, partition: number | undefined) =>
+    model.nodeStates?.(trace, scenario, variant, partition) ?? [],
 )
 
 /** Returns the nodes that get lanes, in their order. If there are too many, those with a fault are chosen first. */

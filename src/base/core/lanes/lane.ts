@@ -176,6 +176,8 @@ export type LaneGroup = {
   readonly periods?: readonly TimerPeriod[]
   /** In a timed lab: the lane of state. It has 1 track of spans, or a thin one for each voter or member. */
   readonly state?: Lane
+  /** In a cluster: the partition that its lanes of state are about. */
+  readonly partition?: number
 }
 
 /** All buffers of a lane group, for a postMessage transfer list. */

@@ -20,12 +20,12 @@ export const modelWithGroup: TraceModel = {
     const run = readRunOf(trace, scenario, variant)
     return [...readWaitsOf(run), ...waitsOf(run, failoverTimers(scenario)[variant])]
   },
-  nodeStates(trace, scenario, variant) {
+  nodeStates(trace, scenario, variant, partition) {
     const run = readRunOf(trace, scenario, variant)
     const consumers = [...run.input.scale.consumers.keys()].map((consumer) =>
       toNodeLane(trace, consumerName(trace, consumer), consumerStatesOf(run, consumer)),
     )
-    return [...nodeStatesOf(run), ...consumers]
+    return [...nodeStatesOf(run, partition), ...consumers]
   },
   remedies: groupRemedies,
   events: groupEvents,

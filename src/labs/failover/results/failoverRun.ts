@@ -34,7 +34,7 @@ export type FailoverRun = RecordOutcomes & {
   readonly leaderless: Period | undefined
   /** The longest time from when a record is due until its send() returns. Undefined if no send() waits. */
   readonly blocked: { readonly from: number; readonly to: number; readonly record: ProducedRecord } | undefined
-  /** The partition to show: the first that loses a record, or else that of the longest outage. */
+  /** The partition that shows this run best: the first that loses a record, or else that of the longest outage. */
   readonly partition: number
   producer(): ProducerWaits
   partsOf(outage: Outage): OutagePart[]
