@@ -22,8 +22,6 @@ export const LINE_HEIGHT = 15
 /** The least distance between 2 things on a line. */
 export const SPACE = 6
 
-export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most))
-
 export const rightOf = ({ x, width }: Rect): number => x + width
 export const bottomOf = ({ y, height }: Rect): number => y + height
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 })

@@ -18,6 +18,8 @@ export type Point = { readonly x: number; readonly y: number }
 export type Size = { readonly width: number; readonly height: number }
 export type Rect = Point & Size
 
+export const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(value, most))
+
 export const rect = (key: string, box: Rect, look: Attributes): Shape => ({
   key,
   tag: 'rect',

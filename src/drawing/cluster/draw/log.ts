@@ -1,10 +1,10 @@
 // Draws a log as a row of cells with a labeled line at its high watermark, or as a column of large cells.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
-import { path, rect, text } from '../../svg/shapes.ts'
+import { clamp, path, rect, text } from '../../svg/shapes.ts'
 import type { CardLogRow } from '../card.ts'
 import { LOG_CELL_HEIGHT, LOG_LINE_HEIGHT } from '../layout/cardPlan.ts'
-import { bottomOf, type ClusterShape, centerOf, clamp, FONT, LINE_HEIGHT, rightOf, textLines } from '../shapes.ts'
+import { bottomOf, type ClusterShape, centerOf, FONT, LINE_HEIGHT, rightOf, textLines } from '../shapes.ts'
 import { fitted, widthOf } from '../words.ts'
 import { chooseChipColors } from './chips.ts'
 import type { RowFrame } from './row.ts'

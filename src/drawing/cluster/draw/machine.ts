@@ -6,9 +6,9 @@
 //   CONNECTING    ---+  4 s left of 10 s
 
 import type { Palette } from '../../svg/palette.ts'
-import { path, type Rect, rect, text } from '../../svg/shapes.ts'
+import { clamp, path, type Rect, rect, text } from '../../svg/shapes.ts'
 import type { CardMachine, CardRow, TimerRow } from '../card.ts'
-import { BOLD, bottomOf, type ClusterShape, centerOf, clamp, FONT, rightOf } from '../shapes.ts'
+import { BOLD, bottomOf, type ClusterShape, centerOf, FONT, rightOf } from '../shapes.ts'
 import { widthOf } from '../words.ts'
 import { drawNotes, type Moment } from './machineNotes.ts'
 import type { RowFrame } from './row.ts'

@@ -2,10 +2,10 @@
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { path, rect } from '../../svg/shapes.ts'
+import { clamp, path, rect } from '../../svg/shapes.ts'
 import { colorsOf } from '../../svg/tones.ts'
 import type { RecordsRow, TextRow } from '../card.ts'
-import { BOLD, bottomOf, type ClusterShape, clamp, FONT, LINE_HEIGHT, rightOf, SPACE, textLines } from '../shapes.ts'
+import { BOLD, bottomOf, type ClusterShape, FONT, LINE_HEIGHT, rightOf, SPACE, textLines } from '../shapes.ts'
 import { fitted, fitting, formsOf, widthOf } from '../words.ts'
 import { type RowFrame, roomsIn, withMark } from './row.ts'
 

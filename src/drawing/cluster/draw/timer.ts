@@ -6,12 +6,12 @@
 //                                  ████████░░░░░░░░░░░░░░░░░░░   ███░░░░░  6 s
 
 import type { Palette } from '../../svg/palette.ts'
-import { type Rect, rect } from '../../svg/shapes.ts'
+import { clamp, type Rect, rect } from '../../svg/shapes.ts'
 import type { Font } from '../../svg/text.ts'
 import type { RunningTimer, TimerRow, Words } from '../card.ts'
 import { timeLeft, unnoticedExpiry } from '../describe.ts'
 import { ROW_WIDTH } from '../layout/cardPlan.ts'
-import { BOLD, bottomOf, type ClusterShape, clamp, FONT, LINE_HEIGHT, rightOf, SPACE, textLines } from '../shapes.ts'
+import { BOLD, bottomOf, type ClusterShape, FONT, LINE_HEIGHT, rightOf, SPACE, textLines } from '../shapes.ts'
 import { fitted, fitting, longest, widthOf } from '../words.ts'
 import { type RowFrame, roomsIn, withMark } from './row.ts'
 

@@ -2,8 +2,8 @@
 // card. The sides are 2 rows, which makes a triangle of 3 nodes, or 2 columns in a narrow picture. Sizes are in pixels.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
-import type { Point, Rect } from '../../svg/shapes.ts'
-import { bottomOf, centerOf, clamp, rightOf } from '../shapes.ts'
+import { clamp, type Point, type Rect } from '../../svg/shapes.ts'
+import { bottomOf, centerOf, rightOf } from '../shapes.ts'
 import type { ShownNode } from '../state.ts'
 import { type CardArrangement, type Course, placeCard, tallest } from './arrangement.ts'
 import { type Density, planCard } from './cardPlan.ts'

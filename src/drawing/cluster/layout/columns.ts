@@ -8,8 +8,8 @@
 //   | to broker 2|---| Broker 2   |--'   a link between servers
 
 import { sum } from '../../../base/core/sum.ts'
-import type { Point, Rect } from '../../svg/shapes.ts'
-import { bottomOf, centerOf, clamp, overlap, rightOf } from '../shapes.ts'
+import { clamp, type Point, type Rect } from '../../svg/shapes.ts'
+import { bottomOf, centerOf, overlap, rightOf } from '../shapes.ts'
 import type { ClusterState } from '../state.ts'
 import { type CardArrangement, type Course, type PlacedCard, placeCard, tallest } from './arrangement.ts'
 import { type CardPlan, type Density, type PlannedSection, planCard } from './cardPlan.ts'

@@ -1,7 +1,7 @@
 // Chooses the most spacious layout that fits a room. Cards keep their rows, so it is the same at each instant.
 // Sizes are in pixels.
 
-import { clamp } from '../shapes.ts'
+import { clamp } from '../../svg/shapes.ts'
 import type { ClusterState } from '../state.ts'
 import { arrangeAround, widthAround } from './around.ts'
 import type { CardArrangement, ClusterLayout } from './arrangement.ts'
