@@ -1,14 +1,14 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { FaultMenu } from '../../src/app/faults/FaultMenu.tsx'
-import { StateMachine } from '../../src/app/machine/StateMachine.tsx'
+import { StateMachines } from '../../src/app/machine/StateMachines.tsx'
 import { currentImage } from '../../src/app/share/downloads.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
-import { cursorTime, seek, selectLane } from '../../src/app/state/view/view.ts'
+import { cursorTime, seek, selectLane, showPicture } from '../../src/app/state/view/view.ts'
 import { visibleLaneGroups } from '../../src/app/state/view/visibleLanes.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
 import { fromLink } from '../../src/entry/library/index.ts'
@@ -63,16 +63,18 @@ test('the head of a variant counts up with the cursor', () => {
   expect(figure()).toHaveTextContent('100 s so far')
 })
 
-test('the state machine follows the cursor, the variant and the selected lane, and keeps its height', () => {
-  render(<StateMachine />)
-  expect(screen.queryByRole('region', { name: 'State machine' })).toBeNull()
+test('both state machines follow the cursor and the selected lane, and keep their height', () => {
+  render(<StateMachines />)
+  expect(screen.queryByRole('region', { name: 'State machines' })).toBeNull()
   act(() => changeView({ tab: undefined }))
-  const machine = within(screen.getByRole('region', { name: 'State machine' }))
-  const { height } = machine.getByRole('img').style
-  expect(machine.getByRole('heading')).toHaveTextContent('Connection to broker 2 · Kafka 2.6')
+  const [machine, second] = [...document.querySelectorAll('.state-machine')].map((each) => within(each))
+  const { height } = second.getByRole('img').style
+  expect(machine.getByRole('heading')).toHaveTextContent('Kafka 2.6 State machine of the connection to broker 2')
   expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 2: CONNECTING/)
   act(() => seek(131_000))
-  expect(machine.getByRole('img')).toHaveAccessibleName(/DISCONNECTED.*from CONNECTING: kernel timeout/)
+  expect(machine.getByRole('img')).toHaveAccessibleName(
+    /DISCONNECTED.*from CONNECTING: kernel timeout.*kernel timeout, 131 s/,
+  )
   act(() => changeView({ eachNode: true }))
   const { lanes } = visibleLaneGroups(appState())[1]
   act(() =>
@@ -81,16 +83,16 @@ test('the state machine follows the cursor, the variant and the selected lane, a
       lanes.find(({ id }) => id === 'broker 3'),
     ),
   )
-  expect(machine.getByRole('heading')).toHaveTextContent('Connection to broker 3 · Kafka 2.7')
-  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 3: READY/)
-  expect(machine.getByRole('img').style.height).toBe(height)
+  expect(second.getByRole('heading')).toHaveTextContent('Kafka 2.7 State machine of the connection to broker 3')
+  expect(second.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 3: READY/)
+  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of the connection to broker 3: DISCONNECTED/)
+  expect(second.getByRole('img').style.height).toBe(height)
 })
 
-test('the small state machine opens Cluster where the releases differ, and a link keeps its own moment', async () => {
+test('Cluster opens where the releases differ, and a link keeps its own moment', async () => {
   act(() => changeView({ tab: undefined, playhead: undefined, selected: undefined }))
   const ofStory = cursorTime(appState())
-  render(<StateMachine />)
-  fireEvent.click(screen.getByRole('button', { name: /^Connection to broker \d ·/ }))
+  act(() => showPicture('cluster'))
   expect([appState().view.chosen.tab, cursorTime(appState())]).toEqual(['cluster', 18_148])
   const linked = fromLink(linkOf(appState()))
   expect(linked.view.playhead).toBe(18_148)

@@ -2,6 +2,7 @@ import { act, waitFor } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { searchGroups } from '../../src/app/presets/search.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
+import { showPicture } from '../../src/app/state/view/view.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { currentScenario, openLab, pages } from '../support/page.ts'
@@ -140,11 +141,11 @@ test.each([
     expect(search(words.slice(0, count).join(' ')).map(({ title }) => title)).toContain(best.title)
 })
 
-test('"state machine" unfolds the side column and focuses the state machine', async () => {
+test('"state machine" leaves the sweep and focuses the state machines', async () => {
   await openPage()
-  act(() => usePanels.setState({ isSideFolded: true }))
+  act(() => showPicture('sweep'))
   await act(async () => search('state machine')[0].open())
-  await waitFor(() => expect(document.querySelector('.state-machine')).toHaveFocus())
+  await waitFor(() => expect(document.querySelector('.state-machines')).toHaveFocus())
 })
 
 test.each([

@@ -65,7 +65,7 @@ function picture() {
     // Whether the table may still replace the question is not on the screen.
     question: [{ ...shown().question, isOpen: undefined }, state.view.fitted.extraTimers],
     compared: comparedIn(shown(), state.view.chosen.compared),
-    why: [selectedEvent(state), shownMachine(shown(), state).title],
+    why: [selectedEvent(state), ...shown().traces.map((_, variant) => shownMachine(shown(), state, variant).title)],
     changes: was && changedValuesOf(currentScenario(), was).map(({ reset: _, ...change }) => change),
     lanes: [visibleLanes(state).faults ?? [], ...visibleLaneGroups(state).map(({ lanes }) => lanes)]
       .flat()

@@ -38,13 +38,6 @@ test('Events keeps its search and filters while another tab is shown', async () 
   expect(screen.getByLabelText('Component')).toHaveValue('broker 3')
 })
 
-test('only Why shares the column with the state machine', async () => {
-  for (const tab of ['Events', 'What to set', 'Why']) {
-    await open(tab)
-    await waitFor(() => expect(document.querySelector('.state-machine') !== null).toBe(tab === 'Why'))
-  }
-})
-
 test('the arrow keys move through the tabs and wrap around', async () => {
   await open('Results')
   await userEvent.keyboard('{ArrowLeft}')

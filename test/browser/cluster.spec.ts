@@ -57,12 +57,10 @@ for (const [width, height] of [
   [1440, 900],
   [1280, 720],
 ])
-  test(`at ${width}x${height}, the small state machine opens both large ones on the first screen`, async ({ page }) => {
+  test(`at ${width}x${height}, Cluster has both state machines on the first screen`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await openLab(page, 'c1.two-dead.3')
-    await page.getByRole('tab', { name: 'Why' }).click()
-    await page.locator('.state-machine').click()
-    await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeFocused()
+    await page.getByRole('tab', { name: 'Cluster' }).click()
     for (const [name, timeout] of [
       ['Kafka 2.6', /CONNECTING, No connection timeout/],
       ['Kafka 4.4', /CONNECTING, Setup timeout/],

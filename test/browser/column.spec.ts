@@ -123,11 +123,41 @@ test.describe('on a laptop', () => {
   })
 })
 
-test('a high window has the sliders, Why and the state machine on its first screen', async ({ page }) => {
+test('a high window has the sliders, Why and both state machines on its first screen', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openLab(page, '')
   await expect(currentTab(page)).toHaveText('Why')
   await expect(page.locator('.sliders-heading')).toHaveText([NEW, 'Both variants'])
-  for (const part of ['.sliders', '.story >> nth=0', '.state-machine > svg'])
+  for (const part of ['.sliders', '.story >> nth=0', '.state-machines', '.source-links'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
+  for (const [link, first, second] of [
+    ['kip-601', 'kernel timeout, 127 s', 'setup timeout, 10 s'],
+    ['kip-19', 'kernel timeout, 927 s', 'request timeout, 30 s'],
+    ['kip-1236', 'fetch timeout, 400 ms', 'fetch timeout of 1 s not reached'],
+  ]) {
+    await openLab(page, link)
+    await expect(page.locator('.state-machine > svg')).toContainText([first, second])
+    await expect(page.locator('.state-machines')).toBeInViewport({ ratio: 1 })
+  }
+})
+
+test('a low window has the whole open claim, the buttons, and a link to the state machines', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  for (const link of ['kip-601/5', 'kip-1236/4']) {
+    await openLab(page, link)
+    for (const part of ['.claims > [aria-current]', '.side-actions'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 })
+    expect(await page.locator('.side-column').evaluate((column) => column.scrollHeight - column.clientHeight)).toBe(0)
+    await button(page, 'Show the state machines').click()
+    await expect(page.locator('.state-machines')).toBeInViewport({ ratio: 0.99 })
+    await expect(page.locator('.state-machines')).toBeFocused()
+  }
+})
+
+test('a comparison keeps its state machines folded', async ({ page }) => {
+  await openLab(page, OWN)
+  await expect(page.locator('.state-machine')).toHaveCount(0)
+  await button(page, 'State machines').click()
+  await expect(page.locator('.state-machine h2')).toContainText(['Today', 'Proposal'])
+  await expectAccessible(page, '.state-machines')
 })

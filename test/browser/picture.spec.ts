@@ -30,9 +30,8 @@ for (const font of ['its own font', 'the system’s font'])
           .soft((await boxOf(page.locator('[data-kind=result], .timeline-header, .steps-band').last())).bottom, link)
           .toBeLessThanOrEqual(legend.top + 1)
         expect.soft(await overlappingTextsOf(page), link).toEqual([])
-        if (height < 800) await page.getByRole('tab', { name: 'Why' }).click()
-        await page.locator('.state-machine').scrollIntoViewIfNeeded()
-        await expect(page.locator('.state-machine')).toBeInViewport({ ratio: 0.99 })
+        await page.locator('.state-machines').scrollIntoViewIfNeeded()
+        await expect(page.locator('.state-machines')).toBeInViewport({ ratio: 0.99 })
         await expectBandsFit(page)
       }
     })
@@ -83,5 +82,7 @@ test('a click on a lane’s name shows its state machine', async ({ page }) => {
   await openLab(page)
   await showEachNode(page)
   await page.locator('.timeline-group').last().getByText('Broker 1', { exact: true }).click()
-  await expect(page.locator('.state-machine')).toContainText(`Connection to broker 1 · ${NEW}`)
+  await expect(page.locator('.state-machine').last()).toContainText(
+    `${NEW} State machine of the connection to broker 1`,
+  )
 })

@@ -85,8 +85,8 @@ for (const [link, width, height] of sampledInputs(screens))
 test('a fix shows the earlier result, and the recipient of its link can reset it', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')
   const unchanged = async () => [
-    // The machine stays in its variant. Its node is that of the story.
-    (await page.locator('.state-machine h2').textContent()).split(' · ')[1],
+    // The machines stay in their variants. Their nodes are those of the stories.
+    await page.locator('.state-machine h2 strong').allTextContents(),
     await result(page, 'a crash').textContent(),
   ]
   const before = await unchanged()

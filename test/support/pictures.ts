@@ -14,7 +14,7 @@ export const variantsOf = memoize((run) =>
   }),
 )
 
-function boxOf({ tag, text, attributes }) {
+export function boxOf({ tag, text, attributes }) {
   if (tag === 'rect') return attributes
   const size = attributes['font-size']
   const width = textWidth(text, { size, isBold: attributes['font-weight'] === 'bold' })

@@ -3,7 +3,7 @@
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 
-/** The states from top to bottom. Each has those that can follow it, with the usual timer or message. The most important come first. */
+/** The states in the order in which they are drawn. Each has those that can follow it, with the usual timer or message. The most important come first. */
 export type Diagram = { readonly [state: string]: { readonly [next: string]: string } }
 
 export type MachineStep = {
@@ -36,6 +36,24 @@ export type Machine = {
   readonly diagram: Diagram
   /** In order. The first is the initial state. */
   readonly steps: readonly MachineStep[]
+}
+
+/** The arrow of a timeout that the picture marks. `from` and `to` are states. */
+export type TimeoutMark = {
+  readonly from: string
+  readonly to: string
+  /** `setup timeout`. */
+  readonly label: string
+  /** The label with what the run says about it: `setup timeout, 10 s`. */
+  readonly text: string
+  /** Who decides its length. It is `plain` if the timeout does not expire. */
+  readonly tone: 'kernel' | 'setting' | 'plain'
+}
+
+export type MarkedMachine = {
+  readonly machine: Machine
+  readonly step: MachineStep
+  readonly mark: TimeoutMark | undefined
 }
 
 /** Appends a step. It is a transition if it has a label, and the diagram has its state and the previous one. */

@@ -1,7 +1,7 @@
 // Chooses which state machine of a run to draw, and at which of its steps. Times are in ms.
 //
 // A variant has several machines, such as one for each voter, or for each connection of a client. The page has room for
-// one. It is that of the user's selection, or during playback the one that the present wait is about. For example, while
+// one of each variant. It is that of the user's selection, or during playback the one that the present wait is about. For example, while
 // everyone waits for the session of broker 1 to expire, it is the machine of broker 1.
 //
 // A machine's step is a change of its state. A story's step is something else: one of the few events that lead to the
@@ -23,7 +23,7 @@ import {
 } from '../../base/core/trace/trace.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
-import type { Machine, MachineStep } from './machine.ts'
+import type { Machine, MachineStep, TimeoutMark } from './machine.ts'
 import type { EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { type Story, type StoryStep, storyIn } from './story/story.ts'
@@ -44,7 +44,7 @@ export type MachineAtStep = {
 }
 
 /** An event that belongs to no machine is followed back through this many causes. */
-const MAX_CAUSES = 8
+export const MAX_CAUSES = 8
 
 /** Returns the machines of a variant. They are built once for a trace. */
 export const machinesIn = (run: Run, variant: number): readonly Machine[] =>
@@ -166,27 +166,41 @@ const findStoryMomentOnce = memoize(findStoryMoment)
 
 /** Returns the transition of the timeout that ends most of the wait, or else the latest transition in the story. */
 function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep {
-  const trace = run.traces[variant]
-  // A step with a negative `event` is not in the trace.
-  const storySteps = story.steps.filter((storyStep) => storyStep.event >= 0)
+  const storySteps = listTracedSteps(story)
   // A lab without time opens at its outcome, so its machine has the last transition.
   const expiries = isStepBased(run.scenario) ? [] : listExpiriesByShare(storySteps)
-
-  // Try the expiries first, and then all steps from the last to the first, until one of them changes the state of a
-  // machine.
-  for (const { event, role } of [...expiries, ...storySteps.toReversed()]) {
-    for (const machine of machinesIn(run, variant)) {
-      let step = transitionOf(trace, machine, event)
-      if (!step && role === 'expiry') step = findFailureAfter(trace, machine, event)
-      if (step) return { machine, step, event: { variant, event: step.event } }
-    }
-  }
+  const transition = findFirstTransition([...expiries, ...storySteps.toReversed()], run, variant)
+  if (transition) return transition
 
   // Nothing in the story is a transition, so this shows the state at its main step.
   const mainStep = expiries.at(0) ?? storySteps.at(-1)
   const at = mainStep?.at ?? 0
   const machine = chooseMachine(run, variant, at, { event: mainStep?.event })
   return { machine, step: stepAt(machine, at), event: mainStep && { variant, event: mainStep.event } }
+}
+
+/** Returns the transition of the timeout that ends most of a variant's wait. Undefined if no timeout of its story has one. */
+export const findDecidingTransition = (run: ShownRun, variant: number): MachineAtStep | undefined =>
+  findDecidingTransitionOnce(storyIn(run, variant), run, variant)
+
+const findDecidingTransitionOnce = memoize((story: Story, run: Run, variant: number) =>
+  findFirstTransition(listExpiriesByShare(listTracedSteps(story)), run, variant),
+)
+
+/** A step with a negative `event` is not in the trace. */
+const listTracedSteps = ({ steps }: Story): StoryStep[] => steps.filter(({ event }) => event >= 0)
+
+/** Returns the transition of the first of these steps that changes the state of a machine. */
+function findFirstTransition(storySteps: readonly StoryStep[], run: Run, variant: number): MachineAtStep | undefined {
+  const trace = run.traces[variant]
+  for (const { event, role } of storySteps) {
+    for (const machine of machinesIn(run, variant)) {
+      let step = transitionOf(trace, machine, event)
+      if (!step && role === 'expiry') step = findFailureAfter(trace, machine, event)
+      if (step) return { machine, step, event: { variant, event: step.event } }
+    }
+  }
+  return undefined
 }
 
 /** Returns the expiries, starting with the one that ends the largest share of the wait, in whole percent. */
@@ -226,9 +240,10 @@ export const machineHeadingOf = ({ isConnection }: Machine, title: string): stri
   isConnection ? capitalize(title) : `State machine of ${title}`
 
 /** Returns the text alternative of a machine's picture. */
-export function describeMachine(machine: Machine, { state, from, label }: MachineStep): string {
+export function describeMachine(machine: Machine, { state, from, label }: MachineStep, mark?: TimeoutMark): string {
   const { title, diagram, isConnection } = machine
   const subject = isConnection ? `the ${title}` : title
   const lastTransition = from === undefined ? '' : ` The last transition was from ${from}: ${label}.`
-  return `State of ${subject}: ${state}.${lastTransition} The states are ${Object.keys(diagram).join(', ')}.`
+  const marked = mark ? ` Marked, from ${mark.from} to ${mark.to}: ${mark.text}.` : ''
+  return `State of ${subject}: ${state}.${lastTransition}${marked} The states are ${Object.keys(diagram).join(', ')}.`
 }

@@ -3,6 +3,7 @@
 import { useEffect } from 'react'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { useOpenClaim } from '../documents/useOpenClaim.ts'
+import { StateMachines } from '../machine/StateMachines.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { DrawnRunLine } from '../results/DrawnRunLine.tsx'
 import { ShowsExplanations } from '../results/Explanation.tsx'
@@ -54,12 +55,15 @@ export function LabScreen() {
             </ShowsExplanations>
             <AfterDrag>
               <NotesBelow />
+              {!isPhone && <StateMachines />}
               {!hasInputsTab && !showsSides && <SourceLinks />}
             </AfterDrag>
           </div>
           {!isPhone && sections}
         </div>
         <SideColumn />
+        {/* On a phone, the sliders stay next to the picture. */}
+        {isPhone && stateMachines}
         {isPhone && sections}
       </main>
       {isPhone && <PhoneBar />}
@@ -70,6 +74,12 @@ export function LabScreen() {
     </>
   )
 }
+
+const stateMachines = (
+  <AfterDrag>
+    <StateMachines />
+  </AfterDrag>
+)
 
 const sections = (
   <AfterDrag>

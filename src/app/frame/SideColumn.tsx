@@ -2,7 +2,7 @@
 //
 //   Inputs        the main sliders. A high window and a phone have them above the tabs, except in a comparison.
 //   Results       what the variants differ in, and the table of their outcomes
-//   Why           what has led to the result, with a state machine below it
+//   Why           what has led to the result
 //   What to set   the advice
 //   Events        the list of all events
 //
@@ -14,6 +14,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { useOpenClaim } from '../documents/useOpenClaim.ts'
+import { StateMachinesLink } from '../machine/StateMachines.tsx'
 import { AddFaultOrStepButton } from '../scenario/inputs/AddFaultOrStepButton.tsx'
 import { InvalidValues } from '../scenario/inputs/InvalidValues.tsx'
 import { Sliders } from '../scenario/inputs/Sliders.tsx'
@@ -24,7 +25,7 @@ import { useShowsSafeRange, useShowsSides } from '../state/sweepTab.ts'
 import { useSelectedTimer } from '../state/view/selectedTimer.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { PrintedPanel, SidePanel } from './SidePanel.tsx'
-import { usePrinting, useScreenSize } from './screenSize.ts'
+import { useIsColumnShort, usePrinting, useScreenSize } from './screenSize.ts'
 import { TAB_TITLES, useHasInputsTab, useSideTabs } from './sideTabs.ts'
 import './sideColumn.css'
 
@@ -59,6 +60,7 @@ export function SideColumn() {
 function TabsOrCover({ isPhone }: { readonly isPhone: boolean }) {
   const { tabs, uncovered, current } = useSideTabs()
   const hasInputsTab = useHasInputsTab()
+  const isColumnShort = useIsColumnShort()
   const isSweep = useShowsSafeRange()
   const claimInputs = useOpenClaim()?.inputs
   const timer = useSelectedTimer()
@@ -95,9 +97,16 @@ function TabsOrCover({ isPhone }: { readonly isPhone: boolean }) {
       )}
       <SidePanel tab={timerHelp ? undefined : current} claimInputs={claimInputs} />
       {!isPhone && <InvalidValues />}
+      {isColumnShort && machinesLink}
     </>
   )
 }
+
+const machinesLink = (
+  <AfterDrag>
+    <StateMachinesLink />
+  </AfterDrag>
+)
 
 const actions = (
   <AfterDrag>
@@ -138,7 +147,7 @@ function FoldButton() {
       className="icon bare side-switch"
       aria-expanded={!isFolded}
       aria-label="Side column"
-      title={isFolded ? 'Show the inputs, Why and the state machine' : 'Hide this column'}
+      title={isFolded ? 'Show the inputs, the results and Why' : 'Hide this column'}
       onClick={() => usePanels.setState({ isSideFolded: !isFolded })}
     >
       <Icon name="column" />

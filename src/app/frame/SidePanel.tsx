@@ -1,12 +1,10 @@
 // The contents of the column's current tab.
 
 import { Activity, lazy, useLayoutEffect, useRef, useState } from 'react'
-import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
 import { isOwnSystem } from '../../base/scenario/findPreset.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { documentOf } from '../documents/DocumentLink.tsx'
-import { StateMachine } from '../machine/StateMachine.tsx'
 import { ResultsTab } from '../results/ResultsTab.tsx'
 import { SourceLinks } from '../results/SourceLinks.tsx'
 import { WhatToSet } from '../results/WhatToSet.tsx'
@@ -34,20 +32,15 @@ export function SidePanel({ tab, claimInputs }: Props) {
   useLayoutEffect(() => void panel.current?.scrollTo?.(0, 0), [tab])
   const naming = tab === 'claims' ? CLAIMS_NAMING : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
   return (
-    <>
-      <div id="side-panel" className="side-panel" data-tab={tab} hidden={!tab} ref={panel} {...naming}>
-        <AfterDrag>
-          <System tab={tab} />
-        </AfterDrag>
-        {tab === 'inputs' && <Sliders first={claimInputs} />}
-        <AfterDrag>
-          <Contents tab={tab} />
-        </AfterDrag>
-      </div>
+    <div id="side-panel" className="side-panel" data-tab={tab} hidden={!tab} ref={panel} {...naming}>
       <AfterDrag>
-        <MachineBelow tab={tab} />
+        <System tab={tab} />
       </AfterDrag>
-    </>
+      {tab === 'inputs' && <Sliders first={claimInputs} />}
+      <AfterDrag>
+        <Contents tab={tab} />
+      </AfterDrag>
+    </div>
   )
 }
 
@@ -86,14 +79,7 @@ function Contents({ tab }: TabProps) {
 }
 
 function WhyOrSafeRange() {
-  const isMachinePinned = useIsMachinePinned()
-  if (useShowsSafeRange()) return <WithSweep show={({ SweepResult }) => <SweepResult />} />
-  return (
-    <>
-      <Why />
-      {!isMachinePinned && <StateMachine />}
-    </>
-  )
+  return useShowsSafeRange() ? <WithSweep show={({ SweepResult }) => <SweepResult />} /> : <Why />
 }
 
 const Claims = () => (
@@ -102,23 +88,11 @@ const Claims = () => (
   </Lazy>
 )
 
-/** Whether the state machine stays in view below the panel. That of a connection, and that of a document's example, is what they are about. */
-const useIsMachinePinned = (): boolean =>
-  useAppState(({ run }) => run !== undefined && (hasMachinesInCluster(run) || documentOf(run.scenario) !== undefined))
-
-function MachineBelow({ tab }: TabProps) {
-  const isSweep = useShowsSafeRange()
-  return useIsMachinePinned() && (tab === 'why' || tab === 'claims') && !isSweep && <StateMachine />
-}
-
-/** Paper has no tabs. It gets the system, Why, the user's changes and the state machine. */
+/** Paper has no tabs. It gets the system, Why and the user's changes. */
 export const PrintedPanel = () => (
-  <>
-    <div className="side-panel">
-      <System tab="inputs" />
-      <WhyOrSafeRange />
-      <ChangeList />
-    </div>
-    <MachineBelow tab="why" />
-  </>
+  <div className="side-panel">
+    <System tab="inputs" />
+    <WhyOrSafeRange />
+    <ChangeList />
+  </div>
 )

@@ -1,95 +1,72 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
-import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import type { Machine } from '../../analysis/results/machine.ts'
-import { describeMachine, machineHeadingOf, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
-import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
-import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
+import { findTimeoutMark } from '../../analysis/results/machineMark.ts'
+import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
+import { drawMarkedMachine, fitMachines } from '../../drawing/machine/markedMachine.ts'
 import { rem } from '../controls/rem.ts'
 import { joinShapes, palette } from '../controls/shapes.ts'
 import { useOnDemand } from '../controls/useOnDemand.ts'
 import { useWidth } from '../controls/useSize.ts'
 import { liveParts } from '../live/WithLive.tsx'
-import { useIsPresenting } from '../state/shownRoute.ts'
-import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
-import { followsPlayhead } from '../state/view/hiddenFuture.ts'
-import { selectedEvent, shownMachine, shownStep, showPicture } from '../state/view/view.ts'
+import { type StoredRun, useAppState } from '../state/state.ts'
+import { followsPlayhead, hidesFuture, shownUntilIn } from '../state/view/hiddenFuture.ts'
+import { shownMachine, shownStep } from '../state/view/view.ts'
 import './machine.css'
 
-const NAME = 'State machine'
+/** `other` is the variant whose machine stands beside this one. */
+type Props = { readonly run: StoredRun; readonly variant: number; readonly other?: number | undefined }
 
-/** The state machine of the node in Why's story, or of the selected node, lane or event. It gives way to those in Cluster. */
-export function StateMachine() {
-  const run = useAppState((state) => state.run)
-  const isInCluster = useAppState((state) => state.view.chosen.tab === 'cluster')
-  if (run && isInCluster && hasMachinesInCluster(run)) return null
-  return (
-    <section className="state-machine" aria-label={NAME}>
-      <p aria-hidden="true">{NAME}</p>
-      {run && <Shown run={run} />}
-    </section>
-  )
-}
-
-const variantIn = (run: StoredRun, state: AppState): number =>
-  Math.min(selectedEvent(state)?.variant ?? 0, run.traces.length - 1)
-
-const headingOf = (run: StoredRun, variant: number, machine: Machine, title: string): string =>
-  `${machineHeadingOf(machine, title)} · ${variantName(run.scenario, variant)}`
-
-/** The highest machine and the longest heading of a run. Their room is kept, so that nothing below them moves. */
-function roomFor(run: StoredRun): { height: number; longest: string } {
-  const all = run.traces.flatMap((_, variant) => machinesIn(run, variant).map((machine) => ({ variant, machine })))
-  const headings = all.map(({ variant, machine }) => {
-    const outside = machine.steps.find((step) => !(step.state in machine.diagram) && stepAt(machine, step.at) === step)
-    return headingOf(run, variant, machine, outside ? titleAt(machine, outside) : machine.title)
-  })
-  return {
-    height: Math.max(...all.map(({ machine }) => machineHeight(machine))),
-    longest: headings.reduce((a, b) => (b.length > a.length ? b : a)),
-  }
-}
-
-/** The button disappears, so the tab gets the focus. */
-function openCluster(): void {
-  showPicture('cluster')
-  document.getElementById('tab-cluster')?.focus()
-}
-
-function Shown({ run }: { readonly run: StoredRun }) {
-  const variant = useAppState((state) => variantIn(run, state))
+/** A variant's state machine: that of the node in its story, or of the selected node, lane or event. */
+export function StateMachine({ run, variant, other }: Props) {
   const live = useOnDemand(liveParts, useAppState(followsPlayhead))
-  const machine = useAppState((state) => shownMachine(run, state, live?.awaitedIn))
-  const step = useAppState((state) => shownStep(run, state, machine))
-  const { height, longest } = useMemo(() => roomFor(run), [run])
+  const machine = useAppState((state) => shownMachine(run, state, variant, live?.awaitedIn))
+  const step = useAppState((state) => shownStep(run, state, variant, machine))
+  const knownUntil = useAppState((state) => (hidesFuture(state) ? step.at : shownUntilIn(state, variant)))
+  const mark = useMemo(
+    () => findTimeoutMark(run, { variant, machine, step }, other, knownUntil),
+    [run, variant, machine, step, other, knownUntil],
+  )
+
   const heading = useRef<HTMLHeadingElement>(null)
   const picture = useRef<SVGSVGElement>(null)
   const width = useWidth(heading)
-  const isPresenting = useIsPresenting()
-  const opensCluster = hasMachinesInCluster(run) && !isPresenting
-  const title = headingOf(run, variant, machine, titleAt(machine, step))
+  const fit = useMemo(
+    () => fitMachines([...machinesIn(run, variant), ...machinesIn(run, other ?? variant)], width),
+    [run, variant, other, width],
+  )
   useLayoutEffect(() => {
-    if (picture.current) joinShapes(picture.current, drawMachine(machine, step, { x: 0, y: 0, width, height }, palette))
-  }, [machine, step, width, height])
+    if (picture.current) joinShapes(picture.current, drawMarkedMachine({ machine, step, mark }, fit, palette))
+  }, [machine, step, mark, fit])
+
+  const name = asHeading(variantName(run.scenario, variant))
+  const longestTitle = useMemo(() => findLongestTitle(machinesIn(run, variant)), [run, variant])
   return (
-    <>
-      <h2 ref={heading} data-longest={longest}>
+    <div className="state-machine">
+      <h2 ref={heading} data-longest={`${name} ${longestTitle}`}>
         <span>
-          {opensCluster ? (
-            <button type="button" title="Show the state machines in Cluster" onClick={openCluster}>
-              {title}
-            </button>
-          ) : (
-            title
-          )}
+          <strong>{name}</strong> {writeTitle(machine, titleAt(machine, step))}
         </span>
       </h2>
       <svg
         ref={picture}
         role="img"
-        aria-label={describeMachine(machine, step)}
-        viewBox={`0 0 ${width} ${height}`}
-        style={{ height: rem(height) }}
+        aria-label={describeMachine(machine, step, mark)}
+        viewBox={`0 0 ${width} ${fit.height}`}
+        style={{ height: rem(fit.height) }}
       />
-    </>
+    </div>
   )
+}
+
+const writeTitle = ({ isConnection }: Machine, title: string): string =>
+  isConnection ? `State machine of the ${title}` : `State machine of ${title}`
+
+/** Returns the longest title that these machines can have. Its room is kept, so that nothing below it moves. */
+function findLongestTitle(machines: readonly Machine[]): string {
+  const titles = machines.map((machine) => {
+    const outside = machine.steps.find((step) => !(step.state in machine.diagram) && stepAt(machine, step.at) === step)
+    return writeTitle(machine, outside ? titleAt(machine, outside) : machine.title)
+  })
+  return titles.reduce((a, b) => (b.length > a.length ? b : a))
 }

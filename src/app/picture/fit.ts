@@ -21,9 +21,12 @@ export function fitOf({ groups, faults }: TimelineLanes, room: Room | undefined)
   if (!room || (room.isNarrow && !room.isPresented)) return { spacing: USUAL_SPACING, hidesState: false }
   // Details that the user unfolds scroll, so that the lanes above them stay in place.
   const measured = groups.map((group) => withLanesWhere(group, (lane) => !lane.isUnfolded))
-  const fits = (spacing: Spacing): boolean =>
-    layoutOf(measured, { faults, header: 0, spacing, narrow: room.isNarrow }).height <= room.height
-  const spacing = SPACINGS.find(fits)
+  const findSpacing = (height: number): Spacing | undefined =>
+    SPACINGS.find(
+      (spacing) => layoutOf(measured, { faults, header: 0, spacing, narrow: room.isNarrow }).height <= height,
+    )
+  // The lanes move closer together if that brings the state machines into view.
+  const spacing = findSpacing(room.height - (room.below ?? 0)) ?? findSpacing(room.height)
   return { spacing: spacing ?? TIGHT_SPACING, hidesState: !spacing && room.isPresented === true }
 }
 

@@ -9,7 +9,7 @@ import type { SvgImage } from '../../drawing/image/svg.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Notices } from '../frame/Notices.tsx'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
-import { StateMachine } from '../machine/StateMachine.tsx'
+import { SlideMachine } from '../machine/StateMachines.tsx'
 import { openDialog } from '../state/panels.ts'
 import { firstSlideOf } from '../state/presentation.ts'
 import { appState, endsRun, type StoredRun, useAppState } from '../state/state.ts'
@@ -77,7 +77,7 @@ function StoredSteps({ run, steps }: { readonly run: StoredRun; readonly steps: 
       canPlay={kind ? kind === 'live' : !isSweep}
       isAnswer={kind === 'answer'}
       picture={verdicts && <Verdicts verdicts={verdicts.verdicts} />}
-      aside={!kind && !isSweep && <StateMachine />}
+      aside={!kind && <SlideMachine />}
     >
       {kind ? (
         <SlideWords {...{ kind, caption, text }} />

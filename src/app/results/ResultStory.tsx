@@ -10,7 +10,7 @@ import { paleAfterIn } from '../state/view/hiddenFuture.ts'
 import { showStory } from '../state/view/view.ts'
 import { Steps } from './Steps.tsx'
 
-/** `chosen` is the variant of the state machine and of What to set. */
+/** `chosen` is the variant of the cursor and of What to set. */
 type Props = {
   readonly run: StoredRun
   readonly chosen: number
@@ -50,7 +50,7 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
               {stories.length > 1 ? (
                 <button
                   type="button"
-                  title="Show its state machine and what to set"
+                  title="Choose this variant for What to set"
                   aria-pressed={variant === chosen}
                   onClick={() => showStory(variant)}
                 >

@@ -3,10 +3,9 @@
 import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
-import { goToFirst, openDialog, showSection, usePanels } from '../state/panels.ts'
-import { revealTab, showTab } from '../state/showTab.ts'
-import { changeView } from '../state/view/changeView.ts'
-import { showPicture, withoutSweep } from '../state/view/view.ts'
+import { openDialog, showSection, showStateMachines, usePanels } from '../state/panels.ts'
+import { showTab } from '../state/showTab.ts'
+import { showPicture } from '../state/view/view.ts'
 
 const general: readonly PageSection[] = [
   {
@@ -60,7 +59,7 @@ function showCluster(): void {
 }
 
 function showStateMachine(): void {
-  changeView(withoutSweep)
-  revealTab('why')
-  setTimeout(() => goToFirst('.state-machine', 'nearest'))
+  showPicture('timeline')
+  // The lab is rendered first.
+  setTimeout(showStateMachines)
 }

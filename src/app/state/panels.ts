@@ -19,6 +19,8 @@ export type OpenPanels = {
   readonly isSideFolded: boolean
   /** The user has asked for the histogram of the table's runs. */
   readonly showsRuns?: boolean
+  /** The user has unfolded the state machines of a comparison. */
+  readonly showsMachines?: boolean
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
   readonly dialog: 'help' | undefined
@@ -74,6 +76,11 @@ export function goTo(element: HTMLElement, block: ScrollLogicalPosition | undefi
 export function showSection(id: string): void {
   setSectionOpen(id, true)
   goToElement(id)
+}
+
+export function showStateMachines(): void {
+  usePanels.setState({ showsMachines: true })
+  goToFirst('.state-machines', 'center')
 }
 
 export const openSettings = (): void => usePanels.setState({ hasSettings: true })

@@ -81,6 +81,8 @@ export type Room = {
   readonly width?: number
   readonly isNarrow: boolean
   readonly isPresented?: boolean
+  /** The part of the height that the lanes leave to the state machines if they can. */
+  readonly below?: number
 }
 
 export type { EventRef, Range }

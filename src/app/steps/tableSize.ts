@@ -19,7 +19,7 @@ export function tableSizeOf(run: StepRun, variants: readonly number[], room: Roo
   const { width } = room
   const height = room.height - variants.length * HEAD_HEIGHT
   const isCompact = stretchToFill(layOutSteps(run, { variants, width }), height) < 1
-  const stretch = stretchToFill(layOutSteps(run, { variants, width, isCompact }), height)
+  const stretch = stretchToFill(layOutSteps(run, { variants, width, isCompact }), height - (room.below ?? 0))
   return { stretch: Math.min(Math.max(stretch, 1), MAX_STRETCH), isCompact }
 }
 

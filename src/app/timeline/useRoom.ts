@@ -6,6 +6,8 @@ import { appState, setAppState, useAppState } from '../state/state.ts'
 const ABOVE_LANES = '.notices, .answer, .timelines-top, .shared-explanation, .timeline-header > :last-child'
 /** What takes room beside the lanes themselves. The minimap comes and goes with the zoom, and must not move lanes. */
 const AROUND_LANES = '.shared-explanation, .timeline-axis, .timeline-header, .other-variants, .timelines-last-row'
+/** The height in pixels of a note, a row of state machines and the links at the foot of the page. */
+const BELOW_LANES = 200
 
 /**
  * Puts the space that is left for the lanes on the first screen into the state. It is measured for each scenario and
@@ -28,9 +30,11 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
       const left = (bottom - view.getBoundingClientRect().top - taken) / scale
       const height = Math.floor(left) - 1
       const isNarrow = view.querySelector('.timeline.narrow') !== null
+      // A comparison has its state machines folded.
+      const below = view.closest('.lab:not([data-columns])') ? BELOW_LANES : 0
       const { room } = appState()
-      if (room?.height !== height || room.width !== width || room.isNarrow !== isNarrow)
-        setAppState({ room: { height, width, isNarrow, ...(slide && { isPresented: true }) } })
+      if (room?.height !== height || room.width !== width || room.isNarrow !== isNarrow || room.below !== below)
+        setAppState({ room: { height, width, isNarrow, below, ...(slide && { isPresented: true }) } })
     }
     measure()
     // The heads can wrap a frame after their width has changed.

@@ -1,4 +1,4 @@
-// Chooses the arrows in the diagram of a state machine, and arranges them so that none cross.
+// Chooses the arrows in the diagram of a state machine, and arranges those of a column so that none cross.
 //
 // The states are below each other. A transition to the next state is a short arrow between their boxes, and those arrows
 // are the "spine". Any other transition is an "arc" on the right: a line out of its state, along a vertical "rail", and
@@ -9,20 +9,21 @@
 //   CONNECTING    ---------------------+
 //
 // Raft has more than 20 transitions, which cannot all be drawn. So a state has at most one arc out of it, and an arc that
-// would cross a more important one is left out. The last transition is the most important. Then come those that occur
-// in the run, and then the others in the order of the diagram.
+// would cross a more important one is left out. The last transition is the most important. Then come the marked
+// timeout, those that occur in the run, and then the others in the order of the diagram.
 
-import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
+import type { Machine, MachineStep, TimeoutMark } from '../../analysis/results/machine.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { memoize } from '../../base/core/memoize.ts'
 
-/** `from` and `to` are indexes of states, from the top. */
+/** `from` and `to` are indexes of states. */
 export type TransitionArrow = {
   readonly from: number
   readonly to: number
   readonly label: string
   /** It is the transition that has led to the present state. */
   readonly isLast: boolean
+  readonly mark: TimeoutMark | undefined
 }
 
 /**
@@ -45,14 +46,18 @@ type Rail = {
 const PORT_OFFSET = 0.25
 
 /** A lower rank is more important. */
-const RANK = { last: 0, occursInRun: 1, onlyInDiagram: 2 }
+const RANK = { last: 0, marked: 1, occursInRun: 2, onlyInDiagram: 3 }
 
 /** Returns the arrows to draw while `lastStep` is the latest step of the machine. */
-export function layOutArrows(machine: Machine, lastStep: MachineStep): { spine: TransitionArrow[]; arcs: Arc[] } {
+export function layOutArrows(
+  machine: Machine,
+  lastStep: MachineStep,
+  mark?: TimeoutMark,
+): { spine: TransitionArrow[]; arcs: Arc[] } {
   const stateCount = Object.keys(machine.diagram).length
   const spine: TransitionArrow[] = []
   let arcs: Arc[] = []
-  for (const arrow of listArrowsByImportance(machine, lastStep)) {
+  for (const arrow of listArrowsByImportance(machine, lastStep, mark)) {
     if (arrow.to === arrow.from + 1) {
       spine.push(arrow)
       continue
@@ -65,14 +70,15 @@ export function layOutArrows(machine: Machine, lastStep: MachineStep): { spine: 
   return { spine, arcs }
 }
 
-function listArrowsByImportance(machine: Machine, lastStep: MachineStep): RankedArrow[] {
+export function listArrowsByImportance(machine: Machine, lastStep: MachineStep, mark?: TimeoutMark): RankedArrow[] {
   const states = Object.keys(machine.diagram)
   const arrows: RankedArrow[] = []
   for (const source of states) {
     // A run can have a transition that the diagram lacks, so each state is tried as a target.
     const targets = new Set([...Object.keys(machine.diagram[source]), ...states])
     for (const target of targets) {
-      const arrow = createArrow(machine, states, source, target, lastStep)
+      const isMarked = mark?.from === source && mark.to === target
+      const arrow = createArrow(machine, states, source, target, lastStep, isMarked ? mark : undefined)
       if (arrow) arrows.push(arrow)
     }
   }
@@ -89,18 +95,20 @@ function createArrow(
   source: string,
   target: string,
   lastStep: MachineStep,
+  mark: TimeoutMark | undefined,
 ): RankedArrow | undefined {
   const labelsByTarget = machine.diagram[source]
   const occurrences = groupStepsByTransition(machine).get(`${source}>${target}`) ?? []
   // The label is that of the latest occurrence so far, or else of the first one to come, or else that of the diagram.
   const occurrence = occurrences.findLast((step) => step.event <= lastStep.event) ?? occurrences.at(0)
-  const label = occurrence?.label ?? labelsByTarget[target]
+  const label = mark?.label ?? occurrence?.label ?? labelsByTarget[target]
   if (!label) return undefined
 
   const from = states.indexOf(source)
   const isLast = lastStep.from === source && lastStep.state === target
-  const arrow = { from, to: states.indexOf(target), label, isLast }
+  const arrow = { from, to: states.indexOf(target), label, isLast, mark }
   if (isLast) return { ...arrow, rank: RANK.last }
+  if (mark) return { ...arrow, rank: RANK.marked }
   // A transition of a state to itself is drawn only while it is the last one, which is why that case comes first.
   if (source === target) return undefined
   if (occurrences.length > 0) return { ...arrow, rank: RANK.occursInRun }

@@ -1,16 +1,13 @@
-// Draws a state machine. The current state is filled, and the last transition is bold. Sizes are in pixels.
+// Draws a state machine as a column. The current state is filled, and the last transition is bold. Sizes are in pixels.
 
-import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
+import type { Machine, MachineStep, TimeoutMark } from '../../analysis/results/machine.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Palette } from '../svg/palette.ts'
-import { type Point, path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
-import { type Font, textWidth } from '../svg/text.ts'
-import { colorsOf } from '../svg/tones.ts'
+import { type Point, type Rect, type Shape, text } from '../svg/shapes.ts'
+import { textWidth } from '../svg/text.ts'
 import { layOutArrows, type TransitionArrow } from './arrows.ts'
+import { arrowColorsOf, BOLD, drawArrow, drawState, FONT, fontFor, HEAD, LINE } from './look.ts'
 
-const FONT = { size: 12 }
-const BOLD = { ...FONT, isBold: true }
-const LINE = 13
 /** The room above the first state and below the last, for the label of an arc. */
 const MARGIN = 8
 const MIN_BOX_WIDTH = 116
@@ -19,7 +16,6 @@ const SPINE = { arrow: 12, label: 21 }
 const RAIL_GAP = 6
 /** Half the distance between the 2 lines of a state. */
 const PORT = 4
-const HEAD = 4
 /** A machine with more states than this is drawn densely. */
 const FEW_STATES = 5
 
@@ -52,33 +48,29 @@ const labelWidthOf = memoize(({ diagram, steps }: Machine): number => {
   return Math.max(...[...labels].map((label) => textWidth(label, BOLD))) + 12
 })
 
-/** A marked text is bold if it has the room for that. */
-const fontFor = (words: string, isMarked: boolean, room: number): Font =>
-  isMarked && textWidth(words, BOLD) <= room ? BOLD : FONT
-
 /** A name is never broken. */
 const linesOf = (label: string, room: number): string[] =>
   textWidth(label, FONT) <= room ? [label] : label.split(/ (?=\S+$)/)
 
-export function drawMachine(machine: Machine, step: MachineStep, area: Rect, palette: Palette): Shape[] {
+export function drawMachine(
+  machine: Machine,
+  step: MachineStep,
+  area: Rect,
+  palette: Palette,
+  mark?: TimeoutMark,
+): Shape[] {
   const states = Object.keys(machine.diagram)
-  const { spine, arcs } = layOutArrows(machine, step)
+  const { spine, arcs } = layOutArrows(machine, step, mark)
   const { x } = area
   const [width, height] = [boxWidthOf(machine), boxHeightOf(machine)]
   const pitch = (area.height - 2 * MARGIN - height) / (states.length - 1)
   const topOf = (state: number): number => Math.round(area.y + MARGIN + state * pitch) + 0.5
   const yOf = (port: number): number => topOf(Math.round(port)) + height / 2 + PORT * Math.sign(port - Math.round(port))
-  const marked = step.isFailure ? palette.fail : palette.ink
-  const line = ({ from, to, isLast }: TransitionArrow, d: string): Shape =>
-    path(`arrow ${from} ${to}`, d, {
-      stroke: isLast ? marked : palette.edge,
-      'stroke-width': isLast ? 2 : 1,
-      'stroke-linejoin': 'round',
-    })
-  const label = ({ from, to, isLast }: TransitionArrow, words: string, start: Point, end: number, n = 0): Shape =>
-    text(`label ${from} ${to} ${n}`, words, start, {
-      ...fontFor(words, isLast, end - start.x),
-      color: isLast ? marked : palette.ink2,
+  const line = (arrow: TransitionArrow, d: string): Shape => drawArrow(arrow, d, step, palette)
+  const label = (arrow: TransitionArrow, words: string, start: Point, end: number, n = 0): Shape =>
+    text(`label ${arrow.from} ${arrow.to} ${n}`, words, start, {
+      ...fontFor(words, arrow.isLast, end - start.x),
+      color: arrowColorsOf(arrow, step, palette).ink,
     })
 
   const right = x + width
@@ -92,36 +84,24 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
         label(arrow, arrow.label, { x: x + SPINE.label, y: (top + bottom) / 2 }, right + 6),
       ]
     }),
-    // The last transition is drawn over the rail that it shares.
-    ...arcs
-      .toSorted((a, b) => Number(a.isLast) - Number(b.isLast))
-      .flatMap((arc) => {
-        const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
-        const lines = linesOf(arc.label, innerRail - right - 6)
-        // A label is on the free side of its line. Only in a dense machine does the line run between its 2 lines.
-        const isSplit = side === 0 && states.length > FEW_STATES
-        const above = start - 8 - (isSplit ? 0 : (lines.length - 1) * LINE)
-        const first = side > 0 ? start + 8 : above
-        const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
-        return [
-          line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
-          ...lines.map((words, n) =>
-            label(arc, words, { x: right + 6, y: first + n * (isSplit ? LINE + 4 : LINE) }, innerRail - 2, n),
-          ),
-        ]
-      }),
-    ...states.flatMap((state, n) => {
-      const isCurrent = state === step.state
-      const { fill, ink, stroke } = colorsOf(isCurrent ? step.tone : 'plain', palette)
-      const center = { x: x + width / 2, y: yOf(n) }
+    // A more important arc is drawn over the rail that it shares.
+    ...arcs.toReversed().flatMap((arc) => {
+      const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
+      const lines = linesOf(arc.label, innerRail - right - 6)
+      // A label is on the free side of its line. Only in a dense machine does the line run between its 2 lines.
+      const isSplit = side === 0 && states.length > FEW_STATES
+      const above = start - 8 - (isSplit ? 0 : (lines.length - 1) * LINE)
+      const first = side > 0 ? start + 8 : above
+      const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
       return [
-        rect(`state ${n}`, { x: x + 0.5, y: topOf(n), width: width - 0.5, height }, { rx: 5, fill, stroke }),
-        text(`state ${n} name`, state, center, {
-          ...fontFor(state, isCurrent, width),
-          color: ink,
-          anchor: 'middle',
-        }),
+        line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
+        ...lines.map((words, n) =>
+          label(arc, words, { x: right + 6, y: first + n * (isSplit ? LINE + 4 : LINE) }, innerRail - 2, n),
+        ),
       ]
     }),
+    ...states.flatMap((state, n) =>
+      drawState(state, [state], { x: x + 0.5, y: topOf(n), width: width - 0.5, height }, step, palette),
+    ),
   ]
 }

@@ -6,7 +6,7 @@ import { withNonBreakingSpaces } from '../../../src/app/controls/RichTextView.ts
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { chooseExampleFields } from '../../../src/app/scenario/inputs/sliderFields.ts'
 import { appState } from '../../../src/app/state/state.ts'
-import { cursorTime, outlinedEvent, shownMachine, shownStep } from '../../../src/app/state/view/view.ts'
+import { cursorTime, outlinedEvent, selectedEvent, shownMachine, shownStep } from '../../../src/app/state/view/view.ts'
 import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -23,7 +23,8 @@ test.each(['broker-dies', 'twice', 'offline', 'slow-poll', 'cutoff'])(
   (link) => {
     const { run } = pictureFor(scenarioOf(link))
     const state = { ...appState(), run: { ...run, variants: variantsOf(run) } }
-    expect(cursorTime(state)).toBe(shownStep(state.run, state, shownMachine(state.run, state)).at)
+    const { variant } = selectedEvent(state)
+    expect(cursorTime(state)).toBe(shownStep(state.run, state, variant, shownMachine(state.run, state, variant)).at)
     expect(outlinedEvent(state)).toBeUndefined()
   },
 )
