@@ -24,7 +24,7 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
     const measure = (): void => {
       if (matchMedia('print').matches || view.clientWidth === 0) return
       const bottom = slide ? slide.getBoundingClientRect().bottom - slide.scrollTop : innerHeight - scrollY
-      const taken = sum([...view.querySelectorAll<HTMLElement>(AROUND_LANES)].map((part) => part.offsetHeight))
+      const taken = measureAroundLanes(view)
       const scale = fontScaleOf(document.documentElement)
       const width = Math.floor(view.clientWidth / scale)
       const left = (bottom - view.getBoundingClientRect().top - taken) / scale
@@ -56,4 +56,14 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
       removeEventListener('resize', measureSoon)
     }
   }, [picture, subject])
+}
+
+/** Returns the height in pixels that the picture takes beside its lanes. */
+function measureAroundLanes(view: HTMLElement): number {
+  const listParts = (selector: string): HTMLElement[] => [...view.querySelectorAll<HTMLElement>(selector)]
+  // In the first render, the headers do not yet have the height of their highest contents.
+  const headerHeight = Math.max(0, ...listParts('.timeline-header > :last-child').map((part) => part.offsetHeight))
+  const heightOf = (part: HTMLElement): number =>
+    part.matches('.timeline-header') ? Math.max(part.offsetHeight, headerHeight) : part.offsetHeight
+  return sum(listParts(AROUND_LANES).map(heightOf))
 }
