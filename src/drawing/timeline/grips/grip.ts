@@ -73,6 +73,6 @@ export class TimerGrip {
       if (element.getAttribute(key) !== String(text)) element.setAttribute(key, String(text))
     element.style.transform = `translate(${Math.round(left + x)}px, ${Math.round(end.y)}px)`
     const timeLeft = end.stoppedAt < end.deadline ? x - axis.x(end.stoppedAt) : Infinity
-    element.classList.toggle('split', timeLeft < GRIP_RADIUS)
+    element.classList.toggle('split', end.hasTick || timeLeft < GRIP_RADIUS)
   }
 }

@@ -29,6 +29,8 @@ export type TimerEnd = {
   readonly deadline: number
   /** When it was stopped or reset, or when it expired. */
   readonly stoppedAt: number
+  /** Whether a red tick marks its expiry. */
+  readonly hasTick: boolean
   /** In pixels, from the top of the first group. */
   readonly y: number
   /** The top of the row that has the timer's bars, measured like `y`. */
@@ -72,6 +74,7 @@ function listEndsInLane(lane: Lane, group: number, barRow: Box, view: AxisView):
       start: armedAt,
       deadline,
       stoppedAt: isCutOff ? deadline : endedAt,
+      hasTick: end === 'expired' && !timer.isInterval,
     })
   }
 
