@@ -38,7 +38,8 @@ export function buildStrip(run: StoredRun, options: StripOptions): Pick<Timeline
   const rename = (lane: Lane, nameOfVariant: string): Lane => {
     // `about` is the lane's subtitle.
     const renamed = { ...lane, name: chooseName(lane, nameOfVariant), about: '' }
-    return isBrief ? { ...renamed, isBrief } : renamed
+    // The name of a measure has room in the column, as in the full timeline. That of a variant can have any length.
+    return isBrief && renamed.name !== lane.name ? { ...renamed, isBrief } : renamed
   }
 
   const groups = timeline.groups.map((group, variant) => {
