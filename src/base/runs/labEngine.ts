@@ -40,8 +40,8 @@ export type InitialView = {
   readonly rank: number
   /** The range of all events that the lab's measures count, if there are any. */
   readonly counted?: Range | undefined
-  /** A picture that reaches beyond this time in ms is too narrow to show why the counted events occur. */
-  readonly readableUntil?: number | undefined
+  /** If the trouble repeats too often for one picture, this is the range of a few of its cycles. */
+  readonly cycles?: Range | undefined
   /** When a fault of several steps, such as a rolling restart, takes its last one. */
   readonly faultsEndAt?: number | undefined
 }

@@ -4,6 +4,7 @@ import { rangeOfEvents } from '../../../base/core/trace/rangeOfEvents.ts'
 import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { findCyclesToShow } from './cycles.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'
 import { type UnavailableLeader, unavailableLeaders } from './workingLeader.ts'
@@ -18,17 +19,12 @@ export type QuorumAnalysis = {
   readonly elections: readonly number[]
 }
 
-/** After the first election, the picture has room for this many idle Fetches. */
-const MAX_FETCHES_IN_VIEW = 8
-
 export function analyzeRun(trace: Trace, world: QuorumWorld): QuorumAnalysis & { readonly opens: InitialView } {
   const unnecessary = electionsOf(trace, world)
     .filter(({ need }) => need === 'unnecessary')
     .map(({ trigger, at, won, event }) => ({ from: trigger.at, to: won?.at ?? at, event }))
   const elections = electionsOf(trace, world).map(({ event }) => event)
   const counted = rangeOfEvents(trace, [...elections, ...fetchTimeouts(trace).map(({ event }) => event)])
-  const view = openingViewOf(trace, world)
-  const readableUntil = view.to + MAX_FETCHES_IN_VIEW * (world.config.maxFetchWait + 2 * world.latency)
-  const opens = { ...view, counted, readableUntil: unnecessary.length > 0 ? readableUntil : undefined }
+  const opens = { ...openingViewOf(trace, world), counted, cycles: findCyclesToShow(trace, world) }
   return { unnecessary, elections, unavailable: unavailableLeaders(trace, world), opens }
 }
