@@ -169,7 +169,7 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
   } else list.push({ y, from, to })
 }
 
-/** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
+/** A word that can stand for its label: `follower of broker 1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
 const KEY_WORD =
   /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|(?<=^assigned to )consumer \d+|(?<=\(\) )blocks|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
 
@@ -178,5 +178,7 @@ export const labelFormsOf = memoize((label: Label): readonly string[] => {
   const { name, details, short } = label
   const forms = details.map((_, omitted) => [name, ...details.slice(0, details.length - omitted)].join(', '))
   const word = short ?? KEY_WORD.exec(labelText(label))?.[0]
+  // A short name can leave room for the details.
+  if (short && details.length > 0) forms.push([short, ...details].join(', '))
   return word ? [...forms, name, word] : [...forms, name]
 })

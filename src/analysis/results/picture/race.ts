@@ -3,6 +3,7 @@
 // For example, a Fetch takes 100 ms to the leader, waits there for 500 ms, and takes 100 ms back. Below a fetch timeout
 // of 500 ms, those 700 ms show why the timer expires although nothing has failed.
 
+import { countUpTo } from '../../../base/core/binarySearch.ts'
 import type { Race } from '../../../base/core/lanes/lane.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { Timer, TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
@@ -41,9 +42,12 @@ export function findRace(
 /** More requests than this would be too narrow to show their parts. */
 const MAX_REPEATS = 16
 
+/** Of more periods than that, this many come before the first fault. */
+const REPEATS_BEFORE_FAULT = 4
+
 /**
- * Adds the requests of the other periods, so that the row shows the rhythm of a timer that responses reset. It adds all
- * or none, because a row with only some of them would say that the requests stop.
+ * Adds the requests of the other periods, so that the row shows the rhythm of a timer that responses reset. If the timer
+ * expires very often, it adds those around the first fault, where the picture opens.
  */
 export function withRepeats(
   race: Race | undefined,
@@ -51,18 +55,27 @@ export function withRepeats(
   { timer, periods, all }: ShownTimer,
 ): Race | undefined {
   if (!race || !timer.racesWith) return race
-  const candidates = periods.some(hasExpired) ? periods : all.filter(({ node }) => node === periods[0].node)
+  const hasExpiries = periods.some(hasExpired)
+  const candidates = hasExpiries ? periods : all.filter(({ node }) => node === periods[0].node)
   const isComplete = candidates.length <= MAX_REPEATS && candidates.every(({ routine }) => !routine)
-  if (!isComplete) return race
+  if (!isComplete && !hasExpiries) return race
+
+  const faultStarts = run.scenario.world.faults.filter(({ on }) => on).map((fault) => fault.at)
+  const faultAt = faultStarts.length > 0 ? Math.min(...faultStarts) : 0
+  const countBeforeFault = countUpTo(candidates, faultAt, ({ endedAt }) => endedAt)
+  const first = Math.max(Math.min(countBeforeFault - REPEATS_BEFORE_FAULT, candidates.length - MAX_REPEATS), 0)
+  const end = first + MAX_REPEATS
 
   const repeats: Race[] = []
-  for (const period of candidates) {
+  for (const period of candidates.slice(first, end)) {
     const repeat = findRace(run, variant, timer, [period], at)
     if (!repeat || repeat.steps.length === 0) continue
     const isFree = [race, ...repeats].every(({ from, to }) => repeat.to <= from || to <= repeat.from)
     if (isFree) repeats.push(repeat)
   }
-  return { ...race, repeats }
+  const from = candidates[first - 1]?.endedAt ?? 0
+  const to = candidates[end]?.armedAt ?? Infinity
+  return { ...race, repeats: { from, to, requests: repeats } }
 }
 
 /**
@@ -80,7 +93,7 @@ function buildRace(timer: Timer, period: TimerPeriod, exchange: TimerExchange, n
   if (now < appearsAt) return { from: now, to: now, steps: [], end: 'open', captions: [] }
 
   const peer = timer.racesWith?.peer ?? period.peer ?? 'the peer'
-  const steps = listSteps(exchange, peer, isExact)
+  const steps = listSteps(exchange, period, peer, isExact)
     .filter((step) => step.from <= now)
     // A step that still goes on has no label, because that would reveal its length.
     .map((step) => (step.to > now ? { ...step, to: now, labels: [] } : step))
@@ -88,8 +101,8 @@ function buildRace(timer: Timer, period: TimerPeriod, exchange: TimerExchange, n
   return { from: exchange.sentAt, to: steps.at(-1)?.to ?? exchange.sentAt, steps, end, captions }
 }
 
-/** Returns the way out, the time at the peer, and the way back. It omits a step that takes no time or never ends. */
-function listSteps(exchange: TimerExchange, peer: string, isExact: boolean): RaceStep[] {
+/** Returns the way out, the time at the peer, and the way back. It omits a step that takes no time, and a way that never ends. */
+function listSteps(exchange: TimerExchange, period: TimerPeriod, peer: string, isExact: boolean): RaceStep[] {
   // The request is sent and arrives at the peer, which responds. Then the response is received. A time is absent if
   // that never happens.
   const { request, sentAt, arrivedAt, respondedAt, receivedAt } = exchange
@@ -111,6 +124,10 @@ function listSteps(exchange: TimerExchange, peer: string, isExact: boolean): Rac
 
   addStep('trip', sentAt, arrivedAt, (time) => [`${request} to ${peer}: ${time}`, `${request}: ${time}`])
   addStep('hold', arrivedAt, respondedAt, (time) => [`${peer} holds it for ${time}`, `held for ${time}`])
+  // If the peer never responds, the row ends with the timer. Its cross would otherwise come before the peer's fault.
+  const isUnanswered = arrivedAt !== undefined && respondedAt === undefined && hasExpired(period)
+  if (isUnanswered && arrivedAt < period.endedAt)
+    steps.push({ from: arrivedAt, to: period.endedAt, isTrip: false, labels: [] })
   addStep('trip', respondedAt, receivedAt, (time) => [`way back: ${time}`, `back: ${time}`])
   return steps
 }

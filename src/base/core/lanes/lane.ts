@@ -88,8 +88,8 @@ export type Race = Range & {
   /** What becomes of the response. `open`: that is not known yet. */
   readonly end: 'in time' | 'late' | 'none' | 'open'
   readonly captions: readonly string[]
-  /** The other requests of the same kind, which are drawn without words. */
-  readonly repeats?: readonly Race[] | undefined
+  /** The other requests of the same kind, and the time in which they are complete. */
+  readonly repeats?: (Range & { readonly requests: readonly Race[] }) | undefined
 }
 
 export type Lane = {

@@ -21,7 +21,7 @@ function timerEarlier({ periods, resets, race, ...timer }: TimerMarks, ms: numbe
   const raceEarlier = (each: Race): Race => ({
     ...earlier(each),
     steps: each.steps.map(earlier),
-    repeats: each.repeats?.map(raceEarlier),
+    repeats: each.repeats && { ...earlier(each.repeats), requests: each.repeats.requests.map(raceEarlier) },
   })
   return {
     ...timer,

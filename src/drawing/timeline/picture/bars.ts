@@ -101,10 +101,17 @@ export function drawExpiry(paint: DrawContext, x: number, box: Box, overhang: nu
   fillBar(paint, { left, right: left + EXPIRY_WIDTH }, tall, { fill: paint.theme.fail })
 }
 
-/** Keeps the labels of a row away from such a tick. */
-export function reserveExpiry(words: LabelPlacer, x: number, { top, height }: Box): void {
-  words.addLine(top + height / 2, x - 1, x + 1)
+/** Keeps the labels of a row away from such a tick, or from all of them up to `lastX`. */
+export function reserveExpiry(words: LabelPlacer, x: number, { top, height }: Box, lastX = x): void {
+  words.addLine(top + height / 2, x - 1, lastX + 1)
 }
+
+/** Joins dots or ticks that are at most `gap` apart into bands. A mark that stands alone has a range without length. */
+export const joinPlaces = (places: readonly number[], gap: number): Range[] =>
+  joinRanges(
+    places.map((x) => ({ from: x, to: x })),
+    gap,
+  )
 
 /** Joins marks that are less than `gap` apart. They must be in order. */
 export function joinEdges(all: readonly Edges[], gap: number): Edges[] {

@@ -43,7 +43,7 @@ export type Caption = {
   readonly others?: readonly LabelSlot[]
 }
 
-const slotsOf = ({ y, texts, places }: Caption): LabelSlot[] =>
+export const slotsOf = ({ y, texts, places }: Pick<Caption, 'y' | 'texts' | 'places'>): LabelSlot[] =>
   texts.flatMap((text) => places.map((place) => ({ ...place, y, rank: LABEL_RANK.inside, texts: [text] })))
 
 /** Returns whether a form of the caption fits into one of its places, so that it need not cover any marks. */

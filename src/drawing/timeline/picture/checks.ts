@@ -1,19 +1,23 @@
 // Draws what a timer checks, and its verdicts (base/core/timerChecks.ts). Sizes are in pixels.
 
+import { lowerBound } from '../../../base/core/binarySearch.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { type CheckVerdict, type TimerMarks, type Tone, tones } from '../../../base/core/lanes/lane.ts'
-import { joinRanges, type Range } from '../../../base/core/range.ts'
+import type { Range } from '../../../base/core/range.ts'
 import { formatTimes } from '../../../base/core/text/grammar.ts'
 import { LABEL_RANK, type LabelPlacer, type LabelSlot, LINE_HEIGHT, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
 import type { Theme } from '../theme.ts'
-import { barEdgesOf, type DrawLane, isInView } from './bars.ts'
+import { barEdgesOf, type DrawLane, isInView, joinPlaces } from './bars.ts'
 import { requestLoneCaption } from './captions.ts'
 
 const DOT_RADIUS = 4.5
 /** A ring in the color of the background separates a dot from the bar or the line below it. */
 const RING = 1.5
+/** The centers of dots are at least this far apart. Closer ones become a band. */
+const MIN_DOT_DISTANCE = 3 * DOT_RADIUS
 /** The space between the center of a dot and its verdict. */
 const VERDICT_OFFSET = 14
 /** The least space between two verdicts, which includes the dot between them. */
@@ -48,7 +52,7 @@ export const drawCheckedEvents: DrawLane = (paint, lane, { states: box, top, hei
     one: (i) => places.push(axis.x(track.from[i])),
     pile: (_first, _end, x) => places.push(x),
   })
-  drawDots(paint, places, y, theme.good)
+  for (const band of joinPlaces(places, MIN_DOT_DISTANCE)) drawBand(paint, band, y, theme.good)
 }
 
 /** Expiries in a row that have the same verdict. `places` has the position of each. */
@@ -65,21 +69,29 @@ export function drawVerdicts(
   const { axis, theme } = paint
   const y = centerY(box)
   const streaks = streaksOf(paint, periods)
-  const actions = streaks.filter(({ verdict }) => verdict.tone)
-  const others = streaks.filter(({ verdict }) => !verdict.tone)
+  const allPlaces = streaks.flatMap(({ places }) => places)
+  const bands = joinPlaces(allPlaces, MIN_DOT_DISTANCE)
+  const isDense = bands.length < allPlaces.length
+  // Where verdicts share a band, their streaks cannot be seen. So each verdict has one label, with its count in view.
+  const labeledStreaks = isDense ? joinByVerdict(streaks) : streaks
+  const actions = labeledStreaks.filter(({ verdict }) => verdict.tone)
+  const others = labeledStreaks.filter(({ verdict }) => !verdict.tone)
+  for (const band of bands) {
+    const action = actions.find(({ places }) => places[lowerBound(places, band.from)] <= band.to)
+    drawBand(paint, band, y, inkOf(theme, action?.verdict.tone))
+    words.addLine(y, band.from - DOT_RADIUS, band.to + DOT_RADIUS)
+  }
+
   const labeled = new Set<string>()
   for (const streak of [...actions, ...others]) {
-    const { verdict, places } = streak
+    const { verdict } = streak
     const ink = inkOf(theme, verdict.tone)
     const font = verdict.tone ? theme.smallFont : theme.quietFont
-    drawDots(paint, places, y, ink)
-    for (const x of places) words.addLine(y, x - DOT_RADIUS, x + DOT_RADIUS)
-
     // A verdict that repeats is labeled once, and its color tells the rest.
     if (labeled.has(verdict.texts[0])) continue
     labeled.add(verdict.texts[0])
     const slot = { y, ink, rank: LABEL_RANK.inside, isChip: true }
-    const { from, to, texts } = labelOf(streak, (text) => widthOf(text, font))
+    const { from, to, texts } = labelOf(streak, isDense, (text) => widthOf(text, font))
     const slots = texts.flatMap((text): LabelSlot[] => {
       const reach = VERDICT_OFFSET + widthOf(text, font) + DOT_RADIUS
       const ofText = { ...slot, texts: [text], slides: true }
@@ -88,6 +100,7 @@ export function drawVerdicts(
         { ...ofText, from: Math.max(from - reach, 0), to: from - VERDICT_OFFSET, align: 'end' },
         // A long streak can fill the lane, so its label may cover its dots.
         { ...ofText, from, to, align: 'middle', over: true },
+        { ...ofText, from, to, align: 'start', over: true },
       ]
     })
     words.request(font, slots)
@@ -115,33 +128,36 @@ function streaksOf({ axis }: DrawContext, periods: TimerMarks['periods']): Strea
   return streaks
 }
 
+/** Returns one streak for each verdict. Those that differ only in a detail, such as their recipient, count as one. */
+function joinByVerdict(streaks: readonly Streak[]): Streak[] {
+  return [...groupBy(streaks, ({ verdict }) => verdict.texts.at(-1)).values()].map((same) => ({
+    verdict: { ...same[0].verdict, texts: same[0].verdict.texts.slice(-1) },
+    places: same.flatMap(({ places }) => places),
+  }))
+}
+
 /** The forms of a label, from long to short. Its range is that of its dots. */
 type VerdictLabel = Range & { readonly texts: readonly string[] }
 
 /** Returns a label for the first expiry of a streak, or one with their number if they are too close for that. */
-function labelOf({ verdict, places }: Streak, widthOf: (text: string) => number): VerdictLabel {
+function labelOf({ verdict, places }: Streak, isDense: boolean, widthOf: (text: string) => number): VerdictLabel {
   const [first, last] = [places[0], places[places.length - 1]]
   const distance = places.length > 1 ? (last - first) / (places.length - 1) : Infinity
   const fitting = verdict.texts.filter((text) => widthOf(text) + VERDICT_GAP <= distance)
-  if (fitting.length === verdict.texts.length) return { from: first, to: first, texts: fitting }
+  const hasRoomForEach = fitting.length === verdict.texts.length && !isDense
+  if (hasRoomForEach || places.length === 1) return { from: first, to: first, texts: fitting }
   const counted = verdict.texts.map((text) => `${text} ${formatTimes(places.length)}`)
   return { from: first, to: last, texts: [...counted, ...verdict.texts.slice(-1)] }
 }
 
-/** Draws a dot at each place. Dots that are too close to tell apart become a band. */
-function drawDots({ canvas, theme }: DrawContext, places: readonly number[], y: number, color: string): void {
-  const dots = joinRanges(
-    places.map((x) => ({ from: x, to: x })),
-    DOT_RADIUS,
-  )
+function drawBand({ canvas, theme }: DrawContext, { from, to }: Range, y: number, color: string): void {
   for (const [radius, fill] of [
     [DOT_RADIUS + RING, theme.card],
     [DOT_RADIUS, color],
   ] as const) {
     canvas.fillStyle = fill
     canvas.beginPath()
-    for (const { from, to } of dots)
-      canvas.roundRect(from - radius, y - radius, to - from + 2 * radius, 2 * radius, radius)
+    canvas.roundRect(from - radius, y - radius, to - from + 2 * radius, 2 * radius, radius)
     canvas.fill()
   }
 }

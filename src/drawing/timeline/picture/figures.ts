@@ -52,6 +52,21 @@ export function requestFigure(paint: DrawContext, words: LabelPlacer, shapes: Sh
   })
 }
 
+/** Requests the figure, and then the earlier one, in a row of their own at `y`. They start with the first bar if they can. */
+export function requestFiguresAbove(
+  { axis, theme }: DrawContext,
+  words: LabelPlacer,
+  { bars, y }: Shapes,
+  texts: readonly string[],
+  earlier: string | undefined,
+): void {
+  const slot = { y, rank: LABEL_RANK.inside, to: axis.width, align: 'start', slides: true, over: true } as const
+  const slotsOf = (forms: readonly string[], ink: string): LabelSlot[] =>
+    [bars[0].left, 0].map((from) => ({ ...slot, from, ink, texts: forms }))
+  words.request(theme.resultFont, slotsOf(texts, theme.ink))
+  if (earlier) words.request(theme.quietFont, slotsOf([earlier], theme.ink2))
+}
+
 /**
  * The exception of a wait that fails stands after its bar or its figure, or else on the bar. On a phone, it can move up
  * beside the name of the lane.

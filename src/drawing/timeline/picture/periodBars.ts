@@ -6,6 +6,7 @@ import { barEdgesOf, type Edges, isInView, joinEdges } from './bars.ts'
 
 /** A period in view. `used` is absent if that part is not. `limit` is where its deadline is, or its end if that is earlier. */
 export type PeriodBar = Edges & {
+  readonly period: TimerMarks['periods'][number]
   readonly used: Edges | undefined
   readonly limit: number
   readonly labels: readonly string[]
@@ -31,6 +32,7 @@ export function barsOf(
     if (!isInView(paint, whole)) return []
     const { left, right, isCut } = barEdgesOf(paint, whole)
     return {
+      period: periods[i],
       left,
       right,
       isCut,

@@ -16,22 +16,29 @@ const OPACITY = { trip: 0.4, atPeer: 0.16 }
 const END_RADIUS = 4
 
 export function drawRace(paint: DrawContext, race: Race, box: Box, words: LabelPlacer): void {
-  const repeats = race.repeats?.filter((repeat) => isInView(paint, repeat)) ?? []
-  for (const step of repeats.flatMap(({ steps }) => steps)) if (isInView(paint, step)) drawStep(paint, step, box)
-  for (const repeat of repeats) {
-    const { left, right } = barEdgesOf(paint, repeat, 0)
-    words.addLine(centerY(box), left, right + END_RADIUS)
+  const requests = [race, ...listDrawnRepeats(paint, race)].filter((request) => isInView(paint, request))
+  for (const request of requests) {
+    const { left, right } = barEdgesOf(paint, request, 0)
+    words.addSpan(centerY(box), left, right + END_RADIUS)
+    // Of the requests that end in the same way, only the first has words.
+    const isFirst = request === requests.find(({ end }) => end === request.end)
+    if (isFirst) drawLabeledSteps(paint, request, box, words, requests.length > 1)
+    else for (const step of request.steps) if (isInView(paint, step)) drawStep(paint, step, box)
   }
-  if (isInView(paint, race)) drawLabeledSteps(paint, race, box, words)
 
   // The next request starts where a response arrives, so the dots come last.
-  for (const each of [race, ...repeats].filter((request) => isInView(paint, request))) {
+  for (const each of requests) {
     const { right, isCut } = barEdgesOf(paint, each, 0)
     if (!isCut) drawEnd(paint, each, right, centerY(box))
   }
 }
 
-function drawLabeledSteps(paint: DrawContext, race: Race, box: Box, words: LabelPlacer): void {
+/** Returns the repeats if they have all requests in view. A row with only some of them would say that the requests stop. */
+function listDrawnRepeats({ axis: { view } }: DrawContext, { repeats }: Race): readonly Race[] {
+  return repeats && repeats.from <= view.from && view.to <= repeats.to ? repeats.requests : []
+}
+
+function drawLabeledSteps(paint: DrawContext, race: Race, box: Box, words: LabelPlacer, hasRepeats: boolean): void {
   const { theme } = paint
   const slot = { y: centerY(box), rank: LABEL_RANK.inside }
   const whole = barEdgesOf(paint, race, 0)
@@ -39,9 +46,9 @@ function drawLabeledSteps(paint: DrawContext, race: Race, box: Box, words: Label
   const ink = isBad ? theme.fail : theme.ink2
   const texts = race.captions.map((text) => (whole.isCut ? `${text} ›` : text))
   const onSteps = { from: whole.left, to: whole.right - 2 * INSET, align: 'end', ink, isChip: true } as const
-  const besides = placesBeside(paint, [whole], ink, INSET + END_RADIUS)
+  const besides = placesBeside(paint, [whole], ink, INSET + END_RADIUS).map((place) => ({ ...place, onGround: true }))
   // Among its repeats, a response in time needs no words that would cover its parts.
-  const places = isBad || !race.repeats?.length ? [...besides, onSteps] : besides
+  const places = isBad || !hasRepeats ? [...besides, onSteps] : besides
   words.request(
     isBad ? theme.smallFont : theme.quietFont,
     places.map((place) => ({ ...place, ...slot, texts })),

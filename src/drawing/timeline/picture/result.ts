@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Label } from '../../../base/core/lanes/label.ts'
-import { type Track, tones } from '../../../base/core/lanes/lane.ts'
+import { type Lane, type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, type Range, totalLengthOf } from '../../../base/core/range.ts'
-import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
@@ -22,10 +22,12 @@ import {
 } from './bars.ts'
 import { INSET, placesBeside, requestLoneCaption } from './captions.ts'
 import { DOT, drawCount } from './count.ts'
-import { type Drawn, requestEarlierFigure, requestError, requestFigure } from './figures.ts'
+import { type Drawn, requestEarlierFigure, requestError, requestFigure, requestFiguresAbove } from './figures.ts'
 
 const DIVIDER_WIDTH = 2
 const DASH = 3
+/** The center of a label above the bars is this far from their top. */
+const ABOVE_OFFSET = 8
 /** A narrower part of a wait would only be a stripe. */
 const MIN_PART_WIDTH = 4
 /** The label begins after a first part of up to this width. */
@@ -34,11 +36,13 @@ const MAX_LEAD_WIDTH = 32
 export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   const { tracks, captions = [], result, labels } = lane
   if (!result) return
-  const [[track, minor], box, { axis, theme }] = [tracks, laneBox.states, paint]
+  const [[track, minor], { axis, theme }] = [tracks, paint]
   if (result.form === 'count') {
     drawCount(paint, lane, laneBox, words, widthOf)
-    return drawMinorMarks(paint, minor, labels, box, words)
+    return drawMinorMarks(paint, minor, labels, laneBox.states, words)
   }
+  const hasLabelAbove = isCrowded(paint, lane, widthOf)
+  const box = hasLabelAbove ? lowerHalfOf(laneBox.states) : laneBox.states
   const drawn = (result.form === 'wait' ? drawWait : drawMargin)(paint, track, box)
   // Wherever the figure is, one of its sides has room for the earlier one.
   const room = axis.width - (result.was ? 2 * (widthOf(result.was.label, theme.quietFont) + 2 * INSET) : 0)
@@ -52,6 +56,14 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   drawMinorMarks(paint, minor, labels, box, words, result?.minorCaptions)
   const shapes = { ...drawn, y, outline: drawOutlines(paint, result.was?.bars ?? [], box, words).at(-1) }
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
+  if (hasLabelAbove)
+    return requestFiguresAbove(
+      paint,
+      words,
+      { ...shapes, y: box.top - ABOVE_OFFSET * theme.scale },
+      texts,
+      result.was?.label,
+    )
   if (last) requestFigure(paint, words, shapes, texts)
   else requestLoneCaption(paint, words, { y, font: theme.resultFont, texts, ink: theme.ink, at: track.from.at(0) })
   if (last && result.error) requestError(paint, words, shapes, laneBox, result.error)
@@ -67,6 +79,25 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
     texts.some((text) => widthOf(text, theme.resultFont) <= side),
   )
 }
+
+/** Returns whether a wait has several bars in view, and no gap beside them that is wide enough for its figures. */
+function isCrowded(paint: DrawContext, { tracks: [track], captions = [], result }: Lane, widthOf: WidthOf): boolean {
+  // A failure and a limit have labels of their own, which belong in the row of the bars.
+  if (result?.fails || result?.limit) return false
+  const bars = joinRanges(listVisibleParts(paint, track)).map((range) => barEdgesOf(paint, range))
+  if (bars.length < 2) return false
+  const { resultFont, quietFont, ink } = paint.theme
+  const earlierWidth = result?.was ? widthOf(result.was.label, quietFont) + 2 * INSET : 0
+  const neededWidth = widthOf(captions.at(-1) ?? '', resultFont) + earlierWidth
+  return placesBeside(paint, bars, ink).every(({ from, to }) => to - from < neededWidth)
+}
+
+const lowerHalfOf = (box: Box): Box => ({ top: Math.ceil(centerY(box)), height: Math.floor(box.height / 2) })
+
+const listVisibleParts = (paint: DrawContext, track: Track): (Range & { readonly tone: number })[] =>
+  Array.from(track.from, (from, i) => ({ from, to: track.to[i], tone: track.tone[i] })).filter((part) =>
+    isInView(paint, part),
+  )
 
 /** A dashed line. If the wait crosses it, its label stands after the bar. */
 function drawLimit(
@@ -105,9 +136,7 @@ function drawLimit(
 /** Each bar has the color of most of its time. The other parts lie on it, if they are wide enough. */
 function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
   const { canvas, theme } = paint
-  const parts = Array.from(track.from, (from, i) => ({ from, to: track.to[i], tone: track.tone[i] })).filter((part) =>
-    isInView(paint, part),
-  )
+  const parts = listVisibleParts(paint, track)
   let next = 0
   let lead = 0
   const bars = joinRanges(parts).map((range) => {

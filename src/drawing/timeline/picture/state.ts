@@ -44,9 +44,9 @@ function drawInstants(
   box: Box,
   words: LabelPlacer,
 ): void {
-  const marks: { x: number; label: Label }[] = []
+  const marks: { at: number; x: number; label: Label }[] = []
   forEachVisibleMark(track, axis, {
-    one: (i) => marks.push({ x: axis.x(track.from[i]), label: labelOf(lane, track, i) }),
+    one: (i) => marks.push({ at: track.from[i], x: axis.x(track.from[i]), label: labelOf(lane, track, i) }),
     pile: () => undefined,
   })
   if (marks.length === 0 || marks.length > axis.width / MIN_NOTCH_DISTANCE) return
@@ -59,10 +59,12 @@ function drawInstants(
   }
   canvas.fill()
   const [first, second] = marks
+  // The label stays on the state in which the instant is.
+  const stateEnd = axis.x(Math.min(lane.tracks[0].to.find((to) => to > first.at) ?? Infinity, axis.view.to))
   const place = {
     y: centerY(box),
     from: first.x + NOTCH + 2,
-    to: (second?.x ?? axis.width) - NOTCH,
+    to: Math.min(second?.x ?? Infinity, stateEnd) - NOTCH,
     align: 'start',
   } as const
   words.request(theme.quietFont, [

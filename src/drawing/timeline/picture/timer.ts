@@ -4,13 +4,23 @@
 //   ' ' ' × ×  ×                 resets and lost packets, or the request that it waits for (race.ts)
 
 import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
 import type { Axis } from '../axis/axis.ts'
 import { LINE_HEIGHT } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import type { Placement } from '../overlay/overlay.ts'
 import type { ToneStyle } from '../theme.ts'
-import { type DrawLane, drawExpiry, drawHollowBar, fillBar, fillPaleBar, isInView, reserveExpiry } from './bars.ts'
+import {
+  type DrawLane,
+  drawExpiry,
+  drawHollowBar,
+  fillBar,
+  fillPaleBar,
+  isInView,
+  joinPlaces,
+  reserveExpiry,
+} from './bars.ts'
 import { drawBounds } from './bounds.ts'
 import { requestLoneCaption } from './captions.ts'
 import { drawVerdicts } from './checks.ts'
@@ -84,12 +94,12 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   const expired = expiredOf(timer)
   const ticks = [true, undefined].map((isPale) => {
     const instants = expired.filter((period) => period.isPale === isPale).map(({ endedAt }) => endedAt)
-    return { isPale, places: spacedOut(paint, instants) }
+    return { isPale, bands: joinTicks(paint, instants) }
   })
   const isRaceCrossed = raceBox !== undefined && !raceBox.hasName
-  for (const x of ticks.flatMap(({ places }) => places)) {
-    reserveExpiry(words, x, box)
-    if (isRaceCrossed) reserveExpiry(words, x, raceBox)
+  for (const { from, to } of ticks.flatMap(({ bands }) => bands)) {
+    reserveExpiry(words, from, box, to)
+    if (isRaceCrossed) reserveExpiry(words, from, raceBox, to)
   }
   const hasLabelAbove = requestTimerLabels(paint, lane, timer, bars, laneBox, words, widthOf) === 'above'
   const thinHeight = Math.round(THIN_HEIGHT * theme.scale)
@@ -102,10 +112,21 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   if (hasLabelAbove) highest = laneBox.top + LINE_HEIGHT - 1
   else if (isRaceCrossed) highest = Math.min(laneBox.top - 1, box.top)
   else if (laneBox.isBelowWords) highest = laneBox.top - 1
-  for (const { isPale, places } of ticks) {
+  for (const { isPale, bands } of ticks) {
     canvas.globalAlpha = isPale ? PALE.line : 1
-    for (const x of places) drawExpiry(paint, x, barBox, overhang, highest)
+    for (const { from, to } of bands) {
+      drawExpiry(paint, from, barBox, overhang, highest)
+      if (to === from) continue
+      fillBar(paint, { left: from, right: to }, barBox, { fill: theme.fail })
+      drawExpiry(paint, to, barBox, overhang, highest)
+    }
   }
+}
+
+/** Returns the ticks in view, in pixels. Those that are too close to tell apart become a red band between two ticks. */
+function joinTicks({ axis }: DrawContext, instants: readonly number[]): Range[] {
+  const places = instants.filter((at) => at >= axis.view.from && at <= axis.view.to).map((at) => axis.x(at))
+  return joinPlaces(places, MIN_DISTANCE)
 }
 
 function drawPeriods(paint: DrawContext, lane: Lane, timer: TimerMarks, bars: readonly PeriodBar[], box: Box): void {

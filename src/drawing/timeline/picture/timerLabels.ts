@@ -2,17 +2,29 @@
 // stands above them. Sizes are in pixels.
 
 import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
-import { LABEL_RANK, type LabelPlacer, LINE_HEIGHT, type WidthOf } from '../labels.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { LABEL_RANK, type LabelPlacer, type LabelRequest, LINE_HEIGHT, type WidthOf } from '../labels.ts'
 import type { LaneBox } from '../layout.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { type Edges, joinEdges } from './bars.ts'
-import { type Caption, type CaptionPlace, hasRoomFor, INSET, placesBeside, requestCaption } from './captions.ts'
+import {
+  type Caption,
+  type CaptionPlace,
+  hasRoomFor,
+  INSET,
+  placesBeside,
+  requestCaption,
+  slotsOf,
+} from './captions.ts'
 import { expiredOf, type PeriodBar, solidsOf } from './periodBars.ts'
 
 /** A label keeps this far from the end of a timer, where its grip can be. */
 const GRIP_GAP = 16
 /** The center of a label above the periods is this far below the top of their row, unless it would leave its lane. */
 const ABOVE_OFFSET = 2
+/** More bars than this share one label, which counts them. */
+const MAX_NAMED_BARS = 8
 
 /** Requests the label of a lane, or that of each bar, and returns where it stands. There must be a bar in view. */
 export function requestTimerLabels(
@@ -32,6 +44,10 @@ export function requestTimerLabels(
   const isPlain = !hasKey && expired.length === timer.periods.length && !expired.at(-1)?.outcome
   const differ = new Set(bars.map(({ labels }) => labels[0])).size > 1
   if (isPlain && differ && requestEachLabel(paint, words, bars, y, widthOf)) return 'in the row'
+
+  // A count would not say whose timers are in view. Above their requests, the nodes matter even if all are in view.
+  const namesNodes = timer.racesWith || (timer.isPerNode && bars.length < timer.periods.length)
+  if (namesNodes && !hasKey && requestNodeLabels(paint, words, timer, bars, y, widthOf)) return 'in the row'
 
   const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && bars[0].labels.length > 0
   const texts = isOneOfSeveral ? bars[0].labels : captions
@@ -104,6 +120,37 @@ function requestEachLabel(
         texts: labels,
       },
     ])
+  return true
+}
+
+/** Says at each expiry whose timer it is, if the lane has several nodes and at least half of the bars have room for that. */
+function requestNodeLabels(
+  paint: DrawContext,
+  words: LabelPlacer,
+  timer: TimerMarks,
+  bars: readonly PeriodBar[],
+  y: number,
+  widthOf: WidthOf,
+): boolean {
+  const expired = expiredOf(timer)
+  if (bars.length > MAX_NAMED_BARS || expired.every(({ node }) => node === expired[0].node)) return false
+  const { theme } = paint
+  const placesAfter = placesBeside(paint, bars, theme.ink, GRIP_GAP).slice(0, -1).reverse()
+  const requests: LabelRequest[] = []
+  for (const [n, { left, limit, isPale, isCut, period }] of bars.entries()) {
+    if (period.end !== 'expired' || period.deadline === period.armedAt || isCut) continue
+    const node = capitalize(period.node)
+    const texts = [
+      `${node} times out after ${formatDuration(period.deadline - period.armedAt)}`,
+      `${node} times out`,
+      node,
+    ]
+    const places = [within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk), placesAfter[n]]
+    requests.push({ font: isPale ? theme.quietFont : theme.timerFont, slots: slotsOf({ y, texts, places }) })
+  }
+  const fitting = requests.filter((request) => words.fits(request, LABEL_RANK.inside, widthOf))
+  if (fitting.length === 0 || 2 * fitting.length < requests.length) return false
+  for (const { font, slots } of fitting) words.request(font, slots)
   return true
 }
 

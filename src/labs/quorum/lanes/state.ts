@@ -12,6 +12,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { type LabelSource, toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, NodeLane, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import {
@@ -32,6 +33,7 @@ import { keepsLeader } from '../results/elections.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeOf, raftNodeName } from '../trace/queries.ts'
+import { labelGap, labelLeader, listWins, type Win } from './wins.ts'
 
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
@@ -41,7 +43,7 @@ export const roleTones = new Map<string, Tone>([
 ])
 
 /** How a node or a whole quorum is drawn at an instant. `tone` selects the color, and `state` is its Raft state. */
-type Look = { readonly tone: Tone; readonly label: string; readonly state: StateInterval | undefined }
+type Look = { readonly tone: Tone; readonly label: LabelSource; readonly state: StateInterval | undefined }
 
 /** What all tracks need to know about a run. Its `world` has only the cuts that have dropped a message. */
 type RunFacts = {
@@ -58,7 +60,8 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const run = readRunFacts(trace, world)
   const labels = new Labels()
   const gapLabel = keepsLeader(trace, world) ? 'leader unavailable' : 'no leader'
-  const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at, gapLabel))
+  const wins = listWins(trace, world)
+  const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, wins, at, gapLabel))
   return {
     id: 'state',
     name: 'Leader',
@@ -121,7 +124,7 @@ function buildTrack(trace: Trace, labels: Labels, changeTimes: readonly number[]
     const { tone, label, state } = lookAt(at)
     if (spans.length > 0) {
       const lastSpan = spans.length - 1
-      if (spans.labelOf(lastSpan).name === label) continue
+      if (spans.labelOf(lastSpan).name === toLabel(label).name) continue
       spans.setEnd(lastSpan, at)
     }
     // A new span lasts to the end of the run, until the next one shortens it.
@@ -138,15 +141,15 @@ function findEventOfSpan(trace: Trace, startAt: number, state: StateInterval | u
 }
 
 /** Returns the look of a whole quorum, which names the working leader with the highest epoch. Without one, it has `gapLabel`. */
-function findLookOfQuorum(run: RunFacts, at: number, gapLabel: string): Look {
+function findLookOfQuorum(run: RunFacts, wins: readonly Win[], at: number, gapLabel: string): Look {
   let leader: StateInterval | undefined
   for (const voter of run.world.voters) {
     const state = findStateAt(run, voter, at)
     if (!state || !isWorkingLeader(run, voter, at)) continue
     if (!leader || state.epoch > leader.epoch) leader = state
   }
-  if (!leader) return { tone: 'plain', label: gapLabel, state: undefined }
-  return { tone: 'leads', label: `${raftNodeName(run.trace, leader.node)} leads`, state: leader }
+  if (!leader) return { tone: 'plain', label: labelGap(wins, at, gapLabel), state: undefined }
+  return { tone: 'leads', label: labelLeader(wins, at, raftNodeName(run.trace, leader.node)), state: leader }
 }
 
 /** Returns the look of one node. An outage hides its role, and a follower is healthy only if its Fetches succeed. */
