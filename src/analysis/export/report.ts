@@ -2,7 +2,7 @@
 
 import type { Readings } from '../../base/core/measure.ts'
 import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
-import { declarationOf, subjectAt, type Trace, timeOf } from '../../base/core/trace/trace.ts'
+import { declarationOf, storedNameOf, subjectAt, type Trace, timeOf } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -220,7 +220,7 @@ export function* eventReportsOf({ model, traces }: Run, variant: number): Iterab
     yield {
       index,
       at: inTimeUnit(trace, timeOf(trace, index)),
-      component: subjectAt(trace, index).name,
+      component: storedNameOf(subjectAt(trace, index)),
       kind: declarationOf(trace, index).name,
       text: normalizeSpaces(model.events.sentence(trace, index)),
     }

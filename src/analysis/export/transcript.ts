@@ -208,7 +208,7 @@ function faultLines({ scenario, model }: Run): string[] {
       fault.until === undefined
         ? `at ${formatMillis(fault.at)}`
         : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
-    const [name, details] = [faultName(scenario, index), faultDetails(fault, scenario.lab)]
+    const [name, details] = [faultName(scenario, index), faultDetails(fault, scenario.world.nodes, scenario.lab)]
     const parts = [
       name.includes(details.replace(/[()]/g, '')) ? name : name + details,
       faultWordingOf(scenario, fault.kind) ? '' : time,

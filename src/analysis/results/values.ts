@@ -16,6 +16,7 @@ import {
   type EventIndex,
   fieldAt,
   ruleOf,
+  storedNameOf,
   subjectOf,
   type Trace,
   timeOf,
@@ -40,7 +41,8 @@ export type ValueSource = { readonly run: Run; readonly moments?: Moments | unde
 function termsOf(trace: Trace, event: EventIndex): string[] {
   const { name, fields } = declarationOf(trace, event)
   const own = fields.flatMap(([, type], n) => (type === 'word' ? words[fieldAt(trace, event, n)] : []))
-  return [name, ruleOf(trace, event).id, trace.subjects[subjectOf(trace, event)]?.name ?? '', ...own]
+  const subject = trace.subjects[subjectOf(trace, event)]
+  return [name, ruleOf(trace, event).id, subject ? storedNameOf(subject) : '', ...own]
 }
 
 /** The run lacks a value or an event that an expression names. */

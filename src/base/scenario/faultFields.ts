@@ -7,6 +7,7 @@
 // declare a `target`, such as the coordinator or a consumer. Its `node` is then always 0.
 
 import { memoize } from '../core/memoize.ts'
+import { nameQuorumNode } from '../kafka/quorumNames.ts'
 import type { Node } from './declared/nodes.ts'
 import type { FaultKindRecord, FaultWording } from './faultKind.ts'
 import { type Fault, faultAddressField, faultTimes } from './faults.ts'
@@ -129,8 +130,21 @@ export function nameFaultSubject(fault: Fault, nodes: readonly Node[], lab: stri
 }
 
 /** Returns the name of a host. One that was removed is identified by its number: `missing broker 4`. */
-export const hostName = (node: number, nodes: readonly Node[], lab: string): string =>
-  nodes[node]?.name ?? `missing ${labOf({ lab }).host} ${node + 1}`
+export function hostName(node: number, nodes: readonly Node[], lab: string): string {
+  const { host } = labOf({ lab })
+  if (!nodes[node]) return `missing ${host} ${node + 1}`
+  return host === 'node' ? nameQuorumNode(node + 1, nodes[node].observer) : nodes[node].name
+}
+
+/** Returns the name that users read for the node that a view has stored. Any other name or id stays as it is. */
+export function readSelectedNode({ view, world, lab }: Scenario): string | undefined {
+  const index = world.nodes.findIndex(({ name }) => name === view?.node)
+  return index < 0 ? view?.node : hostName(index, world.nodes, lab)
+}
+
+/** Returns what a view stores for a selected node. */
+export const writeSelectedNode = ({ world, lab }: Scenario, selected: string): string =>
+  world.nodes.find((_, index) => hostName(index, world.nodes, lab) === selected)?.name ?? selected
 
 /** Returns what a fault affects instead of a host, which is also the id of its lane: `cluster`, `consumer 2`. */
 export function targetNameOf(inLab: InLab, fault: Fault): string | undefined {

@@ -46,7 +46,7 @@ export type FaultKindRecord = {
   /** Returns the values with which the menu adds it to a node, if the usual ones would have no effect there. */
   valuesFor?(scenario: Scenario, node: number): Partial<Fault>
   /** These fields in a few words. They follow the label. Those of a broker or consumer are put in parentheses. */
-  details?(fault: Fault): string | undefined
+  details?(fault: Fault, nodes: readonly Node[]): string | undefined
   /** Returns the zone of a node, which a file can name in place of that zone. */
   zoneOfNode?(node: number, nodes: readonly Node[], workload: object): Fault['zone']
   /** It has no end time. */

@@ -6,7 +6,7 @@
 //
 // A "site" is a node or a link in a picture. Several subjects can be at one node.
 
-import { faultHasDuration, faultKindOf } from './faultFields.ts'
+import { faultHasDuration, faultKindOf, hostName } from './faultFields.ts'
 import type { FaultSubject } from './faultKind.ts'
 import { type Fault, isLinkFault } from './faults.ts'
 import { labOf } from './labs.ts'
@@ -61,7 +61,11 @@ function listSubjectsOfKind(scenario: Scenario, kind: string): readonly FaultSub
   const { subjects, wording } = faultKindOf(scenario, kind)
   if (subjects) return subjects(scenario)
   if (wording?.target) return [{ id: wording.target, name: wording.target, fields: {} }]
-  return scenario.world.nodes.map(({ name }, node) => ({ id: hostIdOf(scenario, node), name, fields: { node } }))
+  return scenario.world.nodes.map((_, node, nodes) => ({
+    id: hostIdOf(scenario, node),
+    name: hostName(node, nodes, scenario.lab),
+    fields: { node },
+  }))
 }
 
 /** Returns an id such as `broker 2`. It stays the same if the user renames the host. */

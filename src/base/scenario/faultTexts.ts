@@ -55,7 +55,7 @@ const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPrecis
 export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   if (fault.kind === 'lose message') return describeLostMessage(fault, nodes, lab)
   const { label, wording } = faultKindOf({ lab }, fault.kind)
-  const details = faultDetails(fault, lab)
+  const details = faultDetails(fault, nodes, lab)
   if (!wording?.target) return `${hostName(fault.node, nodes, lab)} ${label}${details}`
   // The label of a kind with a target includes the name of that target. If there are several targets (`numberedBy`),
   // the name gets the number of this one, so `consumer` becomes `consumer 2`.
@@ -67,7 +67,7 @@ export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): st
 export const isNamedAfterHost = ({ kind }: Fault, lab: string): boolean =>
   kind !== 'lose message' && !faultWordingOf({ lab }, kind)?.target
 
-/** Returns a text such as `the 2nd Fetch response from n1 to n2 is lost`. */
+/** Returns a text such as `the 2nd Fetch response from controller 1 to controller 2 is lost`. */
 function describeLostMessage(fault: Fault, nodes: readonly Node[], lab: string): string {
   // The fault loses the `nth` message of its type between `node` and `peer`. `address` picks one address of a broker.
   // `toldAfter` is the time until the sender gets an error.
@@ -87,9 +87,9 @@ function describeLostMessage(fault: Fault, nodes: readonly Node[], lab: string):
   return text
 }
 
-/** Returns the fields of a fault in words, to follow its label: ` (no ARP response)`, ` to n3 (+100 ms)`. It can be empty. */
-export function faultDetails(fault: Fault, lab: string): string {
-  const detailsOfKind = faultKindOf({ lab }, fault.kind).details?.(fault)
+/** Returns the fields of a fault in words, to follow its label: ` (no ARP response)`, ` to controller 3 (+100 ms)`. It can be empty. */
+export function faultDetails(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const detailsOfKind = faultKindOf({ lab }, fault.kind).details?.(fault, nodes)
   // A lab calls its hosts `node` if they form a quorum, and `broker` otherwise.
   const isQuorum = labOf({ lab }).host === 'node'
   if (isQuorum) return detailsOfKind ? ` ${detailsOfKind}` : ''
@@ -103,7 +103,7 @@ export function faultDetails(fault: Fault, lab: string): string {
 /** Returns a key that faults share if they differ only in their hosts and times. */
 export function equalFaultsKeyOf(fault: Fault, nodes: readonly Node[], lab: string): string {
   if (!isNamedAfterHost(fault, lab)) return nameFault(fault, nodes, lab)
-  return faultKindOf({ lab }, fault.kind).label + faultDetails(fault, lab)
+  return faultKindOf({ lab }, fault.kind).label + faultDetails(fault, nodes, lab)
 }
 
 /** Returns one name for faults with the same key, such as `brokers 1 to 4 are offline`. */
@@ -113,7 +113,7 @@ export function nameEqualFaults(faults: readonly Fault[], nodes: readonly Node[]
   if (hosts.length === 1 || !isNamedAfterHost(first, lab)) return nameFault(first, nodes, lab)
   const { label, plural } = faultKindOf({ lab }, first.kind)
   const names = nameHosts(hosts, nodes, lab)
-  const details = faultDetails(first, lab)
+  const details = faultDetails(first, nodes, lab)
   // `plural` is the label for several hosts, such as `are offline`. If the kind has none, or if the details have a list of
   // their own, the text starts with `each of` and keeps the singular.
   const hasList = / and |,/.test(details)
@@ -124,7 +124,7 @@ export function nameEqualFaults(faults: readonly Fault[], nodes: readonly Node[]
 function nameHosts(hosts: readonly number[], nodes: readonly Node[], lab: string): string {
   const names = hosts.map((node) => hostName(node, nodes, lab))
   const numbers = hosts.map((node) => node + 1)
-  const { host } = labOf({ lab })
+  const host = labOf({ lab }).host === 'node' ? 'controller' : labOf({ lab }).host
   const hasUsualNames = names.every((name, i) => name.toLowerCase() === `${host} ${numbers[i]}`)
   if (!hasUsualNames) return listHosts(names)
   const isConsecutive = numbers.length > 2 && numbers.every((number, i) => number === numbers[0] + i)

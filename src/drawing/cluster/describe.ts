@@ -26,11 +26,8 @@ export function describeNode(shownNode: ShownNode, at: number, separator = '; ')
   return joinNonEmpty([titleOf(shownNode), content], ': ')
 }
 
-/** Returns the name of a node as a heading. An id such as `n1` stays as it is. */
-export function titleOf({ node }: ShownNode): string {
-  const isId = /^n\d/.test(node.name)
-  return isId ? node.name : capitalize(node.title ?? node.name)
-}
+/** Returns the name of a node as a heading. */
+export const titleOf = ({ node }: ShownNode): string => capitalize(node.title ?? node.name)
 
 function describeSection({ heading, machineId, rows }: CardSection, shownNode: ShownNode, at: number): string {
   // A section with a `machineId` draws a state machine. In words, only its present state is given.

@@ -2,6 +2,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
+import { readSelectedNode } from '../../base/scenario/faultFields.ts'
 import { buildCluster } from '../cluster/build.ts'
 import { readableWidth } from '../cluster/layout/layout.ts'
 import { drawCluster, usualHeight } from '../cluster/picture.ts'
@@ -16,7 +17,8 @@ import type { Sheet } from './sheet.ts'
 export function clusterBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const { scenario, groups, cursor, selected, drawn: variants } = snapshot
   const { palette } = sheet
-  const { node, hideRoutine } = scenario.view ?? {}
+  const { hideRoutine } = scenario.view ?? {}
+  const node = readSelectedNode(scenario)
   const states = variants.map((variant) => {
     const machine = { node, event: selected?.variant === variant ? selected.event : undefined }
     return createClusterStateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL_CURSOR_OFFSET_MS, {

@@ -221,7 +221,7 @@ function forProducerOnly({ help, details, usual, ...kind }: FaultKindRecord): Fa
     ...kind,
     usual: usual && [usual[0], 'Only for the producer, so the leader stays'],
     help: `${help} This affects only the producer, so the leaders stay where they are.`,
-    details: (fault) => ['producer only', details?.(fault)].filter(Boolean).join(', '),
+    details: (fault, nodes) => ['producer only', details?.(fault, nodes)].filter(Boolean).join(', '),
   }
 }
 

@@ -42,7 +42,7 @@ export const answers: PresetAnswers = {
     {
       when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0', 'reset < expires'],
       moments: { expires: 'v1, ROLE, n2, Prospective', reset: 'v1, FETCH_TIMER, n2, #2' },
-      text: 'The KIP’s problem is real: the follower n2 times out at {expires}, although its leader is healthy. One detail differs from the KIP: a Fetch response restarts n2’s timer at {reset}.',
+      text: 'The KIP’s problem is real: controller 2 times out at {expires}, although its leader is healthy. One detail differs from the KIP: a Fetch response restarts controller 2’s timer at {reset}.',
     },
   ],
 }

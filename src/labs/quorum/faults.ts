@@ -2,6 +2,8 @@
 
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'
+import { nameQuorumNode } from '../../base/kafka/quorumNames.ts'
+import type { Node } from '../../base/scenario/declared/nodes.ts'
 import {
   type FaultKindRecord,
   type FaultKinds,
@@ -64,19 +66,20 @@ const message = lostMessageField(
   'Fetch',
 )
 
-const peerName = ({ peer }: Fault): string => (peer === undefined ? '' : `n${peer + 1}`)
+const peerName = ({ peer }: Fault, nodes: readonly Node[]): string =>
+  peer === undefined ? '' : nameQuorumNode(peer + 1, nodes[peer]?.observer)
 
-/** `from n1`, `to and from n3`. Empty for all links in both directions. */
-function link(fault: Fault): string {
-  const other = peerName(fault)
+/** `from controller 1`, `to and from controller 3`. Empty for all links in both directions. */
+function link(fault: Fault, nodes: readonly Node[]): string {
+  const other = peerName(fault, nodes)
   if (fault.way === undefined) return other && `to and from ${other}`
   return `${fault.way === 'to broker' ? 'from' : 'to'} ${other || 'all nodes'}`
 }
 
-/** `(2nd Fetch response to n2)`. */
-function lostMessage(fault: Fault): string {
+/** `(2nd Fetch response to controller 2)`. */
+function lostMessage(fault: Fault, nodes: readonly Node[]): string {
   const { message = 'Fetch', nth = 1, toldAfter } = fault
-  const other = peerName(fault)
+  const other = peerName(fault, nodes)
   const reset = toldAfter === undefined ? '' : `, connection reset after ${formatDuration(toldAfter)}`
   return `(${nth > 1 ? `${formatOrdinal(nth)} ` : ''}${messageLabel(message)}${other && ` to ${other}`}${reset})`
 }
@@ -102,7 +105,7 @@ const kinds = {
     noun: 'slow link',
     help: 'Messages on these links take longer in one or both directions.',
     fields: { peer, way, slower },
-    details: (fault) => `${link(fault)} (${formatExtraLatency(fault)})`.trim(),
+    details: (fault, nodes) => `${link(fault, nodes)} (${formatExtraLatency(fault)})`.trim(),
     modeled:
       'Messages sent during the fault have extra latency. If several faults overlap, their latencies add up. A later message can arrive before a slower one.',
   },

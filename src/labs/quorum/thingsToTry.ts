@@ -44,7 +44,7 @@ export const thingsToTry: ThingsToTry = {
   ],
   'short-fetch-timeout': [
     {
-      action: 'Use two voters',
+      action: 'Use two controllers',
       apply: all(set('nodes', 2), untilKnown),
       outcome:
         'The follower still times out. But an election now needs the leader’s agreement (pre-vote), and the leader refuses.',
@@ -133,7 +133,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Turn on pre-vote in Kafka 3.9.1',
       apply: behavior('preVote', 'asked', 2),
-      outcome: 'With this change alone, the voter does not start an election, and the leader stays.',
+      outcome: 'With this change alone, the controller does not start an election, and the leader stays.',
       expected: ['v2.elections = 0', 'v2.leaderless = 0'],
     },
   ],
@@ -179,7 +179,7 @@ export const thingsToTry: ThingsToTry = {
   ],
   'clean-resign': [
     {
-      action: 'Add two voters',
+      action: 'Add two controllers',
       apply: set('nodes', 5),
       outcome:
         'In Kafka 4.4, the followers reject the successor’s first pre-vote. The quorum has no leader for {v3.leaderless}.',
@@ -196,7 +196,7 @@ export const thingsToTry: ThingsToTry = {
   ],
   'five-voters': [
     {
-      action: 'Reconnect n3',
+      action: 'Reconnect controller 3',
       apply: all((scenario) => setVariantFault(scenario, 0, 0, undefined), untilKnown),
       outcome: 'With one more follower, the leader keeps its majority and does not resign.',
       expected: ['v1.leaderless = 0'],

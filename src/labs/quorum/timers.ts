@@ -9,7 +9,7 @@ import type { QuorumWorld } from '../../simulation/quorum/input/world.ts'
 
 const outline = {
   Follower: ['fetch', 'successor-backoff'],
-  'Voter without a leader': ['election', 'election-backoff'],
+  'Controller without a leader': ['election', 'election-backoff'],
   Leader: ['check-quorum', 'begin-epoch', 'fetch-wait'],
   'Each node': ['request'],
 } as const satisfies Outline
@@ -33,7 +33,7 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
     {
       id: 'election',
       name: 'Election timeout',
-      runBy: 'voter',
+      runBy: 'controller',
       owner,
       input: ELECTION,
       rules: ['candidate-timed-out'],

@@ -11,6 +11,7 @@ import * as rule from '../../base/core/trace/rules.ts'
 import { type EventIndex, RUN_SUBJECT, type RunEndReason, type Trace } from '../../base/core/trace/trace.ts'
 import { type Word, word } from '../../base/core/trace/words.ts'
 import { TraceWriter } from '../../base/core/trace/writer.ts'
+import { nameQuorumNode } from '../../base/kafka/quorumNames.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../base/scenario/limits.ts'
 import { Clock } from './clock.ts'
 import { ABSENT, LEADER, RESPONSE, roles, UNSET } from './codes.ts'
@@ -69,7 +70,13 @@ class Quorum {
       'quorum',
       [
         { kind: 'run', name: 'run' },
-        ...ids.map((node, host) => ({ kind: 'node' as const, name: `n${node}`, node, host })),
+        ...ids.map((node, host) => ({
+          kind: 'node' as const,
+          name: nameQuorumNode(node, world.observers.includes(node)),
+          storedName: `n${node}`,
+          node,
+          host,
+        })),
       ],
       world.eventLimit,
       () => {

@@ -15,7 +15,7 @@ import { FETCH_TIMER, ROLE, SENT, SPIN, TICK } from '../../../src/simulation/quo
 const eventsOf = (trace: Trace, kind: number): EventIndex[] =>
   Array.from({ length: trace.eventCount }, (_, event) => event).filter((event) => kindOf(trace, event) === kind)
 
-const nameOf = (trace: Trace, event: EventIndex): string => trace.subjects[subjectOf(trace, event)]?.name ?? ''
+const nameOf = (trace: Trace, event: EventIndex): string => trace.subjects[subjectOf(trace, event)]?.storedName ?? ''
 
 /** `2020 n2 Leader 2`: each role that is entered after the start, with its epoch. */
 export const roleChanges = (trace: Trace, role?: string): string[] =>

@@ -96,7 +96,7 @@ export const quorum: Lesson = {
       lanes: ['fetch'],
       timers: ['fetch'],
       messages: ['Fetch'],
-      text: 'Now the leader, n1, [is killed|fault]. No response arrives, so nothing resets the [fetch timers|setting].',
+      text: 'Now the leader, controller 1, [is killed|fault]. No response arrives, so nothing resets the [fetch timers|setting].',
     },
     {
       scene: crash,

@@ -32,7 +32,7 @@ const ABSENCES: { readonly [absence in Exclude<TimerAbsence, 'not in this releas
   'not in this variant': 'This variant does not have this limit',
   'not in the consumer protocol': 'The consumer protocol does not have this timer',
   'not with ZooKeeper': 'A cluster with ZooKeeper does not have this timeout',
-  'not with 1 voter': 'A single voter does not need this timeout',
+  'not with 1 voter': 'A single controller does not need this timeout',
   'not with auto-commit': 'Does not run, because the consumer uses auto-commit',
   'not before send() returns': 'Does not start before send() returns',
   'not set': 'The application does not set this timeout',

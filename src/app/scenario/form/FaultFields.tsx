@@ -81,6 +81,8 @@ export default function FaultFields({
   )
 }
 
+const nameOf = (node: number, nodes: readonly Node[]): string => hostName(node, nodes, appState().draft.scenario.lab)
+
 type BrokerProps = Pick<Props, 'fault' | 'nodes'> & {
   readonly name: string
   readonly onChoose: (node: number) => void
@@ -88,10 +90,8 @@ type BrokerProps = Pick<Props, 'fault' | 'nodes'> & {
 
 /** Selects the fault's broker. A broker that does not exist is listed as missing while the fault refers to it. */
 function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
-  const all = nodes.map(({ name }, node): [string, string] => [String(node), name])
-  const gone: [string, string][] = nodes[fault.node]
-    ? []
-    : [[String(fault.node), hostName(fault.node, nodes, appState().draft.scenario.lab)]]
+  const all = nodes.map((_, node): [string, string] => [String(node), nameOf(node, nodes)])
+  const gone: [string, string][] = nodes[fault.node] ? [] : [[String(fault.node), nameOf(fault.node, nodes)]]
   return (
     <Choice
       name={called}
@@ -136,6 +136,6 @@ const keepingEnd = (start: Input, index: number): Input => ({
 /** A node that was removed is listed as missing while the fault refers to it. */
 const peersOf = ({ node, peer }: Fault, nodes: readonly Node[]): (readonly [number | undefined, string])[] => [
   [undefined, 'all others'],
-  ...nodes.flatMap(({ name }, index) => (index === node ? [] : [[index, name] as const])),
+  ...nodes.flatMap((_, index) => (index === node ? [] : [[index, nameOf(index, nodes)] as const])),
   ...(peer === undefined || nodes[peer] ? [] : [[peer, `missing node ${peer + 1}`] as const]),
 ]

@@ -18,6 +18,7 @@ import {
 } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
+import { readSelectedNode, writeSelectedNode } from '../../../base/scenario/faultFields.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
 import { readLinkedBaseline, writeBaselineText } from '../../../base/scenario/link/was.ts'
@@ -97,7 +98,7 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   if (chosen.realRun !== showsRealRun(scenario)) keys.realRun = chosen.realRun
   if (chosen.tab) keys.tab = chosen.tab
   if (chosen.tab && chosen.hideRoutine) keys.hideRoutine = true
-  if (chosen.node) keys.node = chosen.node
+  if (chosen.node) keys.node = writeSelectedNode(scenario, chosen.node)
   if (chosen.allVariants && hasFurtherVariants) keys.allVariants = true
   return keys
 }
@@ -209,6 +210,7 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
   return changedView(initialView, {
     ...otherKeys,
     opening,
+    node: readSelectedNode(scenario),
     baselineScenario: readLinkedBaseline(scenario),
     // The measure and the timers that the picture is about.
     question: readQuestion(view),

@@ -53,10 +53,14 @@ export type Subject = {
     | 'producer'
     | 'controller'
   readonly name: string
+  /** Its name in links and exported events, if users read another one: `n2` for `controller 2`. */
+  readonly storedName?: string
   readonly node?: number
   readonly host?: number
   readonly partition?: number
 }
+
+export const storedNameOf = ({ name, storedName }: Subject): string => storedName ?? name
 
 /** Why a run ended: it reached its end time, it reached a limit, or the simulated poll threw an exception. */
 export type RunEndReason = 'until' | 'rows' | 'steps' | 'events an instant' | 'thrown'

@@ -5,6 +5,7 @@ import { slideVariantsOf } from '../../../analysis/present/toldVariants.ts'
 import type { HeadContent } from '../../../analysis/results/headline/heads.ts'
 import { formatShortInstant } from '../../../analysis/results/text/instantText.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { readSelectedNode } from '../../../base/scenario/faultFields.ts'
 import { buildCluster } from '../../cluster/build.ts'
 import { readableWidth } from '../../cluster/layout/layout.ts'
 import { drawCluster, usualHeight } from '../../cluster/picture.ts'
@@ -37,7 +38,8 @@ export function clusterPicture(snapshot: Snapshot, { namesTime }: Pick<SlideWord
 
 function listVersions(snapshot: Snapshot): PictureVersion[] {
   const { scenario, groups, cursor, drawn } = snapshot
-  const { node, hideRoutine } = scenario.view ?? {}
+  const { hideRoutine } = scenario.view ?? {}
+  const node = readSelectedNode(scenario)
   const instantOf = (variant: number, offset: number): number =>
     Math.max(Math.min(cursor + offset, snapshot.shownUntil?.[variant] ?? Infinity), 0)
   const wholeStates = drawn.map((variant) => {

@@ -32,11 +32,11 @@ type Leadership = readonly CheckPeriod[]
 
 const WITHOUT_EVENTS = {
   'until acknowledged': [
-    'Not checked: this leader announces itself only until a voter has answered or fetched',
+    'Not checked: this leader announces itself only until a controller has answered or fetched',
     'This leader does not check them',
   ],
   'every voter': [
-    'Not checked: this leader announces itself again, whether or not a voter has fetched',
+    'Not checked: this leader announces itself again, whether or not a controller has fetched',
     'This leader does not check them',
   ],
   'stale voters': ['No Fetch has arrived'],
@@ -64,7 +64,7 @@ export function checkedFetchesOf(trace: Trace, world: QuorumWorld, leaderships: 
     return { voter, events, gaps: gapsOf(events, dueAt, updatesAt, rangeOf(periods)) }
   })
   const voters = new Set(followed.map(({ voter }) => voter))
-  const sender = voters.size === 1 ? raftNodeName(trace, followed[0].voter) : 'a voter'
+  const sender = voters.size === 1 ? raftNodeName(trace, followed[0].voter) : 'a controller'
   return {
     about: `from ${sender}, at the leader`,
     events: followed.flatMap(({ events }) => events),

@@ -2,6 +2,7 @@
 
 import type { OutlineStep } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { type EventIndex, eventsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { TICK } from '../../../simulation/quorum/trace/events.ts'
@@ -18,9 +19,9 @@ export function describeRepeat(trace: Trace, world: QuorumWorld, tick: number): 
   const leader = subjectAt(trace, tick).name
   const interval = formatDuration(checkIntervalOf(world))
   if (world.behavior.beginQuorumEpoch === 'every voter')
-    return `${leader} sends BeginQuorumEpoch again, as it does every ${interval} in this release.`
+    return `${capitalize(leader)} sends BeginQuorumEpoch again, as it does every ${interval} in this release.`
   const voters = nodeNames(trace, recipientsOf(trace, tick))
-  return `${leader} has had no Fetch from ${voters} for ${interval}, so it announces again that it is the leader (BeginQuorumEpoch).`
+  return `${capitalize(leader)} has had no Fetch from ${voters} for ${interval}, so it announces again that it is the leader (BeginQuorumEpoch).`
 }
 
 /** Returns the story of the measure `repeats`, or undefined if the run lacks that measure. */
@@ -37,7 +38,10 @@ function tellStart(trace: Trace, { start }: QuorumWorld): OutlineStep[] {
   if (start !== 'elected') return []
   const [event] = eventsOfKind(trace, TICK)
   return [
-    { event, text: `${subjectAt(trace, event).name} is the new leader, and announces that with BeginQuorumEpoch.` },
+    {
+      event,
+      text: `${capitalize(subjectAt(trace, event).name)} is the new leader, and announces that with BeginQuorumEpoch.`,
+    },
   ]
 }
 
@@ -46,7 +50,7 @@ function tellIdleCheck(trace: Trace, world: QuorumWorld, ticks: readonly number[
   if (event === undefined) return []
   const interval = formatDuration(checkIntervalOf(world))
   const leader = subjectAt(trace, event).name
-  const text = `The BeginQuorumEpoch timer expires. Each voter has fetched in the last ${interval}, so ${leader} does not send anything.`
+  const text = `The BeginQuorumEpoch timer expires. Each controller has fetched in the last ${interval}, so ${leader} does not send anything.`
   return [{ event, text }]
 }
 

@@ -3,8 +3,9 @@
 // The measure ignores a cut that drops no message. Only the later events tell that, so here each cut counts.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { eventsOfKind, timeOf } from '../../../base/core/trace/trace.ts'
+import { listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
 import type { Activity, PresentWait } from '../../../drawing/cluster/cluster.ts'
 import { ascending } from '../../../drawing/cluster/history.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
@@ -80,13 +81,13 @@ function waitAt(quorum: PresentQuorum, at: number): Omit<PresentWait, 'since'> {
   if (!majorityAt(source.trace, world, at).exists) {
     const reason =
       majority === 1
-        ? 'The only voter is not running.'
-        : `For an election, ${majority} of the ${world.voters.length} voters must be able to reach each other.`
+        ? 'The only controller is not running.'
+        : `For an election, ${majority} of the ${world.voters.length} controllers must be able to reach each other.`
     return { reason, timer: undefined }
   }
   const voters = ableVoters(quorum, at)
   return {
-    reason: `${reasonOf(quorum, voters, at)}.`,
+    reason: `${capitalize(reasonOf(quorum, voters, at))}.`,
     timer: quorum.nextTimer(
       voters.map(({ node }) => node),
       at,
@@ -100,7 +101,7 @@ function reasonOf(quorum: PresentQuorum, voters: readonly Belief[], at: number):
     voters.filter((voter) => voter.role === role && quorum.nextTimer([voter.node], at, [timer]))
   const waitFor = (waiting: readonly Belief[], what: string): string => {
     const names = waiting.map(({ node }) => quorum.nameOf(node))
-    return `${names.length > MAX_NAMES ? `${names.length} voters` : formatList(names)} ${names.length === 1 ? 'waits' : 'wait'} for ${what}`
+    return `${names.length > MAX_NAMES ? `${names.length} controllers` : listQuorumNodes(names)} ${names.length === 1 ? 'waits' : 'wait'} for ${what}`
   }
   const asking = Object.entries({ Candidate: 'votes', Prospective: 'pre-votes' }).flatMap(([role, what]) => {
     const waiting = withRole(role, 'election')

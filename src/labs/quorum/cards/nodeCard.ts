@@ -115,17 +115,18 @@ function isOutdated({ epoch, leader }: Belief, actualLeader: Belief | undefined)
 function describeNeeds(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
   const { node, role, leader } = belief
   if (asksForVotes(belief)) return describeVotes(quorum, belief, at)
-  if (role === 'Follower') return textRow(`Fetches from ${quorum.nameOf(leader)}`)
+  if (role === 'Follower') return textRow([`Fetches from ${quorum.nameOf(leader)}`, 'Fetches'])
   if (role === 'Leader') return textRow(describeNeedsOfLeader(quorum))
   if (role === 'Resigned') return textRow(['Waits for the next leader', 'Waits for a leader'])
-  if (quorum.world.observers.includes(node)) return textRow(['Asks the voters for the leader', 'Asks the voters'])
+  if (quorum.world.observers.includes(node))
+    return textRow(['Asks the controllers for the leader', 'Asks for the leader'])
   const votedFor = quorum.voteOf(belief, at)
   return textRow(votedFor === undefined ? 'Has not voted' : `Voted for ${quorum.nameOf(votedFor)}`)
 }
 
 function describeNeedsOfLeader(quorum: PresentQuorum): Words {
   const neededFollowers = quorum.majority - 1
-  if (neededFollowers === 0) return 'The only voter'
+  if (neededFollowers === 0) return 'The only controller'
 
   // If a Fetch takes more than half of the fetch timeout, the card says why.
   const { config } = quorum.world
@@ -160,7 +161,7 @@ function describeVotes(quorum: PresentQuorum, { node, role }: Belief, at: number
   const shortText = `Has ${formatCount(grantedCount, role === 'Candidate' ? 'vote' : 'pre-vote')}`
   const longText = `${shortText}, needs ${quorum.majority}`
   const text = [longText, shortText]
-  if (rejectedCount > 0) text.unshift(`${longText} (${formatCount(rejectedCount, 'voter')} said no)`)
+  if (rejectedCount > 0) text.unshift(`${longText} (${formatCount(rejectedCount, 'controller')} said no)`)
   return { kind: 'text', text, votes: quorum.world.voters.map((voter) => grantingVoters.includes(voter)) }
 }
 

@@ -243,7 +243,7 @@ export function describeTick(trace: Trace, event: EventIndex): QuorumEventText {
   if (targets.length === 0)
     return [
       `${leader} does not need to send BeginQuorumEpoch.`,
-      'Every voter has fetched within half the fetch timeout.',
+      'Every controller has fetched within half the fetch timeout.',
       next,
     ]
   const recipients = new Set(recipientsOf(trace, event))

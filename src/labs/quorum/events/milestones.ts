@@ -6,7 +6,7 @@
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
@@ -22,6 +22,7 @@ import {
   type Trace,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import {
   AT_START,
@@ -61,17 +62,17 @@ export function symptomOf(trace: Trace, event: EventIndex): string | undefined {
   if (from === 'Prospective' && to === 'Candidate')
     return `A majority agrees to an election (pre-vote), so ${name} becomes a candidate.`
   if (from === 'Prospective' && to === 'Follower')
-    return `${name} stops asking for an election, and is a follower again.`
+    return `${capitalize(name)} stops asking for an election, and is a follower again.`
   const stepsDown = from === 'Leader' && (to === 'Follower' || to === 'Unattached')
-  if (stepsDown) return `${name} learns of a newer election, and is no longer the leader.`
+  if (stepsDown) return `${capitalize(name)} learns of a newer election, and is no longer the leader.`
   return undefined
 }
 
 /** Returns the step at which the second candidate of an epoch appears, or undefined if there is only one. */
 export function describeSplitVote(trace: Trace, candidates: readonly StateInterval[]): LabMilestone['companion'] {
   if (candidates.length < 2) return undefined
-  const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)).sort())
-  return { event: candidates[1].event, text: `${names} each vote for themselves, so the vote is split.` }
+  const names = listQuorumNodes(candidates.map(({ node }) => raftNodeName(trace, node)).sort())
+  return { event: candidates[1].event, text: `${capitalize(names)} each vote for themselves, so the vote is split.` }
 }
 
 /** Returns the milestone of a lost message. A Vote request is left out if the vote is split anyway. */
@@ -85,7 +86,7 @@ function describeLostMessage(trace: Trace, event: EventIndex): LabMilestone | un
 function describeWaitingFetch(trace: Trace, event: EventIndex): LabMilestone | undefined {
   if (!collectResetBlockers(trace).has(event)) return undefined
   const follower = raftNodeName(trace, fieldOf(trace, event, 'from'))
-  return { role: 'change', text: `${follower}’s Fetch waits at the leader for new records.` }
+  return { role: 'change', text: `${capitalize(follower)}’s Fetch waits at the leader for new records.` }
 }
 
 /** Returns the events that have kept a fetch timer from its reset, so that it expired. */
@@ -101,7 +102,8 @@ function describeTransition(trace: Trace, event: EventIndex): LabMilestone | und
 
   const from = wordAt(trace, event, 'from')
   const to = wordAt(trace, event, 'to')
-  if (to === 'Leader') return { role: 'election', text: `${subjectAt(trace, event).name} becomes the leader.` }
+  if (to === 'Leader')
+    return { role: 'election', text: `${capitalize(subjectAt(trace, event).name)} becomes the leader.` }
 
   // A rule belongs to a `setting` if a configured value, here a timeout, has decided when the event happens.
   const isCausedByTimeout = ruleOf(trace, event).owner === 'setting'

@@ -10,6 +10,7 @@
 // Each `tell…` function returns steps.
 
 import type { OutlineStep } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
@@ -137,7 +138,7 @@ function tellLostMajority(trace: Trace, world: QuorumWorld): OutlineStep[] {
   return [
     {
       event: eventIndex,
-      text: `${subjectAt(trace, eventIndex).name} has shut down, so no controller can reach a majority.`,
+      text: `${capitalize(subjectAt(trace, eventIndex).name)} has shut down, so no controller can reach a majority.`,
     },
   ]
 }
@@ -186,8 +187,9 @@ function tellFailedPreVote(trace: Trace, { event, node, role, leader }: StateInt
 function tellResignation(trace: Trace, { event, node }: Pick<StateInterval, 'event' | 'node'>): OutlineStep {
   const name = raftNodeName(trace, node)
   if (hasRule(trace, event, CHECK_QUORUM_EXPIRED)) return { event }
-  if (hasRule(trace, event, ROLE_AT_START)) return { event, text: `${name} gives up its leadership after the restart.` }
-  return { event, text: `${name} resigns, and names its preferred successors.` }
+  if (hasRule(trace, event, ROLE_AT_START))
+    return { event, text: `${capitalize(name)} gives up its leadership after the restart.` }
+  return { event, text: `${capitalize(name)} resigns, and names its preferred successors.` }
 }
 
 /** Returns a timeout, after the lost message or the waiting Fetch that explains it. */
@@ -301,9 +303,9 @@ function describeStepDown(trace: Trace, node: number, event: EventIndex): string
   const leader = raftNodeName(trace, node)
   const cause = causeOf(trace, event)
   const isAskedToVote = hasKind(trace, cause, ARRIVED) && wordAt(trace, cause, 'message') === 'Vote'
-  if (!isAskedToVote) return `${leader} learns that a new election has begun, and steps down.`
+  if (!isAskedToVote) return `${capitalize(leader)} learns that a new election has begun, and steps down.`
   const candidate = raftNodeName(trace, fieldOf(trace, cause, 'from'))
-  return `${candidate} asks ${leader} for its vote in a new election, so ${leader} steps down.`
+  return `${capitalize(candidate)} asks ${leader} for its vote in a new election, so ${leader} steps down.`
 }
 
 /** Returns the split vote of an election that nobody wins. Only candidates that can reach a majority count. */
@@ -321,7 +323,10 @@ function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections:
   const { event, node } = campaignStart
   // A leader that resigns sends EndQuorumEpoch, which shortens the fetch timers of its followers.
   if (findShorteningEndEpoch(trace, event) !== NO_EVENT)
-    return { event, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
+    return {
+      event,
+      text: `${capitalize(raftNodeName(trace, node))} has learned of the resignation, and asks for votes.`,
+    }
   // The start of the first election is already told as the trigger.
   if (failedElections === 0) return undefined
   const timeoutEvent = findElectionTimeoutBefore(trace, campaignStart)
@@ -329,8 +334,8 @@ function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections:
 }
 
 function describeWin(name: string, failedElections: number): string {
-  if (failedElections === 0) return `${name} becomes the leader.`
-  if (failedElections === 1) return `${name} wins the second election, and becomes the leader.`
+  if (failedElections === 0) return `${capitalize(name)} becomes the leader.`
+  if (failedElections === 1) return `${capitalize(name)} wins the second election, and becomes the leader.`
   return `After ${failedElections} failed elections, ${name} becomes the leader.`
 }
 
@@ -339,9 +344,11 @@ function tellFailure(trace: Trace, contest: Contest): OutlineStep {
   const { event, node, trigger } = contest[contest.length - 1]
   const name = raftNodeName(trace, node)
   if (contest.length > 1)
-    return { event, text: `${name} starts the last of ${contest.length} elections that nobody wins.` }
+    return { event, text: `${capitalize(name)} starts the last of ${contest.length} elections that nobody wins.` }
   // Without pre-vote, the timeout is the start of the election, and its sentence says so.
-  return event === trigger.event ? { event } : { event, text: `${name} starts an election, but does not win it.` }
+  return event === trigger.event
+    ? { event }
+    : { event, text: `${capitalize(name)} starts an election, but does not win it.` }
 }
 
 /** Returns one step for the elections after those that are told. It is the last win, if there is one. */

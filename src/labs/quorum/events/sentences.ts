@@ -2,7 +2,7 @@
 
 import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { formatCount, formatOrdinal } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatOrdinal } from '../../../base/core/text/grammar.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
@@ -353,8 +353,9 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-const eventText = (trace: Trace, event: EventIndex): QuorumEventText =>
-  describers.get(kindOf(trace, event))?.(trace, event) ?? ['']
+/** Returns the parts of an event's text. Many of them start with the name of a node. */
+const eventText = (trace: Trace, event: EventIndex): string[] =>
+  (describers.get(kindOf(trace, event))?.(trace, event) ?? ['']).map((part = '') => capitalize(part))
 
 /** Describes an event without its time and its details. */
 export const sentence = (trace: Trace, event: EventIndex): string =>

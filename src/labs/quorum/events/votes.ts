@@ -4,6 +4,7 @@
 // it responded, by the rules of Kafka's canGrantVote in each state. If the state is no obstacle, it must be the log.
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
@@ -34,7 +35,7 @@ export function preVoteRejections(trace: Trace, endEvent: EventIndex): string[] 
     const sentEvent = causeOf(trace, event)
     if (!isRejection(trace, sentEvent)) continue
     const voterName = subjectAt(trace, sentEvent).name
-    sentences.push(`${voterName} rejected the request because it ${rejectionReason(trace, sentEvent)}.`)
+    sentences.push(`${capitalize(voterName)} rejected the request because it ${rejectionReason(trace, sentEvent)}.`)
   }
   return sentences
 }

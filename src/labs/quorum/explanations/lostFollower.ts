@@ -5,6 +5,7 @@
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
 import { ELECTION, FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
@@ -58,7 +59,7 @@ export const isolatedVoterKeepsTrying: Entry = ({ world, history, elections, has
   if (hasPreVote || !election || election.isHeard) return undefined
   if (isConnectedToMajority(history, world, election.node, election.at)) return undefined
   return {
-    text: `${nameOf(election.node)} is cut off, and starts elections without asking the others first (no pre-vote). It cannot win them.`,
+    text: `${capitalize(nameOf(election.node))} is cut off, and starts elections without asking the others first (no pre-vote). It cannot win them.`,
     suspects: ['preVote', FETCH, ELECTION],
     about: ['faults'],
   }
@@ -93,7 +94,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   const timers = ['fetch']
   if (hasOutage(trace, timeout.node, timeout))
     return {
-      text: `The follower ${name} cannot fetch while it is frozen, so its ${limit} expires.`,
+      text: `${capitalize(name)} cannot fetch while it is frozen, so its ${limit} expires.`,
       timers,
     }
 
@@ -101,18 +102,21 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   const leader = timeout.before?.leader ?? timeout.node
   if (!areLinked(world, timeout.node, leader, timeout.at))
     return {
-      text: `The follower ${name} cannot fetch over the cut link, so its ${limit} expires.`,
+      text: `${capitalize(name)} cannot fetch over the cut link, so its ${limit} expires.`,
       timers,
     }
 
   const whileTimerRan = { from: timeout.at - config.fetchTimeout, to: timeout.at }
   if (listFetchersAwaitingSyn(trace, leader, whileTimerRan).includes(timeout.node))
-    return { text: `${name}’s link works again, but it first needs a new connection, so its ${limit} expires.`, timers }
+    return {
+      text: `${capitalize(name)}’s link works again, but it first needs a new connection, so its ${limit} expires.`,
+      timers,
+    }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
   const blockingEvent = findResetBlocker(trace, timeout.event)
   if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
-    const text = `${name}’s link works again, but TCP does not retransmit the lost message within the ${limit}.`
+    const text = `${capitalize(name)}’s link works again, but TCP does not retransmit the lost message within the ${limit}.`
     return { text, timers }
   }
 
@@ -141,13 +145,13 @@ function describeEffect(facts: Facts, timeout: StateInterval): string | undefine
   if (!election) {
     const alwaysHasLeader = gaps.length === 0
     return alwaysHasLeader
-      ? `${name} asks for an election (pre-vote), but too few controllers agree, so the leader stays.`
+      ? `${capitalize(name)} asks for an election (pre-vote), but too few controllers agree, so the leader stays.`
       : undefined
   }
-  if (hasPreVote) return `${name} asks for an election (pre-vote), and enough controllers agree.`
+  if (hasPreVote) return `${capitalize(name)} asks for an election (pre-vote), and enough controllers agree.`
   if (election.old && stepsDown(facts, election.old))
-    return `${name} starts an election without asking the others first (no pre-vote), and the leader steps down.`
-  return `${name} starts an election without asking the others first (no pre-vote).`
+    return `${capitalize(name)} starts an election without asking the others first (no pre-vote), and the leader steps down.`
+  return `${capitalize(name)} starts an election without asking the others first (no pre-vote).`
 }
 
 /** Returns whether a leadership ends because the leader learns of a higher epoch. */

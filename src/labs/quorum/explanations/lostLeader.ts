@@ -6,6 +6,7 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasKind, hasRule, NO_EVENT, timeOf } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
@@ -34,24 +35,24 @@ function explainResignation({ trace, hasPreVote, nameOf }: Facts, loss: LeaderLo
   const { leader, won: successor, failed: failedElections, timeout } = loss
   const name = nameOf(leader)
   if (!successor)
-    return { text: `The leader ${name} resigns, and the run ends before a successor has won an election.` }
+    return { text: `The leader (${name}) resigns, and the run ends before a successor has won an election.` }
 
   const successorName = nameOf(successor.node)
   // The successor reacts if the leader's EndQuorumEpoch has shortened the fetch timer that made it ask for votes.
   const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).event) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
-    const text = `The leader ${name} resigns, but its successor does not win at once. The controllers elect ${successorName} in a later attempt.`
+    const text = `The leader (${name}) resigns, but its successor does not win at once. The controllers elect ${successorName} in a later attempt.`
     return { text }
   }
 
   // The sentences below would be wrong if the successor had waited for its fetch timeout.
   if (timeout?.node === successor.node) return undefined
-  const handover = `The leader ${name} tells the others that it resigns, so they do not have to wait for a timeout.`
+  const handover = `The leader (${name}) tells the others that it resigns, so they do not have to wait for a timeout.`
   if (hasPreVote)
     return {
-      text: `${handover} ${successorName} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.`,
+      text: `${handover} ${capitalize(successorName)} needs one round trip to ask whether the others would vote for it (pre-vote), and one for the vote.`,
     }
-  return { text: `${handover} ${successorName} needs only one round trip for the vote.` }
+  return { text: `${handover} ${capitalize(successorName)} needs only one round trip for the vote.` }
 }
 
 /** Fits if a follower has given up on the leader before its fault begins. */
@@ -64,7 +65,7 @@ export const followerTimesOutFirst: Entry = (facts) => {
   if (!timeout) return undefined
   const { text, timers = [] } = describeElection(facts, loss)
   return {
-    text: `${nameOf(timeout.node)}’s ${nameFetchTimeout(config)} has already expired when the fault of the leader ${nameOf(loss.leader)} begins. ${text}`,
+    text: `${capitalize(nameOf(timeout.node))}’s ${nameFetchTimeout(config)} has already expired when the fault of the leader (${nameOf(loss.leader)}) begins. ${text}`,
     timers: ['fetch', ...timers],
   }
 }
@@ -80,7 +81,7 @@ export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   )
   if (!resignsAtRestart) return undefined
   return {
-    text: `${nameOf(leader)} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the controllers need an election.`,
+    text: `${capitalize(nameOf(leader))} is back before its followers time out, but a leader cannot keep its role after a restart. It resigns, so the controllers need an election.`,
     about: ['faults'],
   }
 }
@@ -105,25 +106,25 @@ export const leaderIsBackInVain: Entry = ({ trace, loss, config, nameOf }) => {
   if (!isBackBeforeTimeout) return undefined
   if (listFetchersAwaitingSyn(trace, leader, { from: idle.from, to: timeout.at }).includes(timeout.node))
     return {
-      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a new connection to it. TCP pauses longer and longer between its attempts, so the ${nameFetchTimeout(config)} expires first.`,
+      text: `${capitalize(nameOf(leader))} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a new connection to it. TCP pauses longer and longer between its attempts, so the ${nameFetchTimeout(config)} expires first.`,
       timers: ['fetch'],
     }
   const lostEvent = findResetBlocker(trace, timeout.event)
   const isLostDuringFault = hasKind(trace, lostEvent, MISSED) && timeOf(trace, lostEvent) < idle.from
   if (isLostDuringFault && isLostOnCutLink(trace, lostEvent))
     return {
-      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a message that was lost during the fault. TCP doubles its pause after each retransmission, so the ${nameFetchTimeout(config)} expires first.`,
+      text: `${capitalize(nameOf(leader))} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a message that was lost during the fault. TCP doubles its pause after each retransmission, so the ${nameFetchTimeout(config)} expires first.`,
       timers: ['fetch'],
       steps: [{ event: lostEvent }],
     }
   if (isLostDuringFault && config.requestTimeout >= config.fetchTimeout)
     return {
-      text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a Fetch response, because a message was lost during the fault. It would fetch again only after the request timeout of ${formatDuration(config.requestTimeout)}, and its ${nameFetchTimeout(config)} expires first.`,
+      text: `${capitalize(nameOf(leader))} is back at ${formatDuration(idle.from)}, but ${nameOf(timeout.node)} still waits for a Fetch response, because a message was lost during the fault. It would fetch again only after the request timeout of ${formatDuration(config.requestTimeout)}, and its ${nameFetchTimeout(config)} expires first.`,
       timers: ['fetch', 'request'],
       steps: [{ event: lostEvent }],
     }
   return {
-    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the ${nameFetchTimeout(config)} expires, and the controllers hold an election.`,
+    text: `${capitalize(nameOf(leader))} is back at ${formatDuration(idle.from)}, but it cannot commit records until a majority fetches from it. Before that happens, the ${nameFetchTimeout(config)} expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -138,7 +139,7 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
   const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
   if (!expiresAfterReturn) return undefined
   return {
-    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the ${nameFetchTimeout(config)} still expires, and the controllers hold an election.`,
+    text: `${capitalize(nameOf(loss.leader))} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the ${nameFetchTimeout(config)} still expires, and the controllers hold an election.`,
     timers: ['fetch'],
   }
 }
@@ -152,17 +153,17 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, measure, nameOf
   const name = nameOf(loss.leader)
   if (loss.idle && measure === 'elections')
     return {
-      text: `${name} is back at ${formatDuration(loss.idle.from)}. A majority fetches from it again at ${formatDuration(loss.gap.to)}, before enough followers have reached their ${nameFetchTimeout(config)} to replace it.`,
+      text: `${capitalize(name)} is back at ${formatDuration(loss.idle.from)}. A majority fetches from it again at ${formatDuration(loss.gap.to)}, before enough followers have reached their ${nameFetchTimeout(config)} to replace it.`,
       timers: ['fetch'],
     }
   if (loss.idle) {
-    const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit records only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
+    const text = `${capitalize(name)} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit records only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
     return { text }
   }
   if (loss.timeout)
     return { text: `A follower times out, but ${name} is back before any controller has won an election.` }
   return {
-    text: `${name} is back before the ${nameFetchTimeout(config)} expires on a follower. So it stays the leader.`,
+    text: `${capitalize(name)} is back before the ${nameFetchTimeout(config)} expires on a follower. So it stays the leader.`,
     timers: ['fetch'],
   }
 }
@@ -188,8 +189,8 @@ export const followersReplaceLeader: Entry = (facts) => {
 function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap }: LeaderLoss): string | undefined {
   const name = nameOf(leader)
   const timeout = nameFetchTimeout(config)
-  if (how === 'stopped') return `The followers notice that the leader ${name} was killed only after their ${timeout}.`
-  if (how === 'paused') return `The followers notice that the leader ${name} is frozen only after their ${timeout}.`
+  if (how === 'stopped') return `The followers notice that the leader (${name}) was killed only after their ${timeout}.`
+  if (how === 'paused') return `The followers notice that the leader (${name}) is frozen only after their ${timeout}.`
   if (how !== 'cut off') return undefined
 
   // A leader also counts as cut off if its links work, but too many followers are stopped. The sentence below would

@@ -8,6 +8,7 @@ import type { WrittenExplanation } from '../../../analysis/results/explanations/
 import { withConclusion } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import { countReachableVoters } from '../results/workingLeader.ts'
@@ -20,7 +21,7 @@ export const onlyVoter: Entry = ({ world, gaps }) => {
   if (world.voters.length > 1) return undefined
   if (gaps.length === 0) return { text: ONLY_VOTER }
   return {
-    text: 'There is only one voter, so nobody can take over. The quorum cannot commit records until that voter is the leader again.',
+    text: 'There is only one controller, so nobody can take over. The quorum cannot commit records until that controller is the leader again.',
   }
 }
 
@@ -56,7 +57,9 @@ const explainMissingMajority: Entry = (facts) => {
 
   const lastWinner = electionsInGap.findLast(({ won }) => won)?.won
   if (lastWinner)
-    return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${shortage}` }
+    return {
+      text: `${capitalize(nameOf(lastWinner.node))} still wins an election, but then loses its majority. ${shortage}`,
+    }
 
   const resignation = history.states.find(
     ({ at, event }) => at >= lastGap.from && findExpiredStateTimer(trace, event) === 'check-quorum',
@@ -77,7 +80,7 @@ const explainWaitForMajority: Entry = (facts) => {
   const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
   if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
   const backAt = withoutMajority[withoutMajority.length - 1].to
-  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters (controllers), and that many cannot work together again until ${formatDuration(backAt)}.`
+  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} controllers, and that many cannot work together again until ${formatDuration(backAt)}.`
 
   const countsElections = measure === 'elections'
   const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
@@ -111,7 +114,7 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   const losesOnlyMinority = majorityOf(world) <= fewestReached && fewestReached < voterCount
   if (!losesOnlyMinority) return undefined
   return {
-    text: `The leader ${nameOf(leader)} always reaches at least ${fewestReached} of the ${voterCount} voters (controllers), counting itself. That is a majority, so it stays the leader and can commit records.`,
+    text: `The leader (${nameOf(leader)}) always reaches at least ${fewestReached} of the ${voterCount} controllers, counting itself. That is a majority, so it stays the leader and can commit records.`,
   }
 }
 
@@ -159,7 +162,7 @@ export const leaderMissesFetches: Entry = ({ trace, history, gaps, nameOf }) => 
   )
   if (!resignation) return undefined
   return {
-    text: `Too few followers fetch from the leader ${nameOf(resignation.node)} within its check-quorum timeout. So it resigns, and the controllers need an election.`,
+    text: `Too few followers fetch from the leader (${nameOf(resignation.node)}) within its check-quorum timeout. So it resigns, and the controllers need an election.`,
     timers: ['check-quorum'],
   }
 }

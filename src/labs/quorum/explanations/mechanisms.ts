@@ -2,12 +2,13 @@
 
 import { type ComparedKeys, nameTimeout } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import type { SlowFetch } from './slowFetch.ts'
 
 export const ONLY_VOTER =
-  'A single voter is a majority by itself. It does not need followers, so the timeouts do not matter.'
+  'A single controller is a majority by itself. It does not need followers, so the timeouts do not matter.'
 
 export const OBSERVER_SEARCH =
   'An observer asks random controllers who the leader is. Each time that one does not answer, the observer waits for the whole request timeout.'
@@ -24,11 +25,10 @@ export const majorityOf = ({ voters }: QuorumWorld): number => Math.floor(voters
 
 export function describeMissingMajority(world: QuorumWorld, running: number): string {
   const [needed, all] = [majorityOf(world), world.voters.length]
-  if (running === 0) return `A leader needs ${needed} of the ${all} voters (controllers), but none of them is running.`
-  if (running === 1) return `A leader needs ${needed} of the ${all} voters (controllers), but only one is running.`
-  if (running < needed)
-    return `A leader needs ${needed} of the ${all} voters (controllers), but only ${running} are running.`
-  return `A leader needs ${needed} of the ${all} voters (controllers), but none can reach that many.`
+  if (running === 0) return `A leader needs ${needed} of the ${all} controllers, but none of them is running.`
+  if (running === 1) return `A leader needs ${needed} of the ${all} controllers, but only one is running.`
+  if (running < needed) return `A leader needs ${needed} of the ${all} controllers, but only ${running} are running.`
+  return `A leader needs ${needed} of the ${all} controllers, but none can reach that many.`
 }
 
 /** Says why a healthy leader takes so long to respond. */
@@ -62,16 +62,16 @@ export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`
 
 export const describeMissingResponse = (name: string, config: QuorumConfig): string =>
-  `The follower ${name} does not get a Fetch response within its ${nameFetchTimeout(config)}.`
+  `${capitalize(name)} does not get a Fetch response within its ${nameFetchTimeout(config)}.`
 
 export const describeLateRetry = (name: string, config: QuorumConfig): string =>
-  `A message is lost. The follower ${name} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
+  `A message is lost. ${capitalize(name)} would repeat its Fetch after the request timeout of ${formatDuration(config.requestTimeout)}, but its ${nameFetchTimeout(config)} expires first.`
 
 export const describeSlowRetry = (name: string, config: QuorumConfig): string =>
-  `The follower ${name} gives up on an unanswered Fetch after the request timeout of ${formatDuration(config.requestTimeout)}. Its ${nameFetchTimeout(config)} expires before a retry on a new connection succeeds.`
+  `${capitalize(name)} gives up on an unanswered Fetch after the request timeout of ${formatDuration(config.requestTimeout)}. Its ${nameFetchTimeout(config)} expires before a retry on a new connection succeeds.`
 
 export const describeSecondTimeout = (name: string, config: QuorumConfig): string =>
-  `An unanswered Fetch can block its connection for two request timeouts of ${formatDuration(config.requestTimeout)}. That happens to the follower ${name}, so its ${nameFetchTimeout(config)} expires.`
+  `An unanswered Fetch can block its connection for two request timeouts of ${formatDuration(config.requestTimeout)}. That happens to ${name}, so its ${nameFetchTimeout(config)} expires.`
 
 export const describeIsolatedElections = (name: string): string =>
   `While ${name} is cut off, it starts elections without asking the others first (no pre-vote). Each one raises its epoch (the election number).`
@@ -79,4 +79,4 @@ export const describeIsolatedElections = (name: string): string =>
 export const HIGHER_EPOCH = 'The leader steps down as soon as it sees the higher number.'
 
 export const describeUnknownLeader = (name: string): string =>
-  `The controller ${name} does not learn of a leader before its election timeout expires.`
+  `${capitalize(name)} does not learn of a leader before its election timeout expires.`

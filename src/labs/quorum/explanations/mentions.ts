@@ -25,10 +25,10 @@ export function mentionPortion(facts: Facts, { main, amount }: Portion<QuorumEpi
 /** Returns a clause that can follow "because". */
 export function describeLoss({ nameOf }: Facts, { leader, how }: LossStart): string {
   const name = nameOf(leader)
-  if (how === 'resigned') return `the leader ${name} resigns`
-  if (how === 'stopped') return `the leader ${name} is killed`
-  if (how === 'paused') return `the leader ${name} is frozen`
-  return `the leader ${name} cannot reach a majority`
+  if (how === 'resigned') return `the leader (${name}) resigns`
+  if (how === 'stopped') return `the leader (${name}) is killed`
+  if (how === 'paused') return `the leader (${name}) is frozen`
+  return `the leader (${name}) cannot reach a majority`
 }
 
 /** Returns such a clause about what challenges a leader that has no fault. */
@@ -41,7 +41,6 @@ function describeDisruption(facts: Facts): string | undefined {
   if (!timeout) return undefined
   const blockingEvent = findResetBlocker(trace, timeout.event)
   const name = nameOf(timeout.node)
-  if (blockingEvent >= 0 && isSingleLoss(trace, blockingEvent))
-    return `the follower ${name} times out after a lost message`
-  return `the follower ${name} does not hear from a healthy leader in time`
+  if (blockingEvent >= 0 && isSingleLoss(trace, blockingEvent)) return `${name} times out after a lost message`
+  return `${name} does not hear from a healthy leader in time`
 }

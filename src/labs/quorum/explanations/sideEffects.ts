@@ -43,17 +43,17 @@ export const leaderRepeatsAnnouncement: Entry = ({ readings, world }) => {
   const intervalMs = checkIntervalOf(world)
   const half = formatDuration(intervalMs)
   if (repeats.value === 0) {
-    const text = `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}), so the leader does not announce itself again.`
+    const text = `Whenever the leader checks, each controller has fetched within half the fetch timeout (${half}), so the leader does not announce itself again.`
     return { text, timers }
   }
-  const rule = `The leader announces itself again if a voter has not fetched for half the fetch timeout (${half}).`
+  const rule = `The leader announces itself again if a controller has not fetched for half the fetch timeout (${half}).`
   const [leader, ...followers] = world.voters
   const roundTripMs = Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
   const cycleMs = fetchBoundAt(world, leader, roundTripMs, 0).steadyMs
   if (cycleMs >= intervalMs)
     return {
-      text: `${rule} The leader holds a Fetch while it has nothing new, so a voter’s Fetches are up to ${formatDuration(cycleMs)} apart.`,
+      text: `${rule} The leader holds a Fetch while it has nothing new, so a controller’s Fetches are up to ${formatDuration(cycleMs)} apart.`,
       timers,
     }
-  return { text: `${rule} Even a healthy voter’s Fetch can be that late.`, timers }
+  return { text: `${rule} Even a healthy controller’s Fetch can be that late.`, timers }
 }

@@ -41,8 +41,8 @@ const preVoteComesFirst: Entry = ({ trace, elections, hasPreVote }) => {
 
 const voterAsksForLeader: Entry = ({ world, elections }) => {
   if (world.behavior.voterFetches !== 'best node' || elections.length > 0) return undefined
-  const gist = 'a voter asks a bootstrap node who the leader is'
-  return { text: 'A voter that knows no leader asks a bootstrap node for it.', suspects: ['voterFetches'], gist }
+  const gist = 'a controller asks a bootstrap node who the leader is'
+  return { text: 'A controller that knows no leader asks a bootstrap node for it.', suspects: ['voterFetches'], gist }
 }
 
 const updateDelaysFetch: Entry = ({ trace, world }) => {

@@ -106,7 +106,7 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   if (!isLeaderUndisturbed) return undefined
   const name = nameOf(slowFetch.timeout.node)
   return {
-    text: `${describeSlowFetch(config, slowFetch)} So the follower ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
+    text: `${describeSlowFetch(config, slowFetch)} So ${name} asks for an election (pre-vote). Too few controllers agree, and the leader stays.`,
     ...aboutFetchTimeout,
   }
 }

@@ -1,6 +1,7 @@
 // The entries about a run in which the leader stays and no follower times out.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { causeOf, eventsOfKind, fieldOf, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../events/faultEffect.ts'
@@ -42,16 +43,16 @@ export const announcementIsLost: Entry = (facts) => {
   const name = nameOf(voter)
   if (stateBefore(history, voter, lost)?.role === 'Follower')
     return {
-      text: `The lost request (BeginQuorumEpoch) only announces the leader. The follower ${name} already knows the leader, and keeps fetching.`,
+      text: `The lost request (BeginQuorumEpoch) only announces the leader. ${capitalize(name)} already knows the leader, and keeps fetching.`,
     }
   const joined = history.of(voter).states.find(({ role, event }) => role === 'Follower' && event > lost)
   const cause = joined ? causeOf(trace, joined.event) : -1
   if (!isReceivedMessage(trace, cause)) return undefined
   if (wordAt(trace, cause, 'message') === 'Fetch answer')
     return {
-      text: `The controller ${name} misses the leader’s announcement, but finds the leader with a Fetch of its own.`,
+      text: `${capitalize(name)} misses the leader’s announcement, but finds the leader with a Fetch of its own.`,
     }
-  return { text: `The controller ${name} misses the leader’s announcement, but the leader repeats it in time.` }
+  return { text: `${capitalize(name)} misses the leader’s announcement, but the leader repeats it in time.` }
 }
 
 export const followerStillWaits: Entry = (facts) => {
@@ -67,7 +68,7 @@ export const followerStillWaits: Entry = (facts) => {
   })
   if (waiting === undefined) return undefined
   return {
-    text: `The follower ${nameOf(waiting)} still waits for a Fetch response when the run ends, but its ${nameFetchTimeout(config)} has not expired yet.`,
+    text: `${capitalize(nameOf(waiting))} still waits for a Fetch response when the run ends, but its ${nameFetchTimeout(config)} has not expired yet.`,
     timers: ['fetch'],
   }
 }

@@ -35,7 +35,7 @@ const waitsFor = {
   election: 'a leader',
   'check-quorum': 'Fetches from a majority',
   request: 'a response',
-  'begin-epoch': 'the next check of the voters',
+  'begin-epoch': 'the next check of the controllers',
   'election-backoff': 'the next election',
   'successor-backoff': 'its turn as a candidate',
   'fetch-wait': 'new records',

@@ -5,6 +5,7 @@ import { InputField } from '../../../app/controls/InputField.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import { quorumOf, setQuorum } from '../scenario/edit.ts'
 import { directionInput, pairInput, pairsOf } from '../scenario/inputs.ts'
 import { commonLatencyOf } from '../scenario/latencies.ts'
@@ -14,14 +15,14 @@ export function LatencyTable() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { nodes } = scenario.world
   const isSymmetric = pairsOf(scenario).every(
-    ([a, b]) => directionInput(a, b).get(scenario, 0) === directionInput(b, a).get(scenario, 0),
+    ([a, b]) => directionInput(a, b, nodes).get(scenario, 0) === directionInput(b, a, nodes).get(scenario, 0),
   )
   const [wantsBoth, setWantsBoth] = useState(true)
   const isBoth = wantsBoth && isSymmetric
   const cell = (from: number, to: number): ReactNode => {
     if (from === to || (isBoth && from > to)) return null
     const placeholder = formatDuration(commonLatencyOf(scenario.world, from, to))
-    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={placeholder} />
+    return <InputField input={(isBoth ? pairInput : directionInput)(from, to, nodes)} placeholder={placeholder} />
   }
   // With one value for both directions, the first column and the last row would be empty.
   const all = [...nodes.keys()]
@@ -36,7 +37,7 @@ export function LatencyTable() {
               <th scope="col">from \ to</th>
               {columns.map((to) => (
                 <th key={to} scope="col">
-                  {nodes[to].name}
+                  {hostName(to, nodes, 'quorum')}
                 </th>
               ))}
             </tr>
@@ -44,7 +45,7 @@ export function LatencyTable() {
           <tbody>
             {rows.map((from) => (
               <tr key={from}>
-                <th scope="row">{nodes[from].name}</th>
+                <th scope="row">{hostName(from, nodes, 'quorum')}</th>
                 {columns.map((to) => (
                   <td key={to}>{cell(from, to)}</td>
                 ))}

@@ -5,6 +5,7 @@ import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { addNode, canRemoveNode, removeQuorumNode, setObserver } from '../scenario/edit.ts'
 import { describeLatency } from '../scenario/inputs.ts'
@@ -34,7 +35,7 @@ export default function WorldPanel() {
 function formatNodeCounts(nodes: readonly Node[]): string {
   const voters = voterCount(nodes)
   const observers = nodes.length - voters
-  return formatCount(voters, 'voter') + (observers > 0 ? `, ${formatCount(observers, 'observer')}` : '')
+  return formatCount(voters, 'controller') + (observers > 0 ? `, ${formatCount(observers, 'observer')}` : '')
 }
 
 /** A collapsed list for adding and removing nodes and making them voters or observers. */
@@ -84,16 +85,17 @@ type NodeProps = {
 
 function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
   const voters = voterCount(nodes)
+  const name = hostName(index, nodes, 'quorum')
   const stuck = node.observer ? voters >= limits.voters : voters === 1
   return (
     <div className="row">
       <span className="row-name">
-        {node.name}
+        {name}
         {index === nodes.findIndex(({ observer }) => !observer) && <span className="quiet"> (initial leader)</span>}
       </span>
       <span className="row-value">
         <select
-          aria-label={`Role of ${node.name}`}
+          aria-label={`Role of ${name}`}
           value={node.observer ? 'observer' : 'voter'}
           disabled={stuck}
           onChange={(event) => {
@@ -101,13 +103,13 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
             edit((scenario) => setObserver(scenario, index, observer))
           }}
         >
-          <option value="voter">voter</option>
+          <option value="voter">controller</option>
           <option value="observer">observer</option>
         </select>
         <button
           type="button"
           className="icon bare"
-          aria-label={`Remove ${node.name}`}
+          aria-label={`Remove ${name}`}
           title="Remove this node. Later nodes are renumbered. Its faults apply to the next node that you add."
           disabled={!canRemoveNode({ nodes }, index)}
           onClick={() => {

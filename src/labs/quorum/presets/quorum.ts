@@ -365,23 +365,23 @@ export const quorumPresets: readonly Preset[] = [
     link: 'oneway',
     title: 'A link is cut in one direction',
     question:
-      'The link between the leader n1 and n2 is cut in one direction. Does the leader change, and can there be two leaders?',
+      'The link between the leader and controller 2 is cut in one direction. Does the leader change, and can there be two leaders?',
     inputs: [FETCH, ELECTION, 'seed'],
     compare: [0, 1],
     seed: 1,
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
     variants: [
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link to n2 cut'), [0], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, link to n2 cut'), [0], 2),
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from n2 cut'), [1], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, link from n2 cut'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link to controller 2 cut'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link to controller 2 cut'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from controller 2 cut'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link from controller 2 cut'), [1], 2),
     ],
     phrases: [
-      'with Kafka 3.9.1 (link to n2 cut)',
-      'with Kafka 4.4 (link to n2 cut)',
-      'with Kafka 3.9.1 (link from n2 cut)',
-      'with Kafka 4.4 (link from n2 cut)',
+      'with Kafka 3.9.1 (link to controller 2 cut)',
+      'with Kafka 4.4 (link to controller 2 cut)',
+      'with Kafka 3.9.1 (link from controller 2 cut)',
+      'with Kafka 4.4 (link from controller 2 cut)',
     ],
   }),
   // G26.
@@ -398,10 +398,10 @@ export const quorumPresets: readonly Preset[] = [
     until: 6000,
     world: worldWithQuorum(5, 10, { faults: [cutLinks(2, 0, undefined, false), cutLinks(3, 0), cutLinks(4, 0)] }),
     variants: [
-      withFaults(release('4.4', undefined, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
-      release('4.4', undefined, 'Kafka 4.4, 2 voters cut off'),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 3 controllers cut off'), [0, 1, 2], 3),
+      release('4.4', undefined, 'Kafka 4.4, 2 controllers cut off'),
     ],
-    phrases: ['with 3 voters cut off', 'with 2 voters cut off'],
+    phrases: ['with 3 controllers cut off', 'with 2 controllers cut off'],
   }),
   // G27.
   quorumPreset({

@@ -1,7 +1,9 @@
 // Describes a scenario for exports.
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { describeUnusedZoneLatency, zoneNames, zoneNetworkOf } from '../../shared/zones.ts'
 import { quorumOf } from '../scenario/edit.ts'
@@ -12,7 +14,7 @@ export function describe(scenario: Scenario): readonly string[] {
   const { world } = scenario
   const observers = world.nodes.filter(({ observer }) => observer).length
   const others = observers > 0 ? ` and ${formatCount(observers, 'observer')}` : ''
-  const voters = formatCount(world.nodes.length - observers, 'voter')
+  const voters = formatCount(world.nodes.length - observers, 'controller')
   const { start, followerOffset } = quorumOf(scenario) ?? {}
   const leader = start === 'elected' ? 'newly elected' : 'stable'
   const apart = start === 'steady' && followerOffset ? ` The followers fetch up to ${followerOffset} ms apart.` : ''
@@ -30,9 +32,9 @@ function describeZones(world: World): string | undefined {
   const { zones, zoneLatency } = zoneNetworkOf(world)
   if (zones === 1) return undefined
   const sentences = zoneNames.slice(0, zones).map((zone) => {
-    const members = world.nodes.filter((_, index) => zoneOfNode(world.nodes, index, zones) === zone)
+    const members = [...world.nodes.keys()].filter((index) => zoneOfNode(world.nodes, index, zones) === zone)
     if (members.length === 0) return `Zone ${zone} has no node.`
-    return `Zone ${zone} has ${formatList(members.map(({ name }) => name))}.`
+    return `Zone ${zone} has ${listQuorumNodes(members.map((index) => hostName(index, world.nodes, 'quorum')))}.`
   })
   return [...sentences, `The zones are ${formatMillis(zoneLatency)} apart.`].join(' ')
 }

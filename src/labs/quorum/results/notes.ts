@@ -1,8 +1,10 @@
 // The notes below the headline of a quorum's run.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { DEFAULT_REQUEST_TIMEOUT_MS, describeNeededSpeed } from '../scenario/linkSpeed.ts'
@@ -28,7 +30,8 @@ function followerRemarks(scenario: Scenario): RichText[] {
     (fault) => fault.node === node && ['pause', 'stop', 'shut down'].includes(fault.kind),
   )
   const leader = scenario.world.nodes.findIndex(({ observer }) => !observer)
+  const nameOf = (index: number): string => hostName(index, scenario.world.nodes, scenario.lab)
   return faults.length > 0 && isOfProcess && node !== leader && sourcePresetOf(scenario) === undefined
-    ? [[`n${node + 1} is not the leader. To apply the fault to the leader, choose n${leader + 1}.`]]
+    ? [[`${capitalize(nameOf(node))} is not the leader. To apply the fault to the leader, choose ${nameOf(leader)}.`]]
     : []
 }

@@ -6,6 +6,7 @@
 import { findFaultStartEvent } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -27,7 +28,7 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
       if (part.origin !== index) return false
       return effects[partIndex] === 'has an effect' || prolongsAnother(part, nodeFaults)
     })
-    return hasEffectivePart ? undefined : explainMissingEffect(fault)
+    return hasEffectivePart ? undefined : explainMissingEffect(fault, scenario)
   })
 }
 
@@ -40,8 +41,8 @@ function judgeEffect(trace: Trace, faultIndex: number): 'never starts' | 'has an
 const isLinkFault = ({ kind }: Fault): boolean => kind === 'cut link' || kind === 'slow link'
 
 /** Returns the remark on a fault that caused no event. */
-function explainMissingEffect(fault: Fault): RemarkText {
-  const name = `n${fault.node + 1}`
+function explainMissingEffect(fault: Fault, { world, lab }: Scenario): RemarkText {
+  const name = hostName(fault.node, world.nodes, lab)
   const time = formatPreciseDuration(fault.at)
   // Only a leader can resign, or append records to the log.
   if (fault.kind === 'resign' || fault.kind === 'append')

@@ -4,8 +4,10 @@
 
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { type FetchBound, fetchBoundOf } from '../../../base/kafka/fetchBound.ts'
+import { listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { SETUP_ROUND_TRIPS } from '../../../simulation/network/reconnect.ts'
@@ -64,9 +66,9 @@ const oneWay = ({ world }: AdviceInput, from: number, to: number): number => lat
 
 const roundTrip = (input: AdviceInput, a: number, b: number): number => oneWay(input, a, b) + oneWay(input, b, a)
 
-const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[node]?.name ?? ''
+const nameOf = ({ world }: AdviceInput, node: number): string => hostName(node, world.nodes, 'quorum')
 const namesOf = (input: AdviceInput, nodes: readonly number[]): string =>
-  formatList(nodes.map((node) => nameOf(input, node)))
+  listQuorumNodes(nodes.map((node) => nameOf(input, node)))
 
 /** Returns the longest wait of a follower for a Fetch response. */
 function boundOf(input: AdviceInput, node: number): FetchBound {
@@ -203,7 +205,7 @@ function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
   const retryMs = measureRetry(input, node)
   const totalMs = 2 * requestTimeout + retryMs
   const holds = totalMs < fetchTimeout
-  const parts = `The follower ${nameOf(input, node)} can wait two request timeouts of ${requestTimeout} ms before it closes the connection, and the retry then takes up to ${retryMs} ms. That is ${totalMs} ms in all`
+  const parts = `${capitalize(nameOf(input, node))} can wait two request timeouts of ${requestTimeout} ms before it closes the connection, and the retry then takes up to ${retryMs} ms. That is ${totalMs} ms in all`
   return {
     ...common,
     holds,

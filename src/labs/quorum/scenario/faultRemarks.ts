@@ -4,6 +4,8 @@
 // reason, and what the user can change.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { nameQuorumNode } from '../../../base/kafka/quorumNames.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import {
   type FaultRemark,
   lateFaultRemark,
@@ -26,13 +28,14 @@ function remarkOnFault(fault: Fault, scenario: Scenario): RemarkText | undefined
   if (isZoneFault(fault)) return remarkOnZoneFault(fault, scenario)
   const { nodes, faults } = scenario.world
   const missingNode = [fault.node, fault.peer].find((index) => index !== undefined && !nodes[index])
-  if (missingNode !== undefined) return noTarget(nameNode(missingNode), formatCount(nodes.length, 'node'))
+  if (missingNode !== undefined) return noTarget(nameQuorumNode(missingNode + 1), formatCount(nodes.length, 'node'))
 
   // Only a leader can resign, or append records to the log.
   const needsLeader = fault.kind === 'resign' || fault.kind === 'append'
-  if (needsLeader && nodes[fault.node].observer) return noEffect('an observer is never the leader', 'Choose a voter.')
+  if (needsLeader && nodes[fault.node].observer)
+    return noEffect('an observer is never the leader', 'Choose a controller.')
   if (needsLeader && faults.some((other) => startsDuringPause(fault, other)))
-    return noEffect(`${nameNode(fault.node)} is frozen then`, 'Move it after the freeze.')
+    return noEffect(`${hostName(fault.node, nodes, scenario.lab)} is frozen then`, 'Move it after the freeze.')
   if (fault.kind === 'lose message' && nodes.length === 1) return noEffect('there is no other node', 'Add one.')
 
   // There is a remark if the fault starts at or after the end of the run.
@@ -49,8 +52,6 @@ function remarkOnZoneFault(fault: Fault, scenario: Scenario): RemarkText | undef
     return noEffect(`zone ${zone} has no nodes`, 'Choose another zone, or add nodes.')
   return lateFaultRemark(fault.at, endOf(scenario)) ?? remark
 }
-
-const nameNode = (index: number): string => `n${index + 1}`
 
 /** Returns whether `other` is a pause that has frozen the node of a fault when that fault starts. */
 function startsDuringPause(fault: Fault, other: Fault): boolean {

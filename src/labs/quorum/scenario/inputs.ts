@@ -2,6 +2,8 @@
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
+import { nameQuorumNode } from '../../../base/kafka/quorumNames.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
 import { count } from '../../../base/scenario/fields/scalars.ts'
 import { fieldInput, workloadInputs } from '../../../base/scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -15,7 +17,7 @@ const voters = fieldInput(
   count({ name: 'The number of voters', min: 1, max: limits.voters, range: [1, limits.voters] }),
   {
     id: 'nodes',
-    label: 'Voters',
+    label: 'Controllers',
     help: 'The number of nodes in controller.quorum.voters. If you lower it, the last voters are removed, but their faults are kept.',
     path: 'world.nodes',
     get: ({ world }) => voterCount(world.nodes),
@@ -28,13 +30,15 @@ const ownLatency = (scenario: Scenario, from: number, to: number): number | unde
   return quorum && linkLatencyOf(quorum, from, to)
 }
 
+const nameOf = (index: number, nodes: readonly Node[]): string => nameQuorumNode(index + 1, nodes[index].observer)
+
 const link = { ...linkLatencyField, whenEmpty: 'common' }
 
 /** `latency.n1-n2` for both directions. It has no value if they differ. Nodes are given by their index. */
-export const pairInput = (a: number, b: number): Input =>
+export const pairInput = (a: number, b: number, nodes: readonly Node[]): Input =>
   fieldInput(link, {
     id: `latency.n${a + 1}-n${b + 1}`,
-    label: `Latency between n${a + 1} and n${b + 1}`,
+    label: `Latency between ${nameOf(a, nodes)} and ${nameOf(b, nodes)}`,
     path: `world.workload.links.${a}-${b}`,
     get: (scenario) =>
       ownLatency(scenario, a, b) === ownLatency(scenario, b, a) ? ownLatency(scenario, a, b) : undefined,
@@ -42,10 +46,10 @@ export const pairInput = (a: number, b: number): Input =>
   })
 
 /** `latency.n1-to-n2` for one direction. */
-export const directionInput = (from: number, to: number): Input =>
+export const directionInput = (from: number, to: number, nodes: readonly Node[]): Input =>
   fieldInput(link, {
     id: `latency.n${from + 1}-to-n${to + 1}`,
-    label: `Latency from n${from + 1} to n${to + 1}`,
+    label: `Latency from ${nameOf(from, nodes)} to ${nameOf(to, nodes)}`,
     path: `world.workload.links.${from}-${to}`,
     get: (scenario) => ownLatency(scenario, from, to),
     set: (scenario, ms) => setLinkLatency(scenario, from, to, ms),
@@ -56,10 +60,11 @@ export const pairsOf = ({ world: { nodes } }: Scenario): (readonly [number, numb
   nodes.flatMap((_, a) => nodes.slice(a + 1).map((_, offset) => [a, a + 1 + offset] as const))
 
 export function quorumInputs(scenario: Scenario): Input[] {
+  const { nodes } = scenario.world
   const links = pairsOf(scenario).flatMap(([a, b]) => {
-    const pair = pairInput(a, b)
+    const pair = pairInput(a, b, nodes)
     // The pair already states what both directions have.
-    const directions = [directionInput(a, b), directionInput(b, a)]
+    const directions = [directionInput(a, b, nodes), directionInput(b, a, nodes)]
     return [
       { ...pair, parts: directions.map(({ id }) => id) },
       ...directions.map((each): Input => (pair.get(scenario, 0) === undefined ? each : { ...each, isImplied: true })),

@@ -5,6 +5,7 @@
 // the leader and 10 ms on the network. So the analysis starts the faults at several points of that cycle, and also tries other leaders and other timings of the followers.
 
 import type { Arrangement, Verification } from '../../../analysis/results/labModel.ts'
+import { hostName } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -126,7 +127,7 @@ function listOtherLeaders(scenario: Scenario, leader: number, followers: readonl
       return node === follower ? leader : node
     }
     return {
-      label: `with ${scenario.world.nodes[follower].name} as the leader`,
+      label: `with ${hostName(follower, scenario.world.nodes, 'quorum')} as the leader`,
       apply(original) {
         // The latency between zones becomes that of single links, so that it is swapped too.
         const links = listSpecialLinks(original.world)

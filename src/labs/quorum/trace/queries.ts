@@ -6,7 +6,6 @@
 // `kind` says what happened, such as ROLE for a change of state, and `rule` says why, such as FETCH_TIMED_OUT.
 
 import type { Range } from '../../../base/core/range.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
 import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
@@ -25,6 +24,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
 import { messageLabel } from '../../../base/scenario/faults.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
@@ -148,13 +148,13 @@ export function findShorteningEndEpoch(trace: Trace, expiryEvent: EventIndex): E
 const receivesEndQuorumEpoch = (trace: Trace, event: EventIndex): boolean =>
   isReceivedMessage(trace, event) && wordAt(trace, event, 'message') === 'EndQuorumEpoch'
 
-/** Returns the name of the node with this id, such as `n2`. It never changes, so no events need to be read. */
+/** Returns the name of the node with this id, such as `controller 2`. It never changes, so no events need to be read. */
 export const raftNodeName = ({ subjects }: Trace, node: number): string =>
   subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`
 
-/** Returns the names of nodes as a list, such as `n2 and n3`. */
+/** Returns the names of nodes as a list, such as `controllers 2 and 3`. */
 export const nodeNames = (trace: Trace, nodes: readonly number[]): string =>
-  formatList(nodes.map((node) => raftNodeName(trace, node)))
+  listQuorumNodes(nodes.map((node) => raftNodeName(trace, node)))
 
 /** Returns the type of an event's message, such as `Fetch` or `Vote response`. */
 export const messageName = (trace: Trace, event: EventIndex): string => messageLabel(wordAt(trace, event, 'message'))

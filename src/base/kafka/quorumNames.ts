@@ -1,0 +1,14 @@
+// What users read for the nodes of a KRaft quorum. Links, files and exported events have `n2` for "controller 2".
+
+import { formatList } from '../core/text/grammar.ts'
+
+/** Returns the name of a voter or an observer. `id` starts at 1. */
+export const nameQuorumNode = (id: number, isObserver = false): string =>
+  `${isObserver ? 'observer' : 'controller'} ${id}`
+
+/** Returns a list such as `controllers 2 and 3`. If it has an observer, each node keeps its whole name. */
+export function listQuorumNodes(names: readonly string[]): string {
+  const areControllers = names.length > 1 && names.every((name) => name.startsWith('controller '))
+  if (!areControllers) return formatList(names)
+  return `controllers ${formatList(names.map((name) => name.replace('controller ', '')))}`
+}
