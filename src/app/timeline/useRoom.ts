@@ -22,7 +22,10 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
     const measure = (): void => {
       if (matchMedia('print').matches || view.clientWidth === 0) return
       const bottom = slide ? slide.getBoundingClientRect().bottom - slide.scrollTop : innerHeight - scrollY
-      const taken = sum([...view.querySelectorAll<HTMLElement>(AROUND_LANES)].map((part) => part.offsetHeight))
+      // A picture can also open with its minimap, which then takes room like the legend.
+      const { chosen, fitted } = appState().view
+      const around = chosen.range === fitted.opens ? `${AROUND_LANES}, .timelines-tools` : AROUND_LANES
+      const taken = sum([...view.querySelectorAll<HTMLElement>(around)].map((part) => part.offsetHeight))
       const scale = fontScaleOf(document.documentElement)
       const width = Math.floor(view.clientWidth / scale)
       const left = (bottom - view.getBoundingClientRect().top - taken) / scale

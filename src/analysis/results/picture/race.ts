@@ -18,6 +18,8 @@ type RaceEnd = Pick<Race, 'end' | 'captions'>
 
 /** A response is slow if it takes this share of the timeout. A faster one leaves no room for the words of the row. */
 const SLOW_SHARE = 0.2
+/** A response that takes less than this share of the timeout is not the reason for its expiry. */
+const FAST_SHARE = 0.02
 /** Only this many periods are searched. Each look-up reads the trace, and later periods mostly repeat the first ones. */
 const MAX_LOOKUPS = 4
 
@@ -144,6 +146,10 @@ function describeEnd(exchange: TimerExchange, period: TimerPeriod, now: number, 
 
   const time = formatResultDuration(receivedAt - sentAt, isExact)
   if (!hasExpired(period)) return { end: 'in time', captions: [`response after ${time}`, `after ${time}`] }
+  // "After 2 ms: too late" would blame a response that was fast.
+  const isFast = receivedAt - sentAt < FAST_SHARE * (period.deadline - period.armedAt)
+  if (isFast && receivedAt >= period.deadline)
+    return { end: 'late', captions: [`the ${exchange.request} is sent too late`, 'sent too late', 'too late'] }
   // A response with an error arrives before the deadline, but the timer goes on.
   const verdict = receivedAt < period.deadline ? 'no reset' : 'too late'
   return { end: 'late', captions: [`response after ${time}: ${verdict}`, `after ${time}: ${verdict}`, verdict] }
