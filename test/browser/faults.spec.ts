@@ -171,7 +171,7 @@ test('one of 200 faults can be dragged in an overlay, and the menu adds no more'
 
 for (const [system, id, name] of sampledInputs([
   ['producer', 'send', /^Broker 1:/],
-  ['quorum', 'kraft', /^n1:/],
+  ['quorum', 'kraft', /^Controller 1:/],
   ['cluster', 'zones', /^Broker 1:/],
   ['group', 'group', /^Consumer 1:/],
 ]))

@@ -66,7 +66,7 @@ test.describe('in a wide window', () => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()
     await page.getByRole('button', { name: /^Freeze it/ }).click()
-    await expect(page.locator('.fault-label').last()).toHaveText('n1 freezes')
+    await expect(page.locator('.fault-label').last()).toHaveText('Controller 1 freezes')
   })
 
   test('"Add a step" shows the possible steps in a low window', async ({ page }) => {
@@ -191,7 +191,9 @@ test.describe('on a phone', () => {
     await expect(headline(page)).toBeInViewport({ ratio: 1 })
     await expect(page.getByRole('button', { name: 'Examples' })).toBeInViewport({ ratio: 1 })
     await expect(page.getByText('Timeout Lab for Apache Kafka', { exact: true })).toBeInViewport()
-    await expect(page.locator('p.timeline-name')).toContainText('A Fetch response from n1 to n2 is lost')
+    await expect(page.locator('p.timeline-name')).toContainText(
+      'A Fetch response from controller 1 to controller 2 is lost',
+    )
     await expect(page.locator('.outcome-bars > li').last()).toContainText(LAST)
     await expect(page.locator('.outcome-bars')).toBeInViewport({ ratio: 1 })
     await expect(page.locator('.timeline-name[data-kind=timer]').first()).toBeInViewport()

@@ -20,7 +20,7 @@ async function openMessages(page: Page, link = 'c1.kip1236.1'): Promise<void> {
 
 test('a click selects a message, and the link and the embed show the same view', async ({ page }) => {
   await openMessages(page)
-  await arrowOf(page, /^900\sms: Fetch response, ignored from n1 to n2/).click()
+  await arrowOf(page, /^900\sms: Fetch response, ignored from controller 1 to controller 2/).click()
   await expect(page.locator('.clock')).toHaveText(/^900\sms/)
   await expect(diagram(page).locator('path.selected')).toHaveCount(1)
   await expect(page.getByRole('button', { name: 'Lose this message' })).toBeVisible()
@@ -115,9 +115,9 @@ test('a lab that counts steps has no such tab', async ({ page }) => {
 test('a message can be lost, and its claim stays beside the picture', async ({ page }) => {
   await openLab(page, 'kip-1236/3')
   const claims = page.getByRole('region', { name: 'Claims' })
-  await arrowOf(page, /^0\sms: Fetch from n2 to n1/).press('Enter')
+  await arrowOf(page, /^0\sms: Fetch from controller 2 to controller 1/).press('Enter')
   await expect(claims).toBeVisible()
   await page.getByRole('button', { name: 'Lose this message' }).click()
-  await expect(arrowOf(page, /^0\sms: Fetch from n2 to n1, lost/)).toBeAttached()
+  await expect(arrowOf(page, /^0\sms: Fetch from controller 2 to controller 1, lost/)).toBeAttached()
   await expect(claims).toBeVisible()
 })

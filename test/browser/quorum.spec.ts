@@ -35,13 +35,13 @@ test.beforeEach(async ({ page }) => {
 
 test('a compared variant has a lane for each node', async ({ page }) => {
   const names = page.locator('.timeline-group').nth(1).locator('.timeline-name:not([data-kind=timer])')
-  await expect(names).toHaveText([/^Elections/, /^Leader/, /^n1/, /^n2/, /^n3/])
+  await expect(names).toHaveText([/^Elections/, /^Leader/, /^controller 1/, /^controller 2/, /^controller 3/])
 })
 
 test('a double click on the bar of a healthy node adds a fault of that node', async ({ page }) => {
-  await lane(page, 'n3').evaluate((name) => name.scrollIntoView({ block: 'center' }))
-  const { y } = await boxOf(lane(page, 'n3'))
+  await lane(page, 'controller 3').evaluate((name) => name.scrollIntoView({ block: 'center' }))
+  const { y } = await boxOf(lane(page, 'controller 3'))
   await page.mouse.dblclick(700, y + 8)
   await page.getByRole('button', { name: /^Take it offline/ }).click()
-  await expect(faults(page, /n3.* cut/).first()).toBeVisible()
+  await expect(faults(page, /controller 3.* cut/).first()).toBeVisible()
 })

@@ -197,20 +197,20 @@ describe('a quorum', () => {
 
   test('says which nodes share a zone', () => {
     expect(describeQuorum(scenarioOf('quorum', { latency: 1, workload: { zones: 2, zoneLatency: 40 } }))).toEqual([
-      'The quorum has 3 voters. The one-way latency is 1 to 40 ms.',
+      'The quorum has 3 controllers. The one-way latency is 1 to 40 ms.',
       'It starts with a stable leader.',
-      'Zone A has n1 and n3. Zone B has n2. The zones are 40 ms apart.',
+      'Zone A has controllers 1 and 3. Zone B has controller 2. The zones are 40 ms apart.',
     ])
   })
 
   // biome-ignore format: one line a case
   test.each([
-    ['both directions', [], ['1-2 40', '2-1 40'], ['Latency between n1 and n2: common → 40 ms']],
-    ['a link to a new node', [], ['1-2 40', '2-1 40', '3-4 40', '4-3 40'], ['Latency between n1 and n2: common → 40 ms', 'Latency between n3 and n4: common → 40 ms']],
-    ['one direction', [], ['4-3 40'], ['Latency from n4 to n3: common → 40 ms']],
-    ['a link that is reset', ['1-2 40', '2-1 40'], [], ['Latency between n1 and n2: 40 ms → common']],
-    ['directions that now differ', ['1-2 40', '2-1 40'], ['1-2 50', '2-1 60'], ['Latency from n1 to n2: 40 ms → 50 ms', 'Latency from n2 to n1: 40 ms → 60 ms']],
-    ['directions that now agree', ['1-2 40', '2-1 60'], ['1-2 40', '2-1 40'], ['Latency from n2 to n1: 60 ms → 40 ms']],
+    ['both directions', [], ['1-2 40', '2-1 40'], ['Latency between controller 1 and controller 2: common → 40 ms']],
+    ['a link to a new node', [], ['1-2 40', '2-1 40', '3-4 40', '4-3 40'], ['Latency between controller 1 and controller 2: common → 40 ms', 'Latency between controller 3 and controller 4: common → 40 ms']],
+    ['one direction', [], ['4-3 40'], ['Latency from controller 4 to controller 3: common → 40 ms']],
+    ['a link that is reset', ['1-2 40', '2-1 40'], [], ['Latency between controller 1 and controller 2: 40 ms → common']],
+    ['directions that now differ', ['1-2 40', '2-1 40'], ['1-2 50', '2-1 60'], ['Latency from controller 1 to controller 2: 40 ms → 50 ms', 'Latency from controller 2 to controller 1: 40 ms → 60 ms']],
+    ['directions that now agree', ['1-2 40', '2-1 60'], ['1-2 40', '2-1 40'], ['Latency from controller 2 to controller 1: 60 ms → 40 ms']],
   ])('lists the change of %s', (_, before, after, lines) => {
     const withLinks = (nodes, texts) => {
       const numbers = texts.map((text) => text.split(/[- ]/).map(Number))

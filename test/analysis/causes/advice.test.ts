@@ -107,7 +107,7 @@ test('the checks cover every leader, and their margin accounts for the request t
   const checks = timeoutAdviceFor(controllers([pause], config), 0)
   expect(checks.find(({ rule }) => rule === 'request')).toMatchObject({
     holds: false,
-    description: expect.stringMatching(/^With n2 as the leader: Without new records, a Fetch takes 740 ms/),
+    description: expect.stringMatching(/^With controller 2 as the leader: Without new records, a Fetch takes 740 ms/),
   })
   expect(
     checks

@@ -15,7 +15,7 @@ const REQUEST = 'controller.quorum.request.timeout.ms'
 test.each([
   [
     'majority-down',
-    /restarts at 31 s.*needs 2 of the 3 voters \(controllers\), and that many cannot work together again until 31 s/,
+    /restarts at 31 s.*needs 2 of the 3 controllers \(controllers\), and that many cannot work together again until 31 s/,
   ],
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],
@@ -169,7 +169,7 @@ test('a large scenario says how much was tested', () => {
 test('a plain run names no cause', () => {
   const report = run(scenarioOf('majority-down'))
   expect(report.reason).toBe(
-    'n1 is killed at 1 s and restarts at 31 s. The same happens to n2. The cause was not tested.',
+    'Controller 1 is killed at 1 s and restarts at 31 s. The same happens to controller 2. The cause was not tested.',
   )
   expect(report).not.toHaveProperty('chanceDecides')
   expect(report.variants[0]).not.toHaveProperty('cause')

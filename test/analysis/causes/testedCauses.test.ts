@@ -48,7 +48,7 @@ test('records that close() fails have one cause, and only a measured range', () 
 test('the elections of an isolated leader are explained by its epoch', () => {
   const [old, recent] = analysisOf('isolated-leader').answers
   expect(toPlainText(old.explanations.elections.sentence)).toMatch(
-    /^While n1 is cut off, it starts elections without asking the others first \(no pre-vote\).* sees the higher number and steps down/,
+    /^While controller 1 is cut off, it starts elections without asking the others first \(no pre-vote\).* sees the higher number and steps down/,
   )
   expect(recent.notes.map(toPlainText)).toEqual(['an election starts only if a majority agrees first (KIP-996)'])
 })

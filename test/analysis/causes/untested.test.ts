@@ -32,8 +32,12 @@ const idle = [
     withFaults('failover', [{ kind: 'kill', node: 2, at: 5000 }], { replicas: 2 }),
   ],
   ['only new connections', 'failed = 0', withFaults('failover', [{ kind: 'backlog full', node: 0, at: 5000 }])],
-  ['n6 does not exist', 'elections = 0', withFaults('quorum', [{ kind: 'cut link', node: 0, peer: 5 }])],
-  ['n2 is not the leader at 1 s', 'elections = 0', withFaults('quorum', [{ kind: 'resign', node: 1, at: 1000 }])],
+  ['controller 6 does not exist', 'elections = 0', withFaults('quorum', [{ kind: 'cut link', node: 0, peer: 5 }])],
+  [
+    'controller 2 is not the leader at 1 s',
+    'elections = 0',
+    withFaults('quorum', [{ kind: 'resign', node: 1, at: 1000 }]),
+  ],
   ['partition 7 does not exist', 'failed = 0', withFaults('requests', [{ kind: 'take over', node: 1, partition: 7 }])],
   ['the client is already done', 'failed = 0', withFaults('requests', [{ kind: 'stop', node: 0, at: 5000 }])],
   ['the client is already done', 'metadata < 1 s', withFaults('client', [{ kind: 'black hole', node: 0, at: 5000 }])],
@@ -357,7 +361,11 @@ test.each([
     'failed = 0',
     'only if records have a size',
   ],
-  [withFaults('quorum', [{ kind: 'pause', node: 1, at: 1000, until: 1200 }]), 'elections = 0', 'n2 is not the leader'],
+  [
+    withFaults('quorum', [{ kind: 'pause', node: 1, at: 1000, until: 1200 }]),
+    'elections = 0',
+    'Controller 2 is not the leader',
+  ],
   [
     { lab: 'quorum', variants: [{ config: { KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS: 500 } }] },
     'elections = 0',

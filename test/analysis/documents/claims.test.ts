@@ -125,7 +125,7 @@ describe.each(documents)('$number', ({ number, example, lesson, claims }) => {
 })
 
 test.each([
-  ['KIP-1236', 1, /3 voters, the number of elections is 3/],
+  ['KIP-1236', 1, /3 controllers, the number of elections is 3/],
   ['KIP-1236', 4, /at 100 ms.* at 1100 ms/],
   ['KIP-1236', 5, /Kafka 4.2.* at 500 ms.* at 1000 ms.* until 1100 ms/],
   ['KIP-1236', 8, /times out at 1500 ms/],

@@ -39,7 +39,7 @@ test.each([
   ['syn-retries', ['tcp_syn_retries', '6', '4', '3', '2']],
   ['draft-against-shipped', ['Node choice', 'fewest failures', 'fewest failures, first visited', 'oldest attempt']],
   ['mute-broker', ['retries', '0', '0', '2147483647']],
-  ['thousand-at-200', ['Fault: a Fetch response from n1 to n2 is lost', 'no', 'yes', 'no', 'yes']],
+  ['thousand-at-200', ['Fault: a Fetch response from controller 1 to controller 2 is lost', 'no', 'yes', 'no', 'yes']],
   ['kafka-1555-case-1', ['request.required.acks', '0', '1', '3', '-1']],
   ['consumer-crash', ['session.timeout.ms', '10000', '45000', 'not used']],
   ['slow-batch', ['group.protocol', 'classic', 'consumer']],

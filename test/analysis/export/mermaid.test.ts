@@ -31,9 +31,9 @@ const expectedLines = {
     'Note over [client],[broker 1]: From 0 ms to 150,000 ms. Left out: “Kafka 0.9”.',
   ],
   'thousand-at-200': [
-    '[n2]->>[n3]: 1000 ms: Vote, epoch 2',
-    'Note over [n2]: 1400 ms: n2 wins a majority of votes and becomes the leader in epoch 2.',
-    '[n1]--x[n2]: 700 ms: Fetch response (lost)',
+    '[controller 2]->>[controller 3]: 1000 ms: Vote, epoch 2',
+    'Note over [controller 2]: 1400 ms: Controller 2 wins a majority of votes and becomes the leader in epoch 2.',
+    '[controller 1]--x[controller 2]: 700 ms: Fetch response (lost)',
   ],
   'kafka-1555-case-1': [
     '[producer]->>[A]: step 1: Produce, m0',

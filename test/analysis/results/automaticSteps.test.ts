@@ -124,18 +124,18 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
   const scenario = { ...healthy, world: { ...healthy.world, faults } }
   const { run, steps } = presented(scenario)
   expect(steps.map(({ text }) => text).join(' ')).toMatch(
-    /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*starts again.*becomes the leader/,
+    /Controller 1 is killed.*becomes the leader.*Controller 3 is killed.*resigns.*starts again.*becomes the leader/,
   )
   const [{ text }] = reasonsIn(run, 'leaderless')
-  expect(text).toMatch(/^A leader needs 2 of the 3 voters/)
+  expect(text).toMatch(/^A leader needs 2 of the 3 controllers/)
 })
 
 test('the slide of an election shows the new leader', () => {
   const scenario = scenarioOf('short-fetch')
   const steps = presented(scenario).steps
-  const { shownUntil, range } = steps.find(({ text }) => /n2 .*leader/.test(text) && !text.includes('Fetch'))
+  const { shownUntil, range } = steps.find(({ text }) => /Controller 2 .*leader/.test(text) && !text.includes('Fetch'))
   const { labels, axis } = drawPicture(pictureIn(scenario, { shownUntil }).groups, range, 1100)
-  expect(labels.find(({ text, x }) => text === 'n2 leads' && x > axis.x(shownUntil[0]))).toBeDefined()
+  expect(labels.find(({ text, x }) => text === 'controller 2 leads' && x > axis.x(shownUntil[0]))).toBeDefined()
   for (const { playhead = 0, range } of steps) expect(playhead).toBeLessThanOrEqual(range.to)
 })
 

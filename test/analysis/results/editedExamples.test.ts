@@ -22,7 +22,7 @@ const statesOfRecord = ({ traces, scenario }, variant) =>
 
 test.each([
   ['c1.offline.1', 'expires, so the record fails'],
-  ['c1.cutoff.3', 'n2 and n3 each vote for themselves, so the vote is split'],
+  ['c1.cutoff.3', 'Controllers 2 and 3 each vote for themselves, so the vote is split'],
   ['c1.endless.1', 'max poll interval of 300 s expires'],
   ['c1.k1555-fix.1', 'B and C have left the ISR, so A alone acknowledges m0'],
 ])('Why in %s has “%s”', (link, words) => {

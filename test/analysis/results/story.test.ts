@@ -112,13 +112,13 @@ test.each([
   ['unanswered', 'connection to broker 1', 'kernel timeout'],
   ['frozen', 'producer’s connection to broker 1', 'request timeout'],
   ['slow-poll', 'consumer 2', 'poll timeout'],
-  ['cutoff', 'n3', 'fetch timeout'],
+  ['cutoff', 'controller 3', 'fetch timeout'],
 ])('%s has the state machine of %s, at the %s', (link, title, label) =>
   expect(opening(link)).toMatchObject({ machine: { title }, step: { label, isFailure: true } }),
 )
 
 test.each([
-  ['short-fetch', 'plain: n2’s Fetch waits at the leader for new records.'],
+  ['short-fetch', 'plain: Controller 2’s Fetch waits at the leader for new records.'],
   ['idle', 'failed: A request is lost, because the idle connection to broker 1 was dropped.'],
 ])('the story of %s tells why no response comes', (link, line) => expect(opening(link).lines).toContain(line))
 
@@ -132,7 +132,7 @@ function stepsIn(link: string, variant: number, values = {}) {
 }
 
 test.each([
-  ['short-fetch', /^The response arrives after 700 ms, within n2’s fetch timeout of 1 s/],
+  ['short-fetch', /^The response arrives after 700 ms, within controller 2’s fetch timeout of 1 s/],
   ['restart', /session timeout of 45 s.* after 10 s/],
   ['acks2', /^m0 is not acknowledged/],
 ])('the second variant of %s tells why it has no problem', (link, sentence) =>

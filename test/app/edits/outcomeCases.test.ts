@@ -46,7 +46,7 @@ test('an upgrade that ends unnecessary elections does not look worse', async () 
     ),
   ).toMatchInlineSnapshot(`
     "The quorum has no leader for 1 s today, and always has a leader with the proposal
-    Gain: No working leader: 1 s → none, if n3 is cut off for 10 s
+    Gain: No working leader: 1 s → none, if controller 3 is cut off for 10 s
     Typical results of 50 runs.
     Outcome | Today | Proposal
     No working leader | 1 s (1 ms to 1.6 s) | none, better

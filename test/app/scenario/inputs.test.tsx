@@ -106,7 +106,7 @@ test('acks also edits request.required.acks', () => {
 
 test('the quorum lab has its own input for voters', async () => {
   open(preset('enough'))
-  await retype('Voters', '5')
+  await retype('Controllers', '5')
   expect(currentScenario().world.nodes.at(-1)?.name).toBe('n5')
 })
 

@@ -178,7 +178,9 @@ describe('a proposal of a shorter request timeout', () => {
   test('never calls a value the best that has a more serious harm', async () => {
     openLab(fromLink(answerCases['quorum without a majority']))
     const summary = summarizeCurve(await openTab())
-    expect(summary).toMatch(/^The best typical result is .*, if “Voters” is 5 to 9\. At 1 to 4, the wait never ends\.$/)
+    expect(summary).toMatch(
+      /^The best typical result is .*, if “Controllers” is 5 to 9\. At 1 to 4, the wait never ends\.$/,
+    )
   })
 
   test('has no line while points are missing', async () => {

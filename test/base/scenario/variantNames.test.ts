@@ -40,7 +40,7 @@ test.each<readonly [id: string, variant: number, names: string, edits: Edit[]]>(
   ['leader-cut-off', 1, 'fetch timeout 2000 ms / fetch timeout 900 ms', [setting(FETCH, 900)]],
   ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [setting(FETCH, 900), setting(FETCH, 4000)]],
   ['leader-cut-off', 1, '2 s fetch timeout / 4 s fetch timeout', [(scenario) => setWorld(scenario, { latency: 200 })]],
-  ['leader-pause', 0, 'a frozen node (n1) for 400 ms / a frozen node (n1) for 1490 ms', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
+  ['leader-pause', 0, 'a frozen node (controller 1) for 400 ms / a frozen node (controller 1) for 1490 ms', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
   ['follower-fails', 1, 'Kafka 4.4, a killed broker / Kafka 3.8, stalled replication', [release('3.8')]],
   ['killed-or-frozen', 0, 'a crash / a freeze', [(scenario) => moveFault(scenario, 0, 7000)]],
   ['killed-or-frozen', 0, 'no fault / a frozen broker', [(scenario) => removeFault(scenario, 0)]],

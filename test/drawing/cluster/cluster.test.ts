@@ -108,7 +108,7 @@ describe('a client that tries a broker that drops all packets', () => {
 test('a quorum has a state machine only on request', () => {
   const { stateAt } = clusterOf(preset('break-quorum'))
   expect(stateAt(1000).machine).toBeUndefined()
-  expect(stateAt(1000, { machine: { node: 'n2' } }).machine.title).toBe('n2')
+  expect(stateAt(1000, { machine: { node: 'controller 2' } }).machine.title).toBe('controller 2')
 })
 
 test.each(['break-producer', 'break-quorum', 'break-cluster', 'break-group'])(
@@ -183,8 +183,8 @@ describe('edits in the picture', () => {
   test.each([
     ['client', 'broker 1', 'stop', 'killed'],
     ['requests', 'broker 1', 'pause', 'frozen'],
-    ['quorum', 'n1', 'stop', 'killed'],
-    ['quorum', 'n2', 'pause', 'Follower, frozen'],
+    ['quorum', 'controller 1', 'stop', 'killed'],
+    ['quorum', 'controller 2', 'pause', 'Follower, frozen'],
     ['groups', 'consumer 2', 'crash', 'killed'],
     ['groups', 'coordinator', 'move coordinator', 'moves to another broker'],
   ])('%s: %s, %s, and its repair', (lab, name, kind, state) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { capitalize } from '../../../src/base/core/text/grammar.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { cardLaws, clusterIn } from '../../support/cardLaws.ts'
 import { withIdleLog } from '../../support/quorum/idleLog.ts'
@@ -35,29 +36,29 @@ describe('a leader that is killed', () => {
   const [activity] = cluster.activities
 
   test('has its 2 timers from the start, and none afterwards', () => {
-    expect(wordsOn(cluster, 'n1', 0)).toEqual([
+    expect(wordsOn(cluster, 'controller 1', 0)).toEqual([
       'Leader',
       'Leads epoch 1',
       'Needs Fetches from 1 follower',
       'check-quorum',
       'begin-epoch',
     ])
-    expect(wordsOn(cluster, 'n1', 1000)).toEqual(['killed', 'Was the leader of epoch 1'])
+    expect(wordsOn(cluster, 'controller 1', 1000)).toEqual(['killed', 'Was the leader of epoch 1'])
   })
 
   test('is an outdated belief of its followers, which wait for their fetch timeout', () => {
-    expect(wordsOn(cluster, 'n2', 999)).not.toContain('outdated')
-    expect(wordsOn(cluster, 'n2', 2000)).toEqual([
+    expect(wordsOn(cluster, 'controller 2', 999)).not.toContain('outdated')
+    expect(wordsOn(cluster, 'controller 2', 2000)).toEqual([
       'Follower',
-      'Epoch 1, leader n1',
+      'Epoch 1, leader controller 1',
       'outdated',
-      'Fetches from n1',
+      'Fetches from controller 1',
       'fetch',
     ])
     expect(cluster.links.map((link) => link.stateAt(2000).state)).toEqual(['no response', 'no response', 'working'])
     expect(activity.stateAt(2000).wait).toMatchObject({
       since: 1000,
-      reason: 'n2 and n3 wait for a Fetch response from n1.',
+      reason: 'Controllers 2 and 3 wait for a Fetch response from controller 1.',
       timer: { id: 'fetch', deadline: 2700 },
     })
   })
@@ -67,12 +68,12 @@ describe('a leader that is killed', () => {
 
   test('is replaced after pre-votes and votes', () => {
     const grant = cluster.messages.find(({ label }) => label?.[0] === 'Vote granted')
-    expect(wordsOn(cluster, 'n2', 2700)).toContain('Has 1 pre-vote, needs 2')
+    expect(wordsOn(cluster, 'controller 2', 2700)).toContain('Has 1 pre-vote, needs 2')
     expect(wordsOn(cluster, grant.to, grant.sentAt)).toContain('Has 1 vote, needs 2')
     expect(wordsOn(cluster, grant.from, grant.sentAt)).toContain(`Voted for ${grant.to}`)
     expect(activity.stateAt(grant.endsAt - 1).wait).toMatchObject({
       since: 1000,
-      reason: `${grant.to} waits for votes.`,
+      reason: `${capitalize(grant.to)} waits for votes.`,
     })
     expect(activity.stateAt(grant.endsAt).wait).toBeUndefined()
     expect(grant.endsAt - 1000).toBe(runOf(scenario).readings[0].leaderless.value)
@@ -83,7 +84,7 @@ test('no timer ends a wait for a majority', () => {
   const { activities } = clusterIn(quorumOf({ faults: [1, 2].map((node) => ({ kind: 'stop', node, at: 1000 })) }))
   expect(activities[0].stateAt(8000).wait).toEqual({
     since: 1000,
-    reason: 'For an election, 2 of the 3 voters must be able to reach each other.',
+    reason: 'For an election, 2 of the 3 controllers must be able to reach each other.',
   })
 })
 
@@ -92,6 +93,6 @@ test('9 healthy voters have lines only to their leader', () =>
 
 test('of many observers, the one with a fault keeps its card', () => {
   const cluster = clusterIn(quorumOf({ nodes: withObservers(8), faults: [{ kind: 'pause', node: 10, at: 1000 }] }))
-  expect(wordsOn(cluster, 'n11', 2000)).toContain('Observer, frozen')
-  expect(wordsOn(cluster, '5 more observers', 2000)).toContain('5 of 5 follow n1')
+  expect(wordsOn(cluster, 'observer 11', 2000)).toContain('Observer, frozen')
+  expect(wordsOn(cluster, '5 more observers', 2000)).toContain('5 of 5 follow controller 1')
 })

@@ -142,7 +142,7 @@ describe('the example of KIP-1236', () => {
   })
 
   test('draws one follower if there is no election', () => {
-    expect(long.excerpt.nodes.map(({ name }) => name)).toEqual(['n1', 'n2'])
+    expect(long.excerpt.nodes.map(({ name }) => name)).toEqual(['controller 1', 'controller 2'])
     expect(textsOf(long)).toContain('Restarted with 300 ms left')
   })
 

@@ -121,16 +121,16 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
   const scenario = fromLink('#c1.half-fetch.3')
   const claim = { measure: 'repeats', timers: ['begin-epoch', 'fetch'], moments: [] }
   const texts = textsOfPicture(scenario, { question: claim, range: { from: 0, to: 4000 } })
-  expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again to n3'])
+  expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again to controller 3'])
   expect(texts).toEqual(expect.arrayContaining(['No Fetch for 900 ms', 'No Fetch for 700 ms', 'Usually 700 ms apart']))
   const zoomed = textsOfPicture(scenario, { question: claim, range: { from: 0, to: 3000 } })
   expect(zoomed).toContainEqual(expect.stringMatching(/900 ms, (with|only) UpdateRaftVoter/))
   expect(storyOf(pictureIn(scenario).run, 0, 'repeats').steps.map(({ at, text }) => [at, text])).toEqual([
-    [0, 'n1 is the new leader, and announces that with BeginQuorumEpoch.'],
+    [0, 'Controller 1 is the new leader, and announces that with BeginQuorumEpoch.'],
     [
       1500,
       expect.stringMatching(
-        /^n1 has had no Fetch from n2 and n3 for 500.ms, so it announces.* this does not change anything/,
+        /^Controller 1 has had no Fetch from controllers 2 and 3 for 500.ms, so it announces.* this does not change anything/,
       ),
     ],
   ])

@@ -30,11 +30,11 @@ test.each([
   ['observer', {}, 2, 'observer', 'waits for the whole request timeout'],
   ['spinning-follower', {}, 1, 'busyLoop', 'checks again and again'],
   ['spinning-follower', {}, 2, 'busyLoop', 'sleeps'],
-  ['half-the-fetch-timeout', {}, 0, 'repeats', 'announces itself again if a voter'],
+  ['half-the-fetch-timeout', {}, 0, 'repeats', 'announces itself again if a controller'],
   ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not announce itself again'],
-  ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
+  ['leader-pause', {}, 0, 'elections', 'Controller 1 is back before the fetch timeout'],
   ['leader-pause', {}, 1, 'elections', 'already waiting when the freeze began'],
-  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms. A majority fetches from it again'],
+  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'Controller 1 is back at 1990 ms. A majority fetches from it again'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
   ['one-lost-answer', {}, 0, 'elections', 'its retry succeeds 889 ms before'],
   ['one-lost-answer', { [REQUEST]: 1400, ...IDLE_LOG }, 0, 'elections', 'expires before a retry on a new connection succeeds'],
@@ -59,7 +59,7 @@ test.each([
   ['only one is running', withFaults([fault('pause', 1, 0), fault('pause', 2, 0)], '4.4', 1500)],
   ['Until then, the quorum cannot commit records.', withFaults([fault('pause', 1, 0, 900), fault('pause', 2, 0, 900)])],
   ['TCP does not retransmit the lost message within the fetch timeout', withFaults([fault('cut link', 1, 1500, 3400)]), 'elections'],
-  ['n2 still waits for a Fetch response', withFaults([{ ...fault('lose message', 0, 1000), peer: 1, message: 'Fetch answer' }], '4.4', 2300)],
+  ['Controller 2 still waits for a Fetch response', withFaults([{ ...fault('lose message', 0, 1000), peer: 1, message: 'Fetch answer' }], '4.4', 2300)],
   ['has not yet heard of these elections', withFaults([fault('cut link', 1, 700)], '3.9.1'), 'elections'],
 ])('a scenario reaches: %s', (text, scenario, measure = 'leaderless') =>
   expect(writtenExplanationOf(runOf(scenario), 0, measure)?.text).toContain(text),
@@ -68,11 +68,11 @@ test.each([
 test('the story of the elections runs from the kill over the split vote to the new leader', () => {
   const run = withLanes(runOf(withFaults([fault('stop', 0, 0)])))
   expect(storyOf(run, 0, 'elections').steps.map(({ text }) => text)).toEqual([
-    'n1 is killed.',
-    'n2’s fetch timeout of 2 s expires, so it asks the others to agree to an election.',
-    'n2 and n3 each vote for themselves, so the vote is split.',
-    'n2’s election timeout of 1376 ms expires, so it asks the others to agree to an election.',
-    'n2 wins the second election, and becomes the leader.',
+    'Controller 1 is killed.',
+    'Controller 2’s fetch timeout of 2 s expires, so it asks the others to agree to an election.',
+    'Controllers 2 and 3 each vote for themselves, so the vote is split.',
+    'Controller 2’s election timeout of 1376 ms expires, so it asks the others to agree to an election.',
+    'Controller 2 wins the second election, and becomes the leader.',
   ])
 })
 
@@ -101,7 +101,8 @@ test.each(['elections', 'leaderless'])('a kill is named for %s, even if a short 
     '#c1.e.records.1&until=25000&faults=1&f1=stop,1,300&preset=records&range=0,4392&question=elections,fetch,begin-epoch&was=records.1.8bea4e21',
   )
   const run = runOf(scenario)
-  for (const variant of [0, 1]) expect(writtenExplanationOf(run, variant, measure)?.text).toMatch(/n1 (is|was) killed/)
+  for (const variant of [0, 1])
+    expect(writtenExplanationOf(run, variant, measure)?.text).toMatch(/[Cc]ontroller 1\)? (is|was) killed/)
 })
 
 test('no explanation describes only a healthy run after the leader’s kill or freeze has caused an election', () => {
@@ -127,7 +128,7 @@ test('no explanation describes only a healthy run after the leader’s kill or f
     if (!elections.some(({ loss }) => loss?.how === 'stopped' || loss?.how === 'paused')) return
     for (const measure of ['elections', 'leaderless']) {
       const text = writtenExplanationOf(run, 0, measure)?.text
-      if (text) expect(text, measure).toMatch(/killed|frozen|freeze|n1 is back|the fault of the leader/)
+      if (text) expect(text, measure).toMatch(/killed|frozen|freeze|Controller 1 is back|the fault of the leader/)
     }
   }
   fc.assert(fc.property(anyLeaderFault, check), { numRuns: sampledRuns(2000) })

@@ -44,8 +44,8 @@ describe('one lost response at the defaults of 3.9.0', () => {
   })
 
   test('runs the fetch timer down until it expires, and resets it at each successful response', () => {
-    expect(periodLines(group, 'fetch', 'n2')[0]).toBe('0-2000 of 2000')
-    expect(periodLines(group, 'fetch', 'n3').slice(0, 2)).toEqual(['0-520 of 2000', '520-1040 of 2000'])
+    expect(periodLines(group, 'fetch', 'controller 2')[0]).toBe('0-2000 of 2000')
+    expect(periodLines(group, 'fetch', 'controller 3').slice(0, 2)).toEqual(['0-520 of 2000', '520-1040 of 2000'])
   })
 
   test('shows which Fetches waited at the leader, and how they ended', () => {
@@ -85,7 +85,7 @@ test('a paused or stopped node says so in place of its role', () => {
   expect(spanLines(states[1]).slice(0, 2)).toEqual(['0-100 healthy follower', '100-300 fault frozen'])
   expect(spanLines(states[1]).at(-1)).toBe('520-1500 healthy follower')
   expect(spanLines(states[2]).slice(0, 2)).toEqual(['0-200 healthy follower', '200-1000 fault down'])
-  expect(periodLines(group, 'fetch', 'n3')[0]).toBe('0-200 of 2000')
+  expect(periodLines(group, 'fetch', 'controller 3')[0]).toBe('0-200 of 2000')
 })
 
 describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))('of the preset %s', (_, scenario) => {

@@ -7,7 +7,7 @@ import { runOf } from '../../support/run.ts'
 
 const stop = (node, at) => ({ kind: 'stop', node, at })
 const twoStop = [stop(0, 1000), stop(1, 1000)]
-const LACK = 'A leader needs 2 of the 3 voters (controllers), but only one is running.'
+const LACK = 'A leader needs 2 of the 3 controllers, but only one is running.'
 
 // biome-ignore format: one line a case
 test.each([

@@ -49,11 +49,11 @@ describe('timeout advice', () => {
   test('followers that are as far away are named together', () => {
     const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'idleFetch')
     expect(apart.map(({ about }) => about)).toEqual([
-      'A Fetch from n2 completes in time',
-      'A Fetch from n3 completes in time',
+      'A Fetch from controller 2 completes in time',
+      'A Fetch from controller 3 completes in time',
     ])
     expect(advice(start, 0, 'idleFetch').map(({ about }) => about)).toEqual([
-      'A Fetch from n2 and n3 completes in time',
+      'A Fetch from controllers 2 and 3 completes in time',
     ])
   })
 
@@ -167,7 +167,7 @@ describe('timeout advice', () => {
   test.each<[string, Fault, RegExp]>([
     ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /Use Kafka 4.1 or later/],
     ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /no effect.*the end of the run at 5 s/],
-    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /n8 does not exist/],
+    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /controller 8 does not exist/],
   ])('%s has no effect', (_, fault, says) => {
     const scenario = removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
     expect(quorumFaultRemarks(scenario).map((remark) => remark.text)).toEqual([expect.stringMatching(says)])

@@ -148,7 +148,7 @@ describe('edits', () => {
     const fewer = setVoters(edit.addFault(start, { at: 5, kind: 'stop', node: 2, on: true }), 2)
     expect(fewer.world.nodes.map(({ name }) => name)).toEqual(['n1', 'n2'])
     expect(quorumFaultRemarks(fewer).map(({ text: description }) => description)).toEqual([
-      'This fault has no effect, because n3 does not exist. The scenario has 2 nodes. Choose one of them, or add more.',
+      'This fault has no effect, because controller 3 does not exist. The scenario has 2 nodes. Choose one of them, or add more.',
     ])
     expect(quorumFaultRemarks(setVoters(fewer, 3))).toEqual([])
   })

@@ -37,7 +37,7 @@ describe('a fault of a node', () => {
     'of the kind %s has a sentence of its own',
     (what) => {
       const text = said((story) => story.fault(1, what, 0))
-      expect(text).toMatch(/^n1 (is|freezes|stops)\b.*\.$/)
+      expect(text).toMatch(/^Controller 1 (is|freezes|stops)\b.*\.$/)
     },
   )
 
@@ -48,45 +48,57 @@ describe('a fault of a node', () => {
       'cut link',
       NEVER,
       [2, out, NONE, 1],
-      'The link from n1 to n2 is cut. Messages do not arrive, and the sender gets no error.',
-      'The link from n1 to n2 works again.',
+      'The link from controller 1 to controller 2 is cut. Messages do not arrive, and the sender gets no error.',
+      'The link from controller 1 to controller 2 works again.',
     ],
     [
       'cut link',
       800,
       [2, back, NONE, 1],
-      'The link from n2 to n1 is cut until 800 ms. Messages do not arrive, and the sender gets no error.',
-      'The link from n2 to n1 works again.',
+      'The link from controller 2 to controller 1 is cut until 800 ms. Messages do not arrive, and the sender gets no error.',
+      'The link from controller 2 to controller 1 works again.',
     ],
     [
       'cut link',
       NEVER,
       [3, both, NONE, 1],
-      'Both links between n1 and n3 are cut. Messages do not arrive, and the sender gets no error.',
-      'n1 can reach n3 again.',
+      'Both links between controller 1 and controller 3 are cut. Messages do not arrive, and the sender gets no error.',
+      'Controller 1 can reach controller 3 again.',
     ],
     [
       'cut link',
       NEVER,
       [NONE, both, NONE, 1],
-      'All links to and from n1 are cut. Messages do not arrive, and the sender gets no error.',
-      'n1 can reach the other controllers again.',
+      'All links to and from controller 1 are cut. Messages do not arrive, and the sender gets no error.',
+      'Controller 1 can reach the other controllers again.',
     ],
-    ['slow link', NEVER, [2, out, NONE, 1], 'The link from n1 to n2 is slow.', 'The link from n1 to n2 is fast again.'],
-    ['slow link', NEVER, [NONE, back, NONE, 1], 'All links to n1 are slow.', 'All links to n1 are fast again.'],
+    [
+      'slow link',
+      NEVER,
+      [2, out, NONE, 1],
+      'The link from controller 1 to controller 2 is slow.',
+      'The link from controller 1 to controller 2 is fast again.',
+    ],
+    [
+      'slow link',
+      NEVER,
+      [NONE, back, NONE, 1],
+      'All links to controller 1 are slow.',
+      'All links to controller 1 are fast again.',
+    ],
     [
       'lose message',
       NEVER,
       [2, out, 'Fetch answer', 1],
-      'The next Fetch response from n1 to n2 will be lost.',
-      'The fault no longer drops any Fetch response from n1 to n2.',
+      'The next Fetch response from controller 1 to controller 2 will be lost.',
+      'The fault no longer drops any Fetch response from controller 1 to controller 2.',
     ],
     [
       'lose message',
       NEVER,
       [NONE, out, 'Vote', 3],
-      'The 3rd Vote from n1 to each other node will be lost. The count begins when the fault starts.',
-      'The fault no longer drops any Vote from n1 to each other node.',
+      'The 3rd Vote from controller 1 to each other node will be lost. The count begins when the fault starts.',
+      'The fault no longer drops any Vote from controller 1 to each other node.',
     ],
   ])('%s (until %s, %j) names the links or the message that it hits', (what, until, hits, begins, ends) => {
     expect(said((story) => story.fault(1, what, until, ...hits))).toBe(begins)
@@ -102,7 +114,7 @@ describe('a change of state', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(text).toBe(
-      'n2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
+      'Controller 2 has not had a successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
     )
   })
 
@@ -115,7 +127,7 @@ describe('a change of state', () => {
       return story.role(3, 'Follower', 'Candidate', 2, NONE, { armedBy: timer })
     })
     expect(text).toBe(
-      'n3 becomes a candidate in epoch 2 because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.',
+      'Controller 3 becomes a candidate in epoch 2 because the leader’s resignation (EndQuorumEpoch) shortened its fetch timer.',
     )
   })
 
@@ -127,20 +139,34 @@ describe('a change of state', () => {
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
     })
     expect(text).toBe(
-      'n1 resigns because it has not had Fetch requests from a majority for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
+      'Controller 1 resigns because it has not had Fetch requests from a majority for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
     )
   })
 
   it.each([
-    ['Vote answer', 'Candidate', 'Leader', 2, 2, 'n2 wins a majority of votes and becomes the leader in epoch 2.'],
-    ['PreVote answer', 'Prospective', 'Candidate', 2, NONE, 'n2 wins the pre-vote and becomes a candidate in epoch 2.'],
+    [
+      'Vote answer',
+      'Candidate',
+      'Leader',
+      2,
+      2,
+      'Controller 2 wins a majority of votes and becomes the leader in epoch 2.',
+    ],
+    [
+      'PreVote answer',
+      'Prospective',
+      'Candidate',
+      2,
+      NONE,
+      'Controller 2 wins the pre-vote and becomes a candidate in epoch 2.',
+    ],
     [
       'PreVote answer',
       'Prospective',
       'Follower',
       1,
       1,
-      'n2 loses the pre-vote and becomes a follower of n1 in epoch 1. A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.',
+      'Controller 2 loses the pre-vote and becomes a follower of controller 1 in epoch 1. A pre-vote only asks whether the others would vote for this node. If it fails, there is no election.',
     ],
     [
       'BeginQuorumEpoch',
@@ -148,7 +174,7 @@ describe('a change of state', () => {
       'Follower',
       1,
       1,
-      'n2 becomes a follower of n1 in epoch 1. n1’s BeginQuorumEpoch names the leader.',
+      'Controller 2 becomes a follower of controller 1 in epoch 1. Controller 1’s BeginQuorumEpoch names the leader.',
     ],
     [
       'Vote',
@@ -156,7 +182,7 @@ describe('a change of state', () => {
       'Unattached',
       3,
       NONE,
-      'n2 steps down because n1’s Vote is from a newer election (epoch 3). It becomes Unattached.',
+      'Controller 2 steps down because controller 1’s Vote is from a newer election (epoch 3). It becomes Unattached.',
     ],
   ] as const)('by a %s: %s → %s', (message, from, to, epoch, leader, text) => {
     const description = said((story) => {
@@ -172,15 +198,17 @@ describe('a change of state', () => {
     const first = story.role(2, 'Follower', 'Unattached', 2, NONE, { cause })
     const second = story.role(2, 'Unattached', 'Unattached', 2, NONE, { cause })
     const trace = story.finish()
-    expect(sentence(trace, first)).toBe('n2 learns of epoch 2 from n3’s Vote and becomes Unattached.')
-    expect(sentence(trace, second)).toBe('n2 votes for n3 in epoch 2. Its state is Unattached.')
+    expect(sentence(trace, first)).toBe(
+      'Controller 2 learns of epoch 2 from controller 3’s Vote and becomes Unattached.',
+    )
+    expect(sentence(trace, second)).toBe('Controller 2 votes for controller 3 in epoch 2. Its state is Unattached.')
   })
 })
 
 describe('a message', () => {
   it('says that BeginQuorumEpoch does not affect a follower', () => {
     expect(said((story) => story.arrived(2, 'BeginQuorumEpoch', 1))).toBe(
-      'n2 receives BeginQuorumEpoch 1 from n1. The receiver stays in its state, and does not restart its fetch timer.',
+      'Controller 2 receives BeginQuorumEpoch 1 from controller 1. The receiver stays in its state, and does not restart its fetch timer.',
     )
   })
 
@@ -190,24 +218,28 @@ describe('a message', () => {
       story.role(2, 'Unattached', 'Follower', 1, 1, { cause: event })
       return event
     })
-    expect(text).toBe('n2 receives BeginQuorumEpoch 1 from n1.')
+    expect(text).toBe('Controller 2 receives BeginQuorumEpoch 1 from controller 1.')
   })
 
   it('gives the offset and arrival time of a Fetch', () => {
     expect(said((story) => story.sent(2, 'Fetch', 1, [7, 1, 7]))).toBe(
-      'n2 sends Fetch 1 to n1 (arrives at 10 ms). It fetches from offset 7 in epoch 1.',
+      'Controller 2 sends Fetch 1 to controller 1 (arrives at 10 ms). It fetches from offset 7 in epoch 1.',
     )
   })
 
   it('gives the content of a response', () => {
     const answer = (rest: readonly number[], message: 'Fetch answer' | 'Vote answer' = 'Fetch answer') =>
       said((story) => story.sent(1, message, 2, rest))
-    expect(answer([1, 0, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has no records.')
-    expect(answer([1, 2, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has 2 records.')
-    expect(answer([1, 0, 5, 1, 3])).toBe(
-      'n1 responds to n2’s Fetch (arrives at 10 ms). The follower’s log differs from the leader’s, in which epoch 1 ends at offset 3.',
+    expect(answer([1, 0, 5])).toBe(
+      'Controller 1 responds to controller 2’s Fetch (arrives at 10 ms). The response has no records.',
     )
-    expect(answer([NONE, 1], 'Vote answer')).toBe('n1 grants n2’s Vote (arrives at 10 ms).')
+    expect(answer([1, 2, 5])).toBe(
+      'Controller 1 responds to controller 2’s Fetch (arrives at 10 ms). The response has 2 records.',
+    )
+    expect(answer([1, 0, 5, 1, 3])).toBe(
+      'Controller 1 responds to controller 2’s Fetch (arrives at 10 ms). The follower’s log differs from the leader’s, in which epoch 1 ends at offset 3.',
+    )
+    expect(answer([NONE, 1], 'Vote answer')).toBe('Controller 1 grants controller 2’s Vote (arrives at 10 ms).')
   })
 
   it('with an error names it and the leader', () => {
@@ -215,7 +247,7 @@ describe('a message', () => {
       story.writeEvent(1, kind.SENT, [word('Fetch answer'), 2, 1, 2, word('NOT_LEADER_OR_FOLLOWER'), 30, 3, 0, NONE]),
     )
     expect(text).toBe(
-      'n1 rejects n2’s Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is n3.',
+      'Controller 1 rejects controller 2’s Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is controller 3.',
     )
   })
 })
@@ -227,13 +259,13 @@ describe('leader events', () => {
       return story.writeEvent(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
-      'It is time for n1 to announce itself to n2 and n3 with BeginQuorumEpoch. It skips n3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
+      'It is time for controller 1 to announce itself to controllers 2 and 3 with BeginQuorumEpoch. It skips controller 3 because an earlier request is still unanswered. The timer expires again at 1000 ms.',
     )
   })
 
   it('say that no voter needs BeginQuorumEpoch', () => {
     expect(said((story) => story.writeEvent(1, kind.TICK, [1000]))).toMatch(
-      /does not need to send BeginQuorumEpoch. Every voter has fetched/,
+      /does not need to send BeginQuorumEpoch. Every controller has fetched/,
     )
   })
 
@@ -244,9 +276,11 @@ describe('leader events', () => {
     const answered = story.writeEvent(1, kind.UNPARKED, [2, 4], { armedBy: parked })
     const trace = story.finish()
     expect(plainly(sentence(trace, parked))).toBe(
-      'n2’s Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.',
+      'Controller 2’s Fetch 4 waits at controller 1 for new records (long poll). The wait ends by 500 ms.',
     )
-    expect(plainly(sentence(trace, answered))).toBe('n1 answers n2’s Fetch 4 after the maximum wait of 500 ms.')
+    expect(plainly(sentence(trace, answered))).toBe(
+      'Controller 1 answers controller 2’s Fetch 4 after the maximum wait of 500 ms.',
+    )
   })
 })
 
@@ -256,7 +290,7 @@ describe('a timer', () => {
       story.at = 520
       return story.fetchTimer(2, 2000, 1480, story.arrived(2, 'Fetch answer', 1))
     })
-    expect(text).toBe('n2’s fetch timer is reset with 1480 ms left. It runs until 2520 ms.')
+    expect(text).toBe('Controller 2’s fetch timer is reset with 1480 ms left. It runs until 2520 ms.')
   })
 
   it('of a request says when it times out', () => {
@@ -266,13 +300,13 @@ describe('a timer', () => {
       return story.writeEvent(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(text).toBe(
-      'n2’s Fetch 1 to n1 times out after 1000 ms. The Raft thread can try again. The limit is controller.quorum.request.timeout.ms.',
+      'Controller 2’s Fetch 1 to controller 1 times out after 1000 ms. The Raft thread can try again. The limit is controller.quorum.request.timeout.ms.',
     )
   })
 
   it('that the loop waits for is named by its rule', () => {
     expect(said((story) => story.writeEvent(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
-      'n2’s Raft thread waits for a message until 2000 ms. A follower’s thread wakes up when its fetch timer expires.',
+      'Controller 2’s Raft thread waits for a message until 2000 ms. A follower’s thread wakes up when its fetch timer expires.',
     )
   })
 })

@@ -28,7 +28,7 @@ test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is
   const world = { nodes: 3, latency: 40, faults: [{ kind: 'cut link', node: 0, at: 3000, until: 7000 }] }
   const variants = [{ kafka: '4.3', config: { 'controller.quorum.fetch.timeout.ms': 300, ...IDLE_LOG } }]
   const [{ periods }] = expectTimerLaws(parse({ lab: 'quorum', until: 8000, world, variants })).groups
-  expect(periods.filter(({ node, deadline }) => node === 'n1' && deadline === 7805)).toMatchObject([
+  expect(periods.filter(({ node, deadline }) => node === 'controller 1' && deadline === 7805)).toMatchObject([
     { timer: 'successor-backoff', armedAt: 7305 },
   ])
 })
@@ -38,7 +38,9 @@ test('a follower waits after a repair until it has a response', () => {
   const scenario = parse({ lab: 'quorum', until: 5000, world, variants: [{ kafka: '4.3' }] })
   const { run, groups } = expectTimerLaws(scenario)
   const [{ periods }] = groups
-  const response = periods.find(({ timer, node, endedAt }) => timer === 'fetch' && node === 'n3' && endedAt > 2000)
+  const response = periods.find(
+    ({ timer, node, endedAt }) => timer === 'fetch' && node === 'controller 3' && endedAt > 2000,
+  )
   const { from, tone } = run.model.nodeStates(run.traces[0], scenario, 0)[2].tracks[0]
   expect([...from].filter((_, i) => tones[tone[i]] === 'healthy')).toEqual([0, response.endedAt])
 })

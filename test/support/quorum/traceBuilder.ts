@@ -19,7 +19,8 @@ export class QuorumTraceBuilder {
   constructor(nodes: number) {
     const subjects: Subject[] = Array.from({ length: nodes }, (_, i) => ({
       kind: 'node',
-      name: `n${i + 1}`,
+      name: `controller ${i + 1}`,
+      storedName: `n${i + 1}`,
       node: i + 1,
       host: i,
     }))

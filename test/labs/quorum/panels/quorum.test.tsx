@@ -31,10 +31,10 @@ async function type(name: string, text: string): Promise<void> {
 
 test('the number of voters and their latency run at once, and can be undone', async () => {
   render(<CompleteForm />)
-  await type('Voters', '5')
+  await type('Controllers', '5')
   expect(names()).toBe('n1 n2 n3 n4 n5')
   expect(shown().scenario).toBe(currentScenario())
-  await type('Voters', '10')
+  await type('Controllers', '10')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 9/)
   await type('Latency', '249')
   expect(currentScenario().world.latency).toBe(249)
@@ -48,13 +48,13 @@ test('adds and removes voters and observers', async () => {
   await user.click(screen.getByText('Per node'))
   await user.click(screen.getByRole('button', { name: 'Add an observer' }))
   expect(names()).toBe('n1 n2 n3 (n4)')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Role of n1' }), 'observer')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Role of controller 1' }), 'observer')
   expect(names()).toBe('(n1) n2 n3 (n4)')
-  expect(screen.getByText('(initial leader)').parentElement).toHaveTextContent('n2')
-  await user.click(screen.getByRole('button', { name: 'Remove n3' }))
+  expect(screen.getByText('(initial leader)').parentElement).toHaveTextContent('controller 2')
+  await user.click(screen.getByRole('button', { name: 'Remove controller 3' }))
   expect(names()).toBe('(n1) n2 (n3)')
-  expect(screen.getByRole('combobox', { name: 'Role of n2' })).toBeDisabled()
-  expect(screen.getByRole('button', { name: 'Remove n2' })).toBeDisabled()
+  expect(screen.getByRole('combobox', { name: 'Role of controller 2' })).toBeDisabled()
+  expect(screen.getByRole('button', { name: 'Remove controller 2' })).toBeDisabled()
 })
 
 test('sets and resets the latency of one direction', async () => {
@@ -62,9 +62,9 @@ test('sets and resets the latency of one direction', async () => {
   render(<CompleteForm />)
   await user.click(screen.getByText('Latency per link'))
   await user.click(screen.getByLabelText('Same in both directions'))
-  await type('Latency from n2 to n1', '300')
+  await type('Latency from controller 2 to controller 1', '300')
   expect(currentScenario().world.workload).toMatchObject({ links: [{ from: 1, to: 0, latency: 300 }] })
-  await type('Latency from n1 to n2', 'soon')
+  await type('Latency from controller 1 to controller 2', 'soon')
   expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
   await user.click(screen.getByRole('button', { name: 'Reset all links' }))
   expect(currentScenario().world.workload).toEqual({ kind: 'quorum', start: 'steady' })
@@ -81,7 +81,7 @@ test('sets the initial state and the proposed minimum', async () => {
 
 test('the form has no client fields', async () => {
   render(<CompleteForm />)
-  expect(await screen.findByRole('textbox', { name: 'Voters' }, { timeout: 10_000 })).toBeVisible()
+  expect(await screen.findByRole('textbox', { name: 'Controllers' }, { timeout: 10_000 })).toBeVisible()
   for (const name of [/Brokers/, /kernel/i, /retries/i, /Response time/])
     expect(screen.queryByRole('textbox', { name })).toBeNull()
   expect(screen.queryByText(/jitter/i)).toBeNull()
@@ -98,7 +98,7 @@ test('a fault has two ends, a message and a number', async () => {
   const user = userEvent.setup()
   render(<Rows />)
   await user.selectOptions(screen.getByRole('combobox', { name: 'Message' }), 'BeginQuorumEpoch')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'To' }), 'n3')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'To' }), 'controller 3')
   await type('Message number', '2')
   await type('The sender gets an error after', '20')
   expect(currentScenario().world.faults[0]).toEqual({
@@ -129,7 +129,7 @@ test('groups the timeout checks of equal variants', () => {
     /a Fetch takes up to 500 ms.*After an election, it takes up to 520 ms.*2000 ms leaves a margin of 1480 ms/,
   )
   expect(advice).toHaveTextContent(
-    /A follower tolerates one lost Fetch or response: failed\. The follower n2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
+    /A follower tolerates one lost Fetch or response: failed\. The follower controller 2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
   )
   expect(within(advice).getAllByRole('group')).toHaveLength(6)
 })
