@@ -6,7 +6,7 @@ import { formatList } from '../core/text/grammar.ts'
 export const nameQuorumNode = (id: number, isObserver = false): string =>
   `${isObserver ? 'observer' : 'controller'} ${id}`
 
-/** Returns a list such as `controllers 2 and 3`. If it has an observer, each node keeps its whole name. */
+/** Returns a list such as `controllers 2 and 3`. If it has any other name, such as that of an observer, all names stay whole. */
 export function listQuorumNodes(names: readonly string[]): string {
   const areControllers = names.length > 1 && names.every((name) => name.startsWith('controller '))
   if (!areControllers) return formatList(names)

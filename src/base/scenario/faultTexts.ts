@@ -13,6 +13,7 @@
 import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
+import { listQuorumNodes } from '../kafka/quorumNames.ts'
 import type { Node } from './declared/nodes.ts'
 import { faultHasDuration, faultKindOf, faultWordingOf, hostName, nameFaultSubject } from './faultFields.ts'
 import { type Fault, messageLabel } from './faults.ts'
@@ -149,7 +150,7 @@ export function describeFaults({ world, lab }: Scenario, indexes: readonly numbe
     sentences.push(describeFault(first, world.nodes, lab))
     if (others.length === 0) continue
     const names = others.map(({ node }) => hostName(node, world.nodes, lab))
-    const otherHosts = names.length > MAX_NAMED_HOSTS ? `${names.length} others` : formatList(names)
+    const otherHosts = names.length > MAX_NAMED_HOSTS ? `${names.length} others` : listQuorumNodes(names)
     sentences.push(`the same happens to ${otherHosts}`)
   }
   const remainingFaults = groups.slice(MAX_NAMED_FAULTS).flat()

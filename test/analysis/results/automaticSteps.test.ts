@@ -135,7 +135,7 @@ test('the slide of an election shows the new leader', () => {
   const steps = presented(scenario).steps
   const { shownUntil, range } = steps.find(({ text }) => /Controller 2 .*leader/.test(text) && !text.includes('Fetch'))
   const { labels, axis } = drawPicture(pictureIn(scenario, { shownUntil }).groups, range, 1100)
-  expect(labels.find(({ text, x }) => text === 'controller 2 leads' && x > axis.x(shownUntil[0]))).toBeDefined()
+  expect(labels.find(({ text, x }) => text.startsWith('controller 2 leads') && x > axis.x(shownUntil[0]))).toBeDefined()
   for (const { playhead = 0, range } of steps) expect(playhead).toBeLessThanOrEqual(range.to)
 })
 

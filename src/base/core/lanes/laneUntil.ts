@@ -8,6 +8,7 @@
 import { upperBound } from '../binarySearch.ts'
 import type { EventIndex } from '../trace/trace.ts'
 import { Labels } from './columns.ts'
+import type { Label } from './label.ts'
 import { type Lane, type Tone, type Track, tones } from './lane.ts'
 
 export type Cut = {
@@ -44,13 +45,16 @@ export function cutLaneAt(wholeLane: Lane, cut: Cut): Lane {
 function cutTrack(wholeTrack: Track, cut: Cut, oldLabels: Lane['labels'], newLabels: Labels): Track {
   const track = keepMarksBegunBy(wholeTrack, cut.at)
   const endAt = cut.step ? (Math.floor(cut.at / cut.step) + 1) * cut.step : cut.at
-  const hidesOutcome = (i: number): boolean => cut.tellsOutcomes === true && track.to[i] > endAt && isWait(track, i)
+  const isOpenWait = (i: number): boolean => track.to[i] > endAt && isWait(track, i)
+  const hidesOutcome = (i: number): boolean => cut.tellsOutcomes === true && isOpenWait(i)
+  // In any lane, the details of a wait can say how it ends: `no leader, until controller 3 votes`.
+  const labelSoFar = (label: Label, i: number): Label => (isOpenWait(i) ? { ...label, details: [] } : label)
   return {
     ...track,
     to: track.to.map((to) => Math.min(to, endAt)),
     event: track.event.map(cut.knownEvent),
     tone: track.tone.map((tone, i) => (hidesOutcome(i) ? tones.indexOf('pending') : tone)),
-    label: track.label.map((label, i) => newLabels.of(hidesOutcome(i) ? '' : oldLabels[label])),
+    label: track.label.map((label, i) => newLabels.of(hidesOutcome(i) ? '' : labelSoFar(oldLabels[label], i))),
   }
 }
 

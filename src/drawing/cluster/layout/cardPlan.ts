@@ -63,7 +63,8 @@ export const LOG_CELL_HEIGHT = 18
 export const LOG_LINE_HEIGHT = 32
 /** Up to this space between rows, a picture is dense. */
 const FLAT_AIR = 2
-const STATUS_WIDTH = 72
+/** The room for a status beside the name, such as `Prospective`, with the space before it. */
+const STATUS_WIDTH = 82
 const TIMER_GAP = 12
 /** The further space between 2 lines of timers that stand side by side, without which a column would read as one entry. */
 const TIMER_LINE_GAP = 8

@@ -27,8 +27,9 @@ export function timeOfLabel(label: DrawnLabel, axis: Axis): number {
   if (!isBelowTimerBar) return findEndOfPeriod(lane.timer, centerAt, axis.view.to)
   // A label below the bar is about the request that the timer waits for, its `race`. The label is true when playback
   // reaches it. If it stands after the end of the request, it is already true at that end.
-  const requestEndAt = lane.timer.race?.to ?? Infinity
-  return Math.min(leftEdgeAt, requestEndAt)
+  const { race } = lane.timer
+  const request = race?.repeats?.requests.findLast(({ from }) => race.from < from && from <= leftEdgeAt) ?? race
+  return Math.min(leftEdgeAt, request?.to ?? Infinity)
 }
 
 /** Returns the end of a result's last mark. A result without a mark, such as "no elections", needs the whole run. */

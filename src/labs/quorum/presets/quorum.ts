@@ -372,10 +372,10 @@ export const quorumPresets: readonly Preset[] = [
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
     variants: [
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link to controller 2 cut'), [0], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, link to controller 2 cut'), [0], 2),
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from controller 2 cut'), [1], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, link from controller 2 cut'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, inbound link cut'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, inbound link cut'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, outbound link cut'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, outbound link cut'), [1], 2),
     ],
     phrases: [
       'with Kafka 3.9.1 (link to controller 2 cut)',

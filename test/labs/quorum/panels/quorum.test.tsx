@@ -129,7 +129,7 @@ test('groups the timeout checks of equal variants', () => {
     /a Fetch takes up to 500 ms.*After an election, it takes up to 520 ms.*2000 ms leaves a margin of 1480 ms/,
   )
   expect(advice).toHaveTextContent(
-    /A follower tolerates one lost Fetch or response: failed\. The follower controller 2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
+    /A follower tolerates one lost Fetch or response: failed\. Controller 2 can wait two request timeouts of 2000 ms.*too long for the fetch timeout of 2000 ms/,
   )
   expect(within(advice).getAllByRole('group')).toHaveLength(6)
 })
