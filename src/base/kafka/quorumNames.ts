@@ -6,9 +6,11 @@ import { formatList } from '../core/text/grammar.ts'
 export const nameQuorumNode = (id: number, isObserver = false): string =>
   `${isObserver ? 'observer' : 'controller'} ${id}`
 
+export const areControllers = (names: readonly string[]): boolean =>
+  names.every((name) => name.startsWith('controller '))
+
 /** Returns a list such as `controllers 2 and 3`. If it has any other name, such as that of an observer, all names stay whole. */
 export function listQuorumNodes(names: readonly string[]): string {
-  const areControllers = names.length > 1 && names.every((name) => name.startsWith('controller '))
-  if (!areControllers) return formatList(names)
+  if (names.length < 2 || !areControllers(names)) return formatList(names)
   return `controllers ${formatList(names.map((name) => name.replace('controller ', '')))}`
 }

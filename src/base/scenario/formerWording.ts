@@ -218,8 +218,6 @@ const rows: readonly (readonly string[])[] = [
   'too-fast - rnfv',
   'no-coord - rnfv',
   'spin 7mea',
-  'oneway - xthl 3xpw d4jw 38wh',
-  'five - fb4m iesn',
 ].map((row) => row.split(' '))
 
 /** The link name of the preset that once had this title. */

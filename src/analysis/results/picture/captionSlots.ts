@@ -4,8 +4,9 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import { areControllers, listQuorumNodes } from '../../../base/kafka/quorumNames.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
 import type { ShownTimer } from './shownPeriods.ts'
@@ -113,8 +114,12 @@ function listNames(periods: readonly TimerPeriod[], field: 'node' | 'peer'): str
   return [...names].filter((name) => name !== undefined)
 }
 
+/** Returns `3 nodes`, or `3 controllers` if all of them are. */
+export const countNodes = (names: readonly string[]): string =>
+  formatCount(names.length, areControllers(names) ? 'controller' : 'node')
+
 function describePlace(nodes: readonly string[], runsOnNodes: boolean): string {
   if (nodes.length === 0) return ''
-  const names = nodes.length > MAX_NAMED_NODES ? formatCount(nodes.length, 'node') : formatList(nodes)
+  const names = nodes.length > MAX_NAMED_NODES ? countNodes(nodes) : listQuorumNodes(nodes)
   return runsOnNodes ? ` on ${names}` : ` for ${names}`
 }

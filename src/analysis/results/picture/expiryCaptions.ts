@@ -3,7 +3,7 @@
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatTimes } from '../../../base/core/text/grammar.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import type { CaptionSlots } from './captionSlots.ts'
+import { type CaptionSlots, countNodes } from './captionSlots.ts'
 import type { ShownTimer } from './shownPeriods.ts'
 
 /** An expiry that is noticed later than this share of its limit says so in its caption. A smaller delay is in the tooltip. */
@@ -71,7 +71,7 @@ function captionsOfSeveral(
     return [`Times out after ${limit}${formula} on ${nodes[0]}, and again on ${nodes[1]}`, ...shorter]
   if (isOnceEachOfTwo)
     return [`Times out after ${limit}${formula} for ${nodes[0]}, and again for ${nodes[1]}`, ...shorter]
-  if (count === nodes.length) return [`Times out after ${limit}${formula} on each of ${count} nodes`, ...shorter]
+  if (count === nodes.length) return [`Times out after ${limit}${formula} on each of ${countNodes(nodes)}`, ...shorter]
   if (nodes.length > 1) return [`Times out ${times} in all${where}, after ${limit} each${formula}`, ...shorter]
   return [
     `Times out ${times}${where}, after ${limit} each${formula}`,

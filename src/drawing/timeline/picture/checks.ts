@@ -18,6 +18,9 @@ const DOT_RADIUS = 4.5
 const RING = 1.5
 /** The centers of dots are at least this far apart. Closer ones become a band. */
 const MIN_DOT_DISTANCE = 3 * DOT_RADIUS
+/** Nobody counts a row of more dots than this. If each has less room than that, they become a band too. */
+const MAX_DOTS = 12
+const ROOM_PER_DOT = 48
 /** The space between the center of a dot and its verdict. */
 const VERDICT_OFFSET = 14
 /** The least space between two verdicts, which includes the dot between them. */
@@ -70,7 +73,8 @@ export function drawVerdicts(
   const y = centerY(box)
   const streaks = streaksOf(paint, periods)
   const allPlaces = streaks.flatMap(({ places }) => places)
-  const bands = joinPlaces(allPlaces, MIN_DOT_DISTANCE)
+  const isLongRow = allPlaces.length > Math.max(MAX_DOTS, axis.width / ROOM_PER_DOT)
+  const bands = joinPlaces(allPlaces, isLongRow ? 2 * ROOM_PER_DOT : MIN_DOT_DISTANCE)
   const isDense = bands.length < allPlaces.length
   // Where verdicts share a band, their streaks cannot be seen. So each verdict has one label, with its count in view.
   const labeledStreaks = isDense ? joinByVerdict(streaks) : streaks

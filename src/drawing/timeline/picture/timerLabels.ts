@@ -69,7 +69,8 @@ function requestAbove({ axis, theme }: DrawContext, words: LabelPlacer, { y, fon
   ] as const
   words.request(
     font,
-    texts.flatMap((text) => places.map((place) => ({ ...slot, ...place, texts: [text] }))),
+    // On a phone, a grip in the middle can leave too little room for any figure.
+    [...texts, 'Times out'].flatMap((text) => places.map((place) => ({ ...slot, ...place, texts: [text] }))),
   )
 }
 

@@ -372,10 +372,10 @@ export const quorumPresets: readonly Preset[] = [
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
     variants: [
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, inbound link cut'), [0], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, inbound link cut'), [0], 2),
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, outbound link cut'), [1], 2),
-      withFaults(release('4.4', undefined, 'Kafka 4.4, outbound link cut'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link to n2 cut'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link to n2 cut'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from n2 cut'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link from n2 cut'), [1], 2),
     ],
     phrases: [
       'with Kafka 3.9.1 (link to controller 2 cut)',
@@ -398,8 +398,8 @@ export const quorumPresets: readonly Preset[] = [
     until: 6000,
     world: worldWithQuorum(5, 10, { faults: [cutLinks(2, 0, undefined, false), cutLinks(3, 0), cutLinks(4, 0)] }),
     variants: [
-      withFaults(release('4.4', undefined, 'Kafka 4.4, 3 controllers cut off'), [0, 1, 2], 3),
-      release('4.4', undefined, 'Kafka 4.4, 2 controllers cut off'),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
+      release('4.4', undefined, 'Kafka 4.4, 2 voters cut off'),
     ],
     phrases: ['with 3 controllers cut off', 'with 2 controllers cut off'],
   }),
