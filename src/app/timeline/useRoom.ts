@@ -9,10 +9,13 @@ const AROUND_LANES = '.shared-explanation, .timeline-axis, .timeline-header, .ot
 
 /**
  * Puts the space that is left for the lanes on the first screen into the state. It is measured for each scenario and
- * after a resize, but not after an edit, so that no lane moves. An embedded page has no limit.
+ * after a resize, but not after an edit, so that no lane moves. A fault that is added or removed moves them anyway.
+ * An embedded page has no limit.
  */
 export function useRoom(picture: RefObject<HTMLElement | null>): void {
-  const subject = useAppState(({ run, view }) => [run?.openings, run?.variants.length, view.chosen.allVariants].join())
+  const subject = useAppState(({ run, view }) =>
+    [run?.openings, run?.variants.length, run?.scenario.world.faults.length, view.chosen.allVariants].join(),
+  )
   // biome-ignore lint/correctness/useExhaustiveDependencies: another scenario has other heads.
   useLayoutEffect(() => {
     const view = picture.current?.parentElement
