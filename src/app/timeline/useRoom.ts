@@ -14,7 +14,9 @@ const BELOW_LANES = 200
  * window or a text above the lanes changes its size, except during a drag. An embedded page has no limit.
  */
 export function useRoom(picture: RefObject<HTMLElement | null>): void {
-  const subject = useAppState(({ run, view }) => [run?.openings, run?.variants.length, view.chosen.allVariants].join())
+  const subject = useAppState(({ run, view }) =>
+    [run?.openings, run?.variants.length, run?.scenario.world.faults.length, view.chosen.allVariants].join(),
+  )
   // biome-ignore lint/correctness/useExhaustiveDependencies: another scenario has other heads.
   useLayoutEffect(() => {
     const view = picture.current?.parentElement
@@ -64,5 +66,8 @@ function measureAroundLanes(view: HTMLElement): number {
   const headerHeight = Math.max(0, ...listParts('.timeline-header > :last-child').map((part) => part.offsetHeight))
   const heightOf = (part: HTMLElement): number =>
     part.matches('.timeline-header') ? Math.max(part.offsetHeight, headerHeight) : part.offsetHeight
-  return sum(listParts(AROUND_LANES).map(heightOf))
+  // A picture can also open with its minimap, which then takes room like the legend.
+  const { chosen, fitted } = appState().view
+  const around = chosen.range === fitted.opens ? `${AROUND_LANES}, .timelines-tools` : AROUND_LANES
+  return sum(listParts(around).map(heightOf))
 }

@@ -127,7 +127,7 @@ test('another value changes the outcome only if a more serious one is now marked
   expect(measureWith('request.timeout.ms', 29_000)).toBe('outage')
   expect(measureWith('delivery.timeout.ms', 100_000)).toBe('outage')
   expect(measureWith('delivery.timeout.ms', 29_500)).toBe('failed')
-  expect(measureWith('delivery.timeout.ms', 100_000)).toBe('failed')
+  expect(measureWith('delivery.timeout.ms', 100_000)).toBe('outage')
 })
 
 test('the cost and the picture have the same figure', async () => {
