@@ -96,10 +96,10 @@ test('a problem that only a later fault causes is stated, and the runs are not s
     lab: 'quorum',
     world: { latency: 15, faults: [{ kind: 'pause', node: 0, at: 100, until: 1800 }] },
   })
-  const { chance, headline, variants } = reportOf(analyzed(runScenario(scenario)))
+  const { chance, caveats, variants } = reportOf(analyzed(runScenario(scenario)))
   expect(variants[0].measures.elections.value).toBe(0)
   expect(chance).toMatch(/in 100 runs with different random seeds and fault times: /)
-  expect(headline).toMatch(/the quorum holds \d elections? in \d+ of 100 runs$/)
+  expect(caveats[0]).toMatch(/^In \d+ of 100 runs, the quorum holds \d elections?/)
 })
 
 test('the checks cover every leader, and their margin accounts for the request timeout', () => {

@@ -69,7 +69,7 @@ test.each([
 test('a lucky run with the world of an example stays, and a note has the other runs', () => {
   const { caveats, drawnRun } = testedReportOf(scenarioOf('lucky-first-broker'))
   expect(drawnRun).toBeUndefined()
-  expect(caveats[0]).toMatch(/^In 6\d of 100 runs, the client waits at least 150 s for metadata with Kafka 2.6/)
+  expect(caveats[0]).toMatch(/^In 6\d of 100 runs, send\(\) returns a failed .* with Kafka 2.6/)
 })
 
 test('a lucky first run of the user’s own gives way to one that shows what the releases differ in', () => {
