@@ -77,8 +77,11 @@ export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compar
 
 function chooseRange(run: StoredRun, compared: Compared, preferred: PreferredAxis, openedRun: Run): Range {
   const isSameSubject = describeSubject(run) === preferred.subject
-  const start = isSameSubject ? preferred.visible : rangeWithin(initialRange(run, compared), run.until)
   const hasOtherFaults = isSameSubject && changesFaults(openedRun.scenario, run.scenario)
+  // The trouble after a new fault can repeat, and a few of its cycles are then needed to follow it.
+  const hasNewCycles = hasOtherFaults && run.variants.some(({ opens }, n) => compared.includes(n) && opens?.cycles)
+  const keepsStart = isSameSubject && !hasNewCycles
+  const start = keepsStart ? preferred.visible : rangeWithin(initialRange(run, compared), run.until)
   const shorterRange = hasOtherFaults ? findShorterRange(run, compared, lengthOf(start)) : undefined
   if (shorterRange) return shorterRange
 
