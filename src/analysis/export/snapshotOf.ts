@@ -10,7 +10,7 @@ import { comparedOf } from '../results/mainMeasure.ts'
 import { questionOnOpening } from '../results/picture/comparisonQuestion.ts'
 import { drawnVariants } from '../results/picture/drawnVariants.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
-import { chooseLeftOutLanes, keepUnneeded, withoutLanes } from '../results/picture/laneNeeds.ts'
+import { listUnneededLanes, withoutLanes } from '../results/picture/laneNeeds.ts'
 import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
 import { withRealRuns } from '../results/picture/realRun.ts'
 import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
@@ -109,13 +109,12 @@ function chooseLanes(
   // A real run is a recording of the same scenario on real Kafka.
   const allLanes = showsRealRun(run.scenario) ? withRealRuns(timeline.groups, run, baselineRun) : timeline.groups
 
-  // The page chooses the lanes for the run before the edits, because an edit must not remove a lane.
   function listLeftOutLanes(): string[] {
-    if (!baselineRun) return [...chooseLeftOutLanes(run, allLanes).keys()]
+    if (!baselineRun) return listUnneededLanes({ run, groups: allLanes })
     const before = { ...baselineRun, question: run.question }
-    const groupsBefore = before.variants.map(({ group }) => group)
-    const leftOutBefore = chooseLeftOutLanes(before, timelineLanesOf(before, groupsBefore, choice).groups)
-    return [...keepUnneeded(leftOutBefore, run, allLanes).keys()]
+    const sentBefore = before.variants.map(({ group }) => group)
+    const groupsBefore = timelineLanesOf(before, sentBefore, choice).groups
+    return listUnneededLanes({ run, groups: allLanes }, { run: before, groups: groupsBefore })
   }
   const leftOut = view.moreLanes || view.allTimers ? [] : listLeftOutLanes()
   return { groups, shown: withoutLanes(allLanes, leftOut), faults: timeline.faults, drawn }

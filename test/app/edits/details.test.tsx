@@ -3,7 +3,7 @@
 import { render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
-import { chooseLeftOutLanes } from '../../../src/analysis/results/picture/laneNeeds.ts'
+import { listUnneededLanes } from '../../../src/analysis/results/picture/laneNeeds.ts'
 import { Sliders } from '../../../src/app/scenario/inputs/Sliders.tsx'
 import { shownKeysOf } from '../../../src/app/scenario/inputs/shownKeys.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -47,7 +47,7 @@ test('a commit that waits for a failed coordinator has the lane of the broker se
     'c1.e.commits.1&f1=kill,4,5000&preset=commits&range=0,48000&question=readGap,broker-session,consumer-request&was=commits.1.146477f0',
   )
   const { run, groups } = readScreen()
-  expect([...chooseLeftOutLanes(run, groups).keys()]).not.toContain('0 timer broker-session')
+  expect(listUnneededLanes({ run, groups })).not.toContain('0 timer broker-session')
 })
 
 test('a send() that works differs in words from one that returns a failed future', async () => {

@@ -1,6 +1,7 @@
 // The picture leaves out lanes when a scenario opens. These laws say what seeded random edits may do to that choice.
 
 import { expect, test } from 'vitest'
+import { changesFaults } from '../../../src/analysis/results/picture/comparisonQuestion.ts'
 import { questionOf, timersBehind } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { pictureLanes } from '../../../src/app/state/view/mainLanes.ts'
@@ -26,26 +27,26 @@ function listLeftOut() {
 }
 
 test.each(chains)(
-  'in chain %i of %s, no edit removes a lane, and the deciding timer has one',
+  'in chain %i of %s, no value removes a lane of the example, and the deciding timer has one',
   async (number, example) => {
     let rolls = 0
     const roll = () => uniform(SEED, 'main lanes', String(number), rolls++)
     await openExample(example)
-    let before = listLeftOut()
+    const [opened, before] = [appState().run, listLeftOut()]
     for (let count = 0; count < 3; count++) {
-      const { measure } = appState().run.question
       const edit = makeEdit(roll)
       const { run } = appState()
       const { groups } = visibleLanes(appState())
       const after = listLeftOut()
       for (const [variant, ids] of after.entries()) {
-        // Another outcome has a picture of its own.
-        if (run.question.measure === measure) expect(before[variant], edit).toEqual(expect.arrayContaining(ids))
+        // Another outcome and other faults have a picture of their own.
+        const isSameSubject =
+          run.question.measure === opened.question.measure && !changesFaults(opened.scenario, run.scenario)
+        if (isSameSubject) expect(before[variant], edit).toEqual(expect.arrayContaining(ids))
         const [deciding] = timersBehind(run, groups[variant], variant, questionOf(run, groups).measure)
         const runs = groups[variant].periods.some(({ timer }) => timer === deciding)
         if (runs) expect(ids, edit).not.toContain(`timer ${deciding}`)
       }
-      before = after
     }
   },
 )

@@ -10,21 +10,34 @@ import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { findComparedColumns } from '../comparison/ownComparison.ts'
 import { writtenExplanationOf } from '../explanations/written.ts'
 import type { Run } from '../run.ts'
+import { changesFaults } from './comparisonQuestion.ts'
 import { questionOf, timersBehind } from './pictureQuestion.ts'
 
 /** From the least needed. */
 const NEED = { playsNoPart: 0, doesNotExpire: 1, expires: 2, stays: 3 } as const
 
 /** The need of each timer's lane, by `laneKeyOf`. */
-export type LaneNeeds = ReadonlyMap<string, number>
+type LaneNeeds = ReadonlyMap<string, number>
 
 const laneKeyOf = ({ id }: Lane, variant: number): string => `${variant} ${id}`
 
 /** A timer that expires, but does not decide the result, gets a lane only while its variant has fewer timers than this. */
 const USUAL_TIMER_COUNT = 2
 
+/** A run with one group of lanes for each of its variants. */
+type RunWithLanes = { readonly run: Run; readonly groups: readonly LaneGroup[] }
+
+/**
+ * Returns the keys of the lanes to leave out. After edits of values, the picture has all lanes that it had `before` them.
+ * Other faults have other causes, so they get their own lanes.
+ */
+export function listUnneededLanes({ run, groups }: RunWithLanes, before?: RunWithLanes): string[] {
+  if (!before || changesFaults(before.run.scenario, run.scenario)) return [...chooseLeftOutLanes(run, groups).keys()]
+  return [...keepUnneeded(chooseLeftOutLanes(before.run, before.groups), run, groups).keys()]
+}
+
 /** Returns the lanes to leave out, each with its need. A variant keeps its most needed timer, except in a comparison. */
-export function chooseLeftOutLanes(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
+function chooseLeftOutLanes(run: Run, groups: readonly LaneGroup[]): LaneNeeds {
   const needs = laneNeedsOf(run, groups)
   // A timer that decides nothing still has a grip to try. A comparison has its values in the table.
   const leastTimerCount = findComparedColumns(run.scenario) ? 0 : 1
@@ -41,7 +54,7 @@ export function chooseLeftOutLanes(run: Run, groups: readonly LaneGroup[]): Lane
 }
 
 /** Returns those of the lanes that were left out before an edit which the edited run has not made important. */
-export function keepUnneeded(leftOut: LaneNeeds, run: Run, groups: readonly LaneGroup[]): LaneNeeds {
+function keepUnneeded(leftOut: LaneNeeds, run: Run, groups: readonly LaneGroup[]): LaneNeeds {
   const needs = laneNeedsOf(run, groups)
   const isUnneeded = ([key, needBefore]: [string, number]): boolean =>
     (needs.get(key) ?? needBefore) <= Math.max(needBefore, NEED.doesNotExpire)

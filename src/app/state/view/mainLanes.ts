@@ -1,9 +1,8 @@
 // The lanes that the lab's picture has until the user asks for more.
 //
-// They are those of the scenario before the user's edits (laneNeeds.ts), and the lane of each timer that now expires or
-// decides the result.
+// laneNeeds.ts chooses them from the present run and from the one before the user's edits.
 
-import { chooseLeftOutLanes, keepUnneeded, withoutLanes } from '../../../analysis/results/picture/laneNeeds.ts'
+import { listUnneededLanes, withoutLanes } from '../../../analysis/results/picture/laneNeeds.ts'
 import type { TimelineLanes } from '../../../analysis/results/picture/timelineLanes.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -23,8 +22,8 @@ export function listLeftOutLanes(state: AppState): string[] {
   const lanes = visibleLanes(state)
   // A lane that came or went during a gesture would move the picture under the pointer.
   if (last?.picture === picture && (gesture || last.lanes === lanes)) return last.leftOut
-  const leftOutBefore = chooseLeftOutLanes(before.run, visibleLanes(before).groups)
-  last = { picture, lanes, leftOut: [...keepUnneeded(leftOutBefore, run, lanes.groups).keys()] }
+  const opened = { run: before.run, groups: visibleLanes(before).groups }
+  last = { picture, lanes, leftOut: listUnneededLanes({ run, groups: lanes.groups }, opened) }
   return last.leftOut
 }
 
