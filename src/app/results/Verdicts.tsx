@@ -54,16 +54,13 @@ export function EditCost({ isEditable }: Pick<Props, 'isEditable'>) {
   const line = listVerdictLines(answer ?? beforeAnyRuns(comparison)).find(({ label }) => label === 'Cost')
   if (!line) return null
   const { side, column } = line
-  // The picture has the same faults, and its one run can have another figure.
-  const isOfOwnFaults = side?.kind === 'measured' && side.situation === OWN
+  // The picture below this line has other figures, even if it has the same faults.
+  const remark = side?.kind === 'measured' && (side.situation === OWN ? ', in a typical run' : ' (not drawn here)')
   const canOpen = answer && isEditable && side?.kind === 'measured'
   const open = canOpen ? () => openEditLine(comparison, answer, { ...side, column }) : undefined
   return (
     <p className="verdicts of-edit">
-      <Line
-        line={isOfOwnFaults ? { ...line, qualifier: `${line.qualifier}, in a typical run` } : line}
-        onClick={open}
-      />
+      <Line line={remark ? { ...line, qualifier: line.qualifier + remark } : line} onClick={open} />
     </p>
   )
 }
