@@ -3,7 +3,7 @@
 
 import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
-import { SPACINGS, type Spacing, TIGHT_SPACING, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
+import { ROOMY_SPACING, SPACINGS, type Spacing, TIGHT_SPACING, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
 import type { Room } from '../state/state.ts'
 
@@ -21,12 +21,12 @@ export function fitOf({ groups, faults }: TimelineLanes, room: Room | undefined)
   if (!room || (room.isNarrow && !room.isPresented)) return { spacing: USUAL_SPACING, hidesState: false }
   // Details that the user unfolds scroll, so that the lanes above them stay in place.
   const measured = groups.map((group) => withLanesWhere(group, (lane) => !lane.isUnfolded))
-  const findSpacing = (height: number): Spacing | undefined =>
-    SPACINGS.find(
-      (spacing) => layoutOf(measured, { faults, header: 0, spacing, narrow: room.isNarrow }).height <= height,
-    )
-  // The lanes move closer together if that brings the state machines into view.
-  const spacing = findSpacing(room.height - (room.below ?? 0)) ?? findSpacing(room.height)
+  const fits = (spacing: Spacing): boolean => {
+    // The roomiest spacing gives way to the state machines. The usual one does not, because the tightest is harder to read.
+    const height = spacing === ROOMY_SPACING ? room.height - (room.below ?? 0) : room.height
+    return layoutOf(measured, { faults, header: 0, spacing, narrow: room.isNarrow }).height <= height
+  }
+  const spacing = SPACINGS.find(fits)
   return { spacing: spacing ?? TIGHT_SPACING, hidesState: !spacing && room.isPresented === true }
 }
 

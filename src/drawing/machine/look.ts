@@ -52,7 +52,8 @@ export function drawState(
   palette: Palette,
 ): Shape[] {
   const isCurrent = state === step.state
-  const { fill, ink, stroke } = colorsOf(isCurrent ? step.tone : 'plain', palette)
+  const quiet = { ...colorsOf('plain', palette), ink: palette.ink2, stroke: palette.line }
+  const { fill, ink, stroke } = isCurrent ? colorsOf(step.tone, palette) : quiet
   const top = box.y + (box.height - (lines.length - 1) * LINE) / 2
   const names = lines.map((line, n) =>
     text(
