@@ -4,6 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest'
 import { chooseMainMeasure } from '../../src/analysis/results/mainMeasure.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyIn } from '../../src/analysis/results/story/story.ts'
+import { leavesOutCycles } from '../../src/analysis/results/view.ts'
 import { countedAt } from '../../src/analysis/results/waits/extent.ts'
 import { partsOf } from '../../src/analysis/results/waits/wait.ts'
 import { edit, endGesture } from '../../src/app/state/edits.ts'
@@ -13,7 +14,7 @@ import { appState, initialAppState, setAppState } from '../../src/app/state/stat
 import { applyNamedInput } from '../../src/app/state/typing.ts'
 import { fitOfferIn, fitResult } from '../../src/app/state/view/fitResult.ts'
 import { applyView } from '../../src/app/state/view/storedView.ts'
-import { setVisibleRange, showPicture, visibleRange } from '../../src/app/state/view/view.ts'
+import { setVisibleRange, showPicture, showsMinimap, visibleRange } from '../../src/app/state/view/view.ts'
 import { joinRanges, lengthOf } from '../../src/base/core/range.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
@@ -63,7 +64,12 @@ function instantsOfResult(run, variant: number): number[] {
 function expectResultInView(): boolean {
   const compared = comparedIn(shown(), appState().view.chosen.compared)
   const instants = compared.flatMap((n) => instantsOfResult(shown(), n))
-  expect(instants.filter((at) => at < axis().from || at > axis().to)).toEqual([])
+  // Of many elections, the picture has those around a fault, and the overview has the first one.
+  const isAroundFault =
+    showsMinimap(appState()) &&
+    leavesOutCycles(shown(), compared, axis()) &&
+    shown().scenario.world.faults.some(({ at }) => axis().from <= at && at <= axis().to)
+  if (!isAroundFault) expect(instants.filter((at) => at < axis().from || at > axis().to)).toEqual([])
   return instants.length > 0
 }
 

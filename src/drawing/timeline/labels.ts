@@ -171,7 +171,7 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 
 /** A word that can stand for its label: `follower of broker 1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
 const KEY_WORD =
-  /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|(?<=^assigned to )consumer \d+|(?<=\(\) )blocks|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
+  /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|(?<=^assigned to )consumer \d+|(?<=\(\) )blocks|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^(?:consumer|controller) )\d+$|^\d+(?=\. )/
 
 /** Returns the forms of a label from longest to shortest: with all its details, with fewer, and then its key word. */
 export const labelFormsOf = memoize((label: Label): readonly string[] => {
@@ -180,5 +180,6 @@ export const labelFormsOf = memoize((label: Label): readonly string[] => {
   const word = short ?? KEY_WORD.exec(labelText(label))?.[0]
   // A short name can leave room for the details.
   if (short && details.length > 0) forms.push([short, ...details].join(', '))
-  return word ? [...forms, name, word] : [...forms, name]
+  const keyOfShort = short && KEY_WORD.exec(short)?.[0]
+  return [...forms, name, ...(word ? [word] : []), ...(keyOfShort ? [keyOfShort] : [])]
 })

@@ -77,15 +77,18 @@ export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compar
 
 function chooseRange(run: StoredRun, compared: Compared, preferred: PreferredAxis, openedRun: Run): Range {
   const isSameSubject = describeSubject(run) === preferred.subject
-  const hasOtherFaults = isSameSubject && changesFaults(openedRun.scenario, run.scenario)
-  // The trouble after a new fault can repeat, and a few of its cycles are then needed to follow it.
-  const hasNewCycles = hasOtherFaults && run.variants.some(({ opens }, n) => compared.includes(n) && opens?.cycles)
-  const keepsStart = isSameSubject && !hasNewCycles
-  const start = keepsStart ? preferred.visible : rangeWithin(initialRange(run, compared), run.until)
-  const shorterRange = hasOtherFaults ? findShorterRange(run, compared, lengthOf(start)) : undefined
+  const hasOtherFaults = changesFaults(openedRun.scenario, run.scenario)
+  const findOwnRange = (): Range => rangeWithin(initialRange(run, compared), run.until)
+  // The trouble after a new fault can repeat. Its own range then has a few cycles, which are large enough to follow.
+  const hasCycles = run.variants.some(({ opens }, variant) => compared.includes(variant) && opens?.cycles)
+  if (hasCycles && hasOtherFaults) return findOwnRange()
+
+  const start = isSameSubject ? preferred.visible : findOwnRange()
+  const mayRefit = isSameSubject && hasOtherFaults
+  const shorterRange = mayRefit ? findShorterRange(run, compared, lengthOf(start)) : undefined
   if (shorterRange) return shorterRange
 
-  const faultEnds = hasOtherFaults ? listEndsOfOwnFaults(run, compared) : []
+  const faultEnds = mayRefit ? listEndsOfOwnFaults(run, compared) : []
   const instants = [...listResultInstants(run, compared), ...faultEnds, ...listMovedFaultInstants(run, openedRun)]
   const isAsOpened = run.traces.every(({ digest }, variant) => digest === openedRun.traces[variant]?.digest)
   return isAsOpened ? start : widenRange(start, instants, run.until)
