@@ -66,19 +66,23 @@ function describeForcedRun(run: Run, compared: Compared, forced: ForcedChoice): 
   const id = chooseMainMeasure(run)
   const variants = listCompared(compared)
   const write = createRunsWriter(labOf(run.scenario).measures[id], isInMillis(run, id))
-  const results: { readonly range: string; readonly clause: string }[] = []
+  const results: { readonly cell: string; readonly range: string; readonly clause: string }[] = []
+  let typical = run
   for (const variant of variants) {
     const distribution = run.analysis && distributionOf(run, id, variant)
     if (!distribution) continue
     const cell = write(distribution.runs)
     const range = variants.length > 1 ? `${cell} ${phraseOf(run.scenario, variant, compared)}` : cell
-    const typical = withReading(run, id, variant, distribution.typical.reading)
+    typical = withReading(typical, id, variant, distribution.typical.reading)
     results.push({
+      cell,
       range,
       clause: isAmountText(cell) ? `the result is ${range}` : stateMeasure(typical, id, compared, [variant]),
     })
   }
   if (results.length === 0) return `${forced.text} A real client picks at random.`
+  const areAlike = results.length > 1 && results.every(({ cell }) => cell === results[0].cell && !isAmountText(cell))
+  if (areAlike) return `${forced.text} With Kafka’s random order, ${stateMeasure(typical, id, compared, variants)}.`
   const areAmounts = results.every(({ range }) => isAmountText(range))
   const clauses = results.map(({ range, clause }, position) => (areAmounts && position > 0 ? range : clause))
   return `${forced.text} With Kafka’s random order, ${clauses.join(', and ')}.`

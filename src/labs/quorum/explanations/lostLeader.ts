@@ -217,7 +217,7 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
   if (waitsForTimeout)
     return {
-      text: 'Nobody wins the first election, so they vote again after an election timeout.',
+      text: 'Several candidates split the votes, so they vote again after an election timeout.',
       timers: ['election'],
     }
   return { text: `At first, several candidates split the votes, so ${winner} wins only the second election.` }
