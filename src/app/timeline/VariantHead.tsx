@@ -1,5 +1,6 @@
 // The head of a variant in the lab. Its name opens the variant's menu, and a figure leads to its Why.
 
+import { findComparedColumns } from '../../analysis/results/comparison/ownComparison.ts'
 import { type HeadOptions, headTitleOf } from '../../analysis/results/headline/heads.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
@@ -28,11 +29,13 @@ export function VariantHead({ run, isEditable, hasResultLane, at, ...form }: Pro
   // The figures sum up the whole run, unless the head is for one instant, as in Cluster.
   const isResultPale = useAppState((state) => at === undefined && paleAfterIn(state) < Infinity)
   const TitleIfDrawn = isEditable ? MenuButton : undefined
+  const hasTable = findComparedColumns(run.scenario) !== undefined
+  const options = { hasResultLane, hasTable, at, was, hidesResult }
   const band = (
     <Band
       {...form}
       isResultPale={isResultPale}
-      {...bandContentOf(analysis ? { ...run, analysis } : run, form.variant, { hasResultLane, at, was, hidesResult })}
+      {...bandContentOf(analysis ? { ...run, analysis } : run, form.variant, options)}
       Title={form.isLine ? DrawButton : TitleIfDrawn}
       onExplain={explain}
     />

@@ -51,7 +51,7 @@ test('a head leaves the counts to the table', () => {
   const snapshot = snapshotWith(linked('session and heartbeat'))
   expect(snapshot.readings[0].rebalances.value).toBeGreaterThan(0)
   for (const variant of snapshot.drawn) {
-    const { figures, remark } = headContentOf(snapshot, variant, { hasResultLane: true })
+    const { figures, remark } = headContentOf(snapshot, variant, { hasResultLane: true, hasTable: true })
     expect([...figures.flatMap(({ words }) => words), remark].join()).not.toMatch(/rebalance|twice|removed/)
   }
 })

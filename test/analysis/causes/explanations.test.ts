@@ -15,7 +15,7 @@ const REQUEST = 'controller.quorum.request.timeout.ms'
 test.each([
   [
     'majority-down',
-    /restarts at 31 s.*needs 2 of the 3 controllers \(controllers\), and that many cannot work together again until 31 s/,
+    /restarts at 31 s.*needs 2 of the 3 controllers, and that many cannot work together again until 31 s/,
   ],
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],

@@ -21,7 +21,7 @@ test('a quorum without a majority has no leader and no margin, in every format',
     { text: 'never ends' },
   ])
   expect(lines.flatMap(({ cells }) => cells[1].mark ?? [])).not.toContain('better')
-  expect(reason).toMatch(/needs 2 of the 3 controllers \(controllers\), but only one is running/)
+  expect(reason).toMatch(/needs 2 of the 3 controllers, but only one is running/)
   for (const { measures } of variants) expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
   for (const format of ['text', 'csv'])
     expect((await runFile('majority-lost', '--format', format)).stdout).not.toMatch(/1498|ms margin|margin of \d/)

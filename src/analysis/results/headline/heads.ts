@@ -9,7 +9,6 @@ import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { findComparedColumns } from '../comparison/ownComparison.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
 import { columnNameOf } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -40,6 +39,8 @@ export type HeadContent = {
 export type HeadOptions = {
   /** A lane below the head draws the result, so the head leaves it out. */
   readonly hasResultLane?: boolean | undefined
+  /** The table of a comparison is on the same screen, so the head leaves its counts to that. */
+  readonly hasTable?: boolean | undefined
   /** The cursor's time in ms, if the figures are those that the run has reached by then. */
   readonly at?: number | undefined
   /** The baseline run, which is the one before the user's edits. */
@@ -87,10 +88,10 @@ function shownReleaseOf({ variants, world }: Scenario, variant: number): string 
 
 /** Returns the figure of the main measure, and then those of the variant's other problems. */
 export function headFiguresOf(run: Run, variant: number, options: HeadOptions): HeadFigure[] {
-  const { hasResultLane, at, was: baselineRun } = options
+  const { hasResultLane, hasTable, at, was: baselineRun } = options
   // A result's lane already draws the main measure, so the head then has only the other problems.
   const otherProblems = otherOutcomesOf(run, variant)
-  if (hasResultLane) return otherProblems.filter((problem) => !isLeftToTable(run, variant, problem))
+  if (hasResultLane) return otherProblems.filter((problem) => !hasTable || !isLeftToTable(run, variant, problem))
 
   const mainFigure: HeadFigure = { ...writeHeadFigure(run, variant, chooseMainMeasure(run), at), isMain: true }
   if (at === undefined) {
@@ -109,7 +110,7 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
 /** Returns whether a problem is a count that the table of a comparison has. Work that fails or is lost stays in the head. */
 function isLeftToTable({ scenario, readings }: Run, variant: number, { id, isFailure }: OutcomeText): boolean {
   if (isFailure || readings[variant][id]?.severity === 'failure') return false
-  return labOf(scenario).measures[id].unit === 'count' && findComparedColumns(scenario) !== undefined
+  return labOf(scenario).measures[id].unit === 'count'
 }
 
 /** Returns the name of a measure and its value at an instant, or else its final value. */
@@ -121,9 +122,9 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 }
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
-function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
+function writeRemark(run: Run, variant: number, { hasResultLane, hasTable }: HeadOptions): string {
   // The other heads of a comparison have no counts that this one could deny.
-  if (hasResultLane && findComparedColumns(run.scenario)) return describeNoFailure(run, variant)
+  if (hasResultLane && hasTable) return describeNoFailure(run, variant)
   if (hasResultLane) return describeNoFailure(run, variant) || describeAvoidedCount(run, variant)
 
   // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
