@@ -183,7 +183,7 @@ for (const [system, id, name] of sampledInputs([
     const places = () =>
       placesOf(
         page,
-        '.cluster-picture > text:text-matches("^(n[1-3]|Broker [23]|Consumer [1-3]|Client|Producer|Coordinator)$")',
+        '.cluster-picture > text:text-matches("^(Controller [1-3]|Broker [23]|Consumer [1-3]|Client|Producer|Coordinator)$")',
       )
     await expect.poll(time).toBeGreaterThan(500)
     const before = await places()

@@ -38,7 +38,7 @@ test('a click selects a message, and the link and the embed show the same view',
 
 test('all messages scroll, follow the visible range, and stay in the link', async ({ page }) => {
   await openMessages(page, 'c1.short-fetch.1')
-  const arrows = diagram(page).getByRole('button', { name: / from n\d to n\d/ })
+  const arrows = diagram(page).getByRole('button', { name: / from controller \d to controller \d/ })
   await expect(arrows).toHaveCount(2)
   await page.getByRole('button', { name: 'Show all messages' }).click()
   await expect.poll(() => arrows.count()).toBeGreaterThan(20)

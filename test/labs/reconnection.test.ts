@@ -45,7 +45,7 @@ test('a new leader does not count as working while its followers cannot connect 
   for (let seed = 1; seed <= 9; seed++) {
     const [{ events, measures }] = run(quorumWithoutMajority(55_000, { seed }), { events: true }).variants
     const fetch = events.find(
-      ({ at, text }) => at > CUT_AT + 55_000 && /^(n\d) receives Fetch \d+ from (?!\1)/.test(text),
+      ({ at, text }) => at > CUT_AT + 55_000 && /^(controller \d) receives Fetch \d+ from (?!\1)/i.test(text),
     )
     expect(measures.leaderless.value, `seed ${seed}`).toBeGreaterThanOrEqual(fetch.at - CUT_AT - 4)
   }

@@ -24,7 +24,7 @@ import { shortResultsOf } from '../results/headline/shortResults.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import { chooseMainMeasure, comparedOf } from '../results/mainMeasure.ts'
 import { isProblem } from '../results/measures.ts'
-import { isCaveatOrCoverage, isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
+import { HARM, isCaveatOrCoverage, isOfHeadline, LOSS, type Note, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { endsTooEarly, isOutcomeKnown } from '../results/notes/runLength.ts'
@@ -57,7 +57,7 @@ export function reportOf(drawnRun: AnsweredRun, { events }: ReportOptions = {}):
   const table = withPlainSpaces(answerOfAllVariants(drawnRun))
   const headline = drawnRun.comparison ? formatVerdicts(table) : headlineText(headlineOf(drawnRun, compared))
   const answer = writtenTextsOf(drawnRun, compared).join(' ')
-  const headlineNotes = select(isOfHeadline)
+  const headlineNotes = select((note) => isOfHeadline(note) || note.id === HARM || note.id === LOSS)
   const short = shortResultsOf(run)
   const [note] = select(({ id }) => id === 'length')
   return {

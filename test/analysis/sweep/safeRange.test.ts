@@ -71,7 +71,7 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
       ['elections=0'],
     )
     expect(safe[0].from).toBe(1541)
-    expect(variants[0].remarks[0]).toMatch(/with n[23] as the leader/)
+    expect(variants[0].remarks[0]).toMatch(/with controller [23] as the leader/)
   })
 })
 

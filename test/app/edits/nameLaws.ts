@@ -43,9 +43,9 @@ function lackingFaults(title: string, scenario): string[] {
   const faults = scenario.variants.flatMap((_, variant) => faultsIn(scenario, variant))
   const hosts = faults.flatMap((fault) => {
     const subject = nameFaultSubject(fault, scenario.world.nodes, scenario.lab)
-    return fault.peer === undefined ? [subject] : [subject, `n${fault.peer + 1}`]
+    return fault.peer === undefined ? [subject] : [subject, `controller ${fault.peer + 1}`]
   })
-  const namedHosts = title.match(/\b(broker \d+|consumer \d+|n\d+)\b/g) ?? []
+  const namedHosts = title.match(/\b(broker \d+|consumer \d+|controller \d+)\b/g) ?? []
   const labels = faults.map(({ kind }) => faultKindOf(scenario, kind).label.toLowerCase())
   // "Closes" is a part of "closes without leaving".
   const otherLabels = Object.values(labOf(scenario).faults)

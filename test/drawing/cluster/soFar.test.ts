@@ -138,8 +138,8 @@ test('a run is made long enough for the kernel to give up, and only once', () =>
 })
 
 test.each([
-  ['break-quorum', 'stop', /^n[23]$/],
-  ['break-quorum', 'pause', /^n[23]$/],
+  ['break-quorum', 'stop', /^controller [23]$/],
+  ['break-quorum', 'pause', /^controller [23]$/],
   ['break-group', 'crash', /^(the group|consumer [23])$/],
   ['break-cluster', 'pause', /^producer’s connection to broker 1$/],
   ['break-producer', 'black hole', /^connection to broker 1$/],
