@@ -304,8 +304,7 @@ function describeStepDown(trace: Trace, node: number, event: EventIndex): string
   const cause = causeOf(trace, event)
   const isAskedToVote = hasKind(trace, cause, ARRIVED) && wordAt(trace, cause, 'message') === 'Vote'
   if (!isAskedToVote) return `${capitalize(leader)} learns that a new election has begun, and steps down.`
-  const candidate = raftNodeName(trace, fieldOf(trace, cause, 'from'))
-  return `${capitalize(candidate)} asks ${leader} for its vote in a new election, so ${leader} steps down.`
+  return `Asked for its vote, ${leader} steps down.`
 }
 
 /** Returns the split vote of an election that nobody wins. Only candidates that can reach a majority count. */
@@ -367,6 +366,6 @@ function describeFailedElections(count: number): string {
 }
 
 function describeLaterWin(name: string, electionCount: number): string {
-  if (electionCount === 1) return `After one more election, ${name} becomes the leader.`
-  return `After ${electionCount} more elections, ${name} becomes the leader.`
+  if (electionCount === 1) return `After one more election, ${name} leads.`
+  return `After ${electionCount} more elections, ${name} leads.`
 }
