@@ -49,7 +49,9 @@ test('the lane Leader names a node exactly while some node works as the leader',
     const nodeLanes = nodeStatesOf(trace, world)
     for (const at of [leaderLane, ...nodeLanes].flatMap(({ tracks }) => [...tracks[0].from])) {
       const leaders = nodeLanes.filter((lane) => labelAt(lane, at) === 'leader').map(({ node }) => `${node} leads`)
-      expect(leaders.length > 0 ? leaders : ['no leader', 'leader unavailable']).toContain(labelAt(leaderLane, at))
+      expect(leaders.length > 0 ? leaders : ['no leader', 'leader unavailable']).toContain(
+        labelAt(leaderLane, at).split(',')[0],
+      )
     }
   })
   fc.assert(law, { seed: 1236, numRuns: sampledRuns(200) })

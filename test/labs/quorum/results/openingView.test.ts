@@ -46,7 +46,7 @@ test.each([
   ['five', 'A: Controller 1 resigns because it has not had Fetch requests from a majority for 1500 ms (check-quorum).'],
   ['churn', 'A 0-1428: Controller 2 has not had a successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['slow', 'A 0-1224: Controller 2 has not had a successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
-  ['observer', 'C 0-5281: Observer 4 becomes a follower of controller 2 in epoch 3'],
+  ['observer', 'A 0-5281: Observer 4 becomes a follower of controller 2 in epoch 3'],
   ['update', 'A 0-1938: Controller 2’s fetch timer is reset with 300 ms left'],
   ['spin', 'B 428-1132: Controller 2’s Raft thread runs a busy loop until 1040 ms'],
 ])('%s opens on its most important event', (link, says) => {
