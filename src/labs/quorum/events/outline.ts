@@ -16,7 +16,6 @@ import {
   causeOf,
   type EventIndex,
   eventsOfKind,
-  fieldOf,
   hasKind,
   hasRule,
   NO_EVENT,
