@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import type { Machine } from '../../analysis/results/machine.ts'
-import { findTimeoutMark } from '../../analysis/results/machineMark.ts'
+import { findTimeoutMark } from '../../analysis/results/picture/machineMark.ts'
 import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
 import { drawMarkedMachine, fitMachines } from '../../drawing/machine/markedMachine.ts'
 import { rem } from '../controls/rem.ts'

@@ -1,7 +1,7 @@
 // The state machines below the timeline, for the examples and for generated scenarios.
 
 import { expect, test } from 'vitest'
-import { findTimeoutMark } from '../../../src/analysis/results/machineMark.ts'
+import { findTimeoutMark } from '../../../src/analysis/results/picture/machineMark.ts'
 import { machinesIn, storyMomentOf, transitionOf } from '../../../src/analysis/results/shownMachine.ts'
 import { storyIn } from '../../../src/analysis/results/story/story.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'

@@ -3,14 +3,14 @@
 // If a broker is offline, Kafka 2.6 leaves CONNECTING by "kernel timeout, 127 s", and Kafka 4.4 by "setup timeout, 10 s".
 // A variant in which no timeout decides marks that of the other variant, such as "fetch timeout of 1 s not reached".
 
-import { memoize } from '../../base/core/memoize.ts'
-import { causeOf } from '../../base/core/trace/trace.ts'
-import type { Machine, MachineStep, TimeoutMark } from './machine.ts'
-import { limitOf } from './picture/captionSlots.ts'
-import { findDecidingTransition, MAX_CAUSES } from './shownMachine.ts'
-import { milestonesIn, type TimedPeriod } from './story/milestones.ts'
-import { isStepBased } from './text/instantText.ts'
-import type { ShownRun } from './view.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { causeOf } from '../../../base/core/trace/trace.ts'
+import type { Machine, MachineStep, TimeoutMark } from '../machine.ts'
+import { findDecidingTransition, MAX_CAUSES } from '../shownMachine.ts'
+import { milestonesIn, type TimedPeriod } from '../story/milestones.ts'
+import { isStepBased } from '../text/instantText.ts'
+import type { ShownRun } from '../view.ts'
+import { limitOf } from './captionSlots.ts'
 
 type VariantAtStep = { readonly variant: number; readonly machine: Machine; readonly step: MachineStep }
 
