@@ -222,7 +222,7 @@ test('a wait that never ends is no figure in the note about a forced order', asy
   const faults = [0, 1, 2].map((node) => ({ ...scenario.world.faults[0], node }))
   await openLinked(encode({ ...scenario, preset: link, world: { ...scenario.world, faults } }))
   const { notes } = read(settleTable())
-  expect(notes).toContain('With Kafka’s random order, the client ')
+  expect(notes).toContain('With Kafka’s random order, in both variants, the client ')
   expect(notes).not.toContain('is never ends')
 })
 

@@ -110,5 +110,6 @@ test('the headline of a group counts each partition that no card reads', () => {
 test('the reason of an election names each voter that asks for votes', () => {
   for (const { nodes, answer } of screensOf('break-quorum').filter(({ timer }) => timer))
     for (const { node, card } of nodes)
-      if (!card.fault && /Candidate|Prospective/.test(card.status)) expect(answer).toMatch(new RegExp(`controllers? (\\d and )?${node.name.at(-1)}`, 'i'))
+      if (!card.fault && /Candidate|Prospective/.test(card.status))
+        expect(answer).toMatch(new RegExp(`controllers? (\\d and )?${node.name.at(-1)}`, 'i'))
 })

@@ -19,7 +19,7 @@ import { createRunsWriter, isAmountText } from '../outcomes/cell.ts'
 import { distributionOf, formatShare } from '../outcomes/distribution.ts'
 import { markOf } from '../outcomes/marks.ts'
 import { delayOfFault } from '../outcomes/tableRuns.ts'
-import type { Compared } from '../result.ts'
+import type { Compared, Results } from '../result.ts'
 import type { Run } from '../run.ts'
 import { DRAWN, type Note, type NoteAction } from './note.ts'
 
@@ -67,7 +67,7 @@ function describeForcedRun(run: Run, compared: Compared, forced: ForcedChoice): 
   const variants = listCompared(compared)
   const write = createRunsWriter(labOf(run.scenario).measures[id], isInMillis(run, id))
   const results: { readonly cell: string; readonly range: string; readonly clause: string }[] = []
-  let typical = run
+  let typical: Results = run
   for (const variant of variants) {
     const distribution = run.analysis && distributionOf(run, id, variant)
     if (!distribution) continue
