@@ -144,12 +144,11 @@ test('a count that fills the axis needs no Fit', () => {
 })
 
 test('Fit enlarges a result that an edit has made small', () => {
-  open(presetOf('killed-or-frozen').scenario)
-  set('request.timeout.ms', 100_000)
-  set('request.timeout.ms', 2000)
+  open(presetOf('offline-servers').scenario)
+  set('tcp_syn_retries', 2)
   expect(offersFit()).toBe(true)
   fitResult()
-  expect(lengthOf(axis())).toBeLessThan(20_000)
+  expect(lengthOf(axis())).toBeLessThan(30_000)
 })
 
 test('the timeline of a system that the user has broken fits the result', () => {

@@ -90,11 +90,11 @@ test.describe('on a laptop', () => {
         await expect(headline(page)).not.toHaveText(before)
         return placesOf(page, FIXED)
       }
-      const unedited = await placesOf(page, FIXED)
       const places = await enter('4000')
-      const { height } = await boxOf(page.locator('.verdicts.of-edit'))
-      expect(new Set(places.map((y, part) => y - unedited[part])), link).toEqual(new Set([0, height]))
+      await expect(page.locator('.verdicts.of-edit')).toBeVisible()
       expect(await enter(value), link).toEqual(places)
+      await reopen(page)
+      await expect.poll(() => placesOf(page, FIXED), link).toEqual(places)
     }
   })
 

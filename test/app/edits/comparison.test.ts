@@ -54,13 +54,15 @@ test('a value that is typed into an identical proposal chooses the measure', () 
   expect(measure()).toBe('leaderless')
 })
 
-test('a slider keeps the measure, and so does the link', () => {
+test('a slider keeps the measure until the table has chosen, and the link has that choice', () => {
   propose({})
   setFetchTimeout(5000, nextGesture())
   endGesture()
   expect(measure()).toBe('elections')
+  settleTable()
+  expect(measure()).toBe('leaderless')
   openOwnLink()
-  expect(measure()).toBe('elections')
+  expect(measure()).toBe('leaderless')
 })
 
 test('another value of a compared setting keeps the measure, and so does an edit of a fault', () => {

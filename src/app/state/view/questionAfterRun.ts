@@ -49,7 +49,7 @@ export function questionFor(run: StoredRun, { reason, gesture, restored }: RunOr
   const hasSameChoice = !question?.isPinned || question.measure === openedRun.question?.measure
   const start = question?.isPinned ? question : withoutPin(openedRun.question)
   const hasSameMeasure = openedRun.scenario.measure === run.scenario.measure
-  if (isAsOpened && hasSameChoice && hasSameMeasure) return questionOf({ ...run, question: start }, groups)
+  if (isAsOpened && hasSameChoice && hasSameMeasure) return asKept(questionOf({ ...run, question: start }, groups))
 
   const runBeforeEdits = { ...openedRun, question: start }
   const kept = withAddedTimers(questionAfterEdit(runBeforeEdits, run, groups), question?.added)
@@ -79,12 +79,12 @@ function needsNewMeasure(openedRun: Run, run: AskedRun): boolean {
 const changesSubject = ({ scenario: before }: Run, { scenario: after }: Run): boolean =>
   changesFaults(before, after) || changesDifferences(before, after)
 
-/** After a new value, the table is likely to choose the last measure again. So that stays until the table is complete. */
+/** After a new value, the table is likely to choose the last measure again. So that stays until then, unless it was a guess. */
 function holdUntilTable(run: AskedRun, lastRun: Run, compared: Compared): PictureQuestion {
   const guess = run.question
-  const measure = lastRun.question?.measure ?? guess.measure
+  const { measure, isOpen } = lastRun.question ?? guess
   const awaitsTable = !guess.isPinned && !guess.moments && isOwnScenario(run.scenario, compared)
-  if (!awaitsTable || measure === guess.measure || changesSubject(lastRun, run)) return guess
+  if (!awaitsTable || isOpen || measure === guess.measure || changesSubject(lastRun, run)) return guess
   return { ...chooseQuestionOfOutcome(run, listLaneGroups(run), compared, measure), guess }
 }
 
