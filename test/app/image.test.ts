@@ -101,8 +101,9 @@ test('the lane of state fills the axis that an edit has kept', async () => {
 })
 
 test('the command reads the question of a link', async () => {
-  const link =
-    'c1.e.broker-dies.1&until=20000&f1=kill,1,2000&question=leaderless,replica-lag&title=&v1.min.insync.replicas=.c72e4f1a'
+  const link = withChecksum(
+    'c1.e.broker-dies.1&until=20000&f1=kill,1,2000&question=leaderless,,replica-lag&title=&v1.min.insync.replicas=',
+  )
   open(decode(link).scenario)
   expect(await expectSameImage()).toMatch(/no working leader for 8\.9 s.*Replica lag/)
 })

@@ -5,10 +5,11 @@ import type { TableRuns } from '../../analysis/results/analysis.ts'
 import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { chooseQuestionOfOutcome, withGuess } from '../../analysis/results/picture/comparisonQuestion.ts'
 import { hasChosenMoment } from '../../analysis/results/story/defaultSelection.ts'
+import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import { comparedIn } from './results.ts'
 import { redraw } from './run.ts'
 import { isPresenting } from './shownRoute.ts'
-import { appState } from './state.ts'
+import { appState, type StoredRun } from './state.ts'
 import { listLaneGroups } from './view/question.ts'
 import { drawnIndexOf } from './view/redraw.ts'
 
@@ -29,9 +30,10 @@ export function followTable(tableRuns: TableRuns, { index, measure }: DrawnChoic
   // The run that the user is looking into counts as their choice.
   if (playing || hasChosenMoment(run, compared, view.chosen))
     return redraw({ index: drawnIndexOf(run), isClicked: true })
-  return redraw({
-    index,
-    isClicked: false,
-    ask: (drawn) => chooseQuestionOfOutcome(withGuess(drawn), listLaneGroups(drawn), compared, measure),
-  })
+  function ask(drawn: StoredRun): PictureQuestion {
+    const guessed = withGuess(drawn)
+    const chosen = chooseQuestionOfOutcome(guessed, listLaneGroups(drawn), compared, measure)
+    return guessed.question && guessed.question !== chosen ? { ...chosen, guess: guessed.question } : chosen
+  }
+  return redraw({ index, isClicked: false, ask })
 }

@@ -12,7 +12,7 @@ export type PictureQuestion = {
   readonly isProvisional?: true
   /** Neither a link nor an edit has kept this measure, so the table of results chooses it anew. A link does not store this. */
   readonly isOpen?: true
-  /** This question is only held from the run before an edit. The table chooses as if the run had `guess`. A link does not store it. */
+  /** The question that the run would have without a table, if a table has chosen this one instead. A link does not store it. */
   readonly guess?: PictureQuestion
   /** The user has chosen this measure, so the page never replaces it with a more serious one. */
   readonly isPinned?: true

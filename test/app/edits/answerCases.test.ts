@@ -289,3 +289,10 @@ test('a report has one median for a measure, and the CSV names that measure', as
   const [header, , lastRow] = toCsv(run, {})
   expect([header, lastRow].map((line) => line.split(',').at(-3))).toEqual(['measure', measure])
 })
+
+test('a measure that the table has chosen stays while the next value is tested', async () => {
+  const { run } = await open('rare loss', ({ view, ...scenario }) => scenario)
+  expect([run.question.guess.measure, run.question.measure]).toEqual(['outage', 'lost'])
+  edit((scenario) => inputOf(scenario, 'latency').set(scenario, [0, 1], scenario.world.latency + 1))
+  expect(appState().run.question.measure).toBe('lost')
+})

@@ -54,12 +54,11 @@ test('a value that is typed into an identical proposal chooses the measure', () 
   expect(measure()).toBe('leaderless')
 })
 
-test('a slider keeps the measure until the table has chosen, and the link has that choice', () => {
+test('a slider keeps the measure until it is released, and the link has the new one', () => {
   propose({})
   setFetchTimeout(5000, nextGesture())
-  endGesture()
   expect(measure()).toBe('elections')
-  settleTable()
+  endGesture()
   expect(measure()).toBe('leaderless')
   openOwnLink()
   expect(measure()).toBe('leaderless')

@@ -35,7 +35,7 @@ export function questionForOutcome(run: AskedRun, groups: readonly LaneGroup[], 
   return { ...chooseQuestionOfOutcome(run, groups, compared, measure), isOpen: true }
 }
 
-/** Returns the run with its own question, in place of one that is only held until its table is complete. */
+/** Returns the run with its own question, in place of one that a table has chosen. */
 export function withGuess<Shown extends Run>(run: Shown): Shown {
   return run.question?.guess ? { ...run, question: run.question.guess } : run
 }

@@ -41,7 +41,7 @@ export function questionFor(run: StoredRun, { reason, gesture, restored }: RunOr
     const askedRun = { ...run, question: questionOf({ ...run, question }, groups) }
     const isOpened = reason === 'opened' && !restored
     if (isOpened) return questionOnOpening(askedRun, groups, comparedIn(askedRun, compared), question)
-    return restored ? askedRun.question : asKept(askedRun.question)
+    return askedRun.question
   }
 
   const openedRun = view.fitted.openedRun ?? { ...ownRunOf(lastRun), question }
@@ -79,12 +79,12 @@ function needsNewMeasure(openedRun: Run, run: AskedRun): boolean {
 const changesSubject = ({ scenario: before }: Run, { scenario: after }: Run): boolean =>
   changesFaults(before, after) || changesDifferences(before, after)
 
-/** After a new value, the table is likely to choose the last measure again. So that stays until then, unless it was a guess. */
+/** If the last table has overruled its guess, that for a new value is likely to do the same. So its measure stays until then. */
 function holdUntilTable(run: AskedRun, lastRun: Run, compared: Compared): PictureQuestion {
   const guess = run.question
-  const { measure, isOpen } = lastRun.question ?? guess
+  const measure = lastRun.question?.guess && lastRun.question.measure
   const awaitsTable = !guess.isPinned && !guess.moments && isOwnScenario(run.scenario, compared)
-  if (!awaitsTable || isOpen || measure === guess.measure || changesSubject(lastRun, run)) return guess
+  if (!awaitsTable || !measure || measure === guess.measure || changesSubject(lastRun, run)) return guess
   return { ...chooseQuestionOfOutcome(run, listLaneGroups(run), compared, measure), guess }
 }
 
