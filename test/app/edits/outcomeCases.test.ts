@@ -61,7 +61,7 @@ test('an upgrade lists the default that decides an outcome', async () =>
     ),
   ).toMatchInlineSnapshot(`
     "The log has 4 records out of order today, but none with the proposal
-    Today: Without acks=all, a failed leader loses the records that no follower has fetched yet. The scenario’s own run loses nothing, but a loss is likely if a follower lags.
+    In 1 of 23 runs, the group processes 1 record twice with the proposal.
     Gain: Out of order: 4 → 0, if the leader goes offline
     Typical results of 23 runs.
     Outcome | Today | Proposal
