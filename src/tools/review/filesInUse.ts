@@ -7,14 +7,18 @@
 import { ownerOf } from '../../analysis/results/applied.ts'
 import { mergeEdits } from '../../base/core/mergeEdits.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
+import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { resetSetting } from '../../base/scenario/edit/edit.ts'
 import { openOf, withoutOpenSettings } from '../../base/scenario/edit/openSettings.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { ConfigurationFile, ConfiguredSystem, WithConfigurations } from './configured.ts'
 import { hasCopiedChanges, withCopiedChanges } from './copiedChanges.ts'
 import { withFiles } from './example.ts'
+import { entriesOfProposal, ownProposalOf, withProposal } from './proposal.ts'
 
 /** `components` are those for which the file still counts. */
 export type FileInUse = ConfigurationFile & { readonly components: readonly string[] }
@@ -53,9 +57,9 @@ export function addFiles(
     const counts = file.components.length > 0 ? components.length > 0 : !isGivenAgain
     return counts ? { ...file, components, replaced: [...(file.replaced ?? []), ...newComponents] } : []
   })
-  const forget = (each: Scenario): Scenario => withoutClientSettings(each, newComponents)
+  const forget = (each: Scenario): Scenario => withoutSettingsOf(each, newComponents)
   const earlier = { before: forget(inUse?.before ?? system), after: forget(inUse?.after ?? system) }
-  return applyAgain(forget(system), earlier, [...kept, ...added], read)
+  return withoutOutdatedProposals(system, applyAgain(forget(system), earlier, [...kept, ...added], read))
 }
 
 /** Returns the system as it would be without one of its files. */
@@ -83,12 +87,38 @@ function applyAgain(
   return { ...configured, system: fits ? edited : configured.system, inUse }
 }
 
-/** A client has no other settings than those of its file. A link can have some from a file that this page never saw. */
-function withoutClientSettings(system: Scenario, components: readonly string[]): Scenario {
+/** A proposed value was chosen against today's. So it is dropped if the files have changed that. */
+function withoutOutdatedProposals(before: Scenario, change: FileChange): FileChange {
+  let { system, notes } = change
+  for (const variant of system.variants.keys()) {
+    const proposal = ownProposalOf(system, variant) ?? []
+    const valueIn = (scenario: Scenario, id: string) => inputOf(scenario, id)?.get(scenario, variant)
+    const outdated = proposal.filter(({ id }) => valueIn(before, id) !== valueIn(change.system, id))
+    if (outdated.length === 0) continue
+    const remaining = proposal.filter((entry) => !outdated.includes(entry))
+    system = withProposal(system, variant, remaining.length > 0 ? remaining : undefined)
+    const entries = formatList(entriesOfProposal(outdated))
+    notes = [...notes, `Your proposal no longer has ${entries}, because the files have changed today’s value.`]
+  }
+  return { ...change, system, notes }
+}
+
+/** Returns whether a file of one of these components decides a setting, also by leaving it out. */
+function isDecidedBy(components: readonly string[], system: Scenario, key: string): boolean {
+  const owner = ownerOf(system, key)
+  if (owner === 'producer') return components.includes('producer')
+  if (owner === 'consumers') return components.includes('consumer')
+  const id = settingIdOf(key)
+  const owners = (settingKeys.includes(id) && declaredSetting(id).owners) || []
+  // A topic or a controller without a setting says nothing about the value that the brokers have for it.
+  return owners.includes('broker') ? components.includes('broker') : owners.some((each) => components.includes(each))
+}
+
+/** A component has no other settings than those of its file. A link can have some from a file that this page never saw. */
+function withoutSettingsOf(system: Scenario, components: readonly string[]): Scenario {
   // The first files replace all settings of the example anyway.
   if (system.example) return system
-  const owners = [components.includes('producer') && 'producer', components.includes('consumer') && 'consumers']
-  const isReplaced = (key: string): boolean => owners.includes(ownerOf(system, key))
+  const isReplaced = (key: string): boolean => isDecidedBy(components, system, key)
   const section = componentOf(system.world.workload)
   const keys = system.variants.flatMap(({ config }) => Object.keys(config[section] ?? {})).filter(isReplaced)
   const settled = openOf(system).filter(({ key }) => isReplaced(key))

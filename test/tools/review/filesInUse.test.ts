@@ -11,6 +11,7 @@ import { exampleOf } from '../../../src/tools/review/example.ts'
 import { addFiles, PASTED, removeFile } from '../../../src/tools/review/filesInUse.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
 import { review } from '../../../src/tools/review/labs/failover/system.ts'
+import { ownProposalOf, withProposal } from '../../../src/tools/review/proposal.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../../src/labs/failover/lab.ts'
 
@@ -83,6 +84,32 @@ test('a corrected file also replaces the client of a link, with its rejected val
   expect(openOf(linked.system)).not.toEqual([])
   const corrected = paste(linked, '# producer\nlinger.ms=20')
   expect([valueIn(corrected, 'acks'), openOf(corrected.system), corrected.problems]).toEqual(['all', [], []])
+})
+
+test('a corrected file gives the same settings after a reload as before it', () =>
+  fc.assert(
+    fc.property(files, ([other, first, second]) => {
+      const start = paste(paste(example(), other), first)
+      const linked = { system: decode(encode(start.system)).scenario, inUse: undefined }
+      expect(paste(linked, second).system.variants[0].config).toEqual(paste(start, second).system.variants[0].config)
+    }),
+    { numRuns: sampledRuns(150) },
+  ))
+
+test('a broker’s file without unclean elections turns them off, and a topic’s file does not', () => {
+  const key = 'unclean.leader.election.enable'
+  const linked = { system: paste(example(), `# broker\nnum.partitions=4\n${key}=true`).system, inUse: undefined }
+  const texts = ['# broker\nnum.partitions=4', '# topic\nmin.insync.replicas=2']
+  expect(texts.map((text) => valueIn(paste(linked, text), key))).toEqual([false, true])
+})
+
+test('a file drops the proposed value of a key that it changes, and says so', () => {
+  const { system, inUse } = paste(example(), '# producer\ndelivery.timeout.ms=35000')
+  const linger = { id: 'linger.ms', value: 20 }
+  const proposed = withProposal(system, 0, [{ id: 'delivery.timeout.ms', value: 40_000 }, linger])
+  const corrected = paste({ system: proposed, inUse }, '# producer\ndelivery.timeout.ms=60000')
+  expect(ownProposalOf(corrected.system, 0)).toEqual([linger])
+  expect(corrected.notes.at(-1)).toContain('no longer has delivery.timeout.ms=40000')
 })
 
 test('a text without settings changes nothing', () => {
