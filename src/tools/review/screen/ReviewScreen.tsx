@@ -26,6 +26,7 @@ import { PrintedPictures } from './PrintedPictures.tsx'
 import { Results } from './Results.tsx'
 import { followSystem, useReview } from './state/review.ts'
 import { AssumedSizes } from './system/AssumedSizes.tsx'
+import { OfferedSystem } from './system/OfferedSystem.tsx'
 import { SystemSentences } from './system/SystemSentences.tsx'
 import '../../../app/scenario/scenario.css'
 import './review.css'
@@ -53,6 +54,7 @@ export function ReviewScreen() {
           <strong>{title || 'Your system'}</strong>
           {removedFailureCount > 0 && <span>{formatCount(removedFailureCount, 'failure')} left out</span>}
           <AssumedSizes />
+          <OfferedSystem />
           {review && <Progress review={review} />}
         </div>
         <HeadlineView sentence={writeHeadline(review)} />

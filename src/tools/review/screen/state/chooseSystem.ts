@@ -1,8 +1,7 @@
 // Decides which system "Review a system" opens. A system is a scenario that the review tests against a list of failures.
 //
-// A scenario that the user has made is a new system, but only once. For example, the user edits a preset of Broker
-// failover and opens its review. There they paste 3 files, look at a run in the lab, and choose "Review a system" again.
-// They then get the system with the 3 files, and neither the run nor the edited preset.
+// It is the user's last review, whatever they have looked at since. The scenario in the lab takes its place only if they
+// have not worked on that review. Otherwise the review has a button for that scenario.
 
 import { readWithLab } from '../../../../app/state/loadPage.ts'
 import { type AppState, appState, isReview } from '../../../../app/state/state.ts'
@@ -19,22 +18,32 @@ import { asReview } from '../../failures.ts'
 import { withProposal } from '../../proposal.ts'
 
 let lastSystem: Scenario | undefined
+/** The link of the last system that the page has chosen. If the review still has it, the user has nothing to lose. */
+let chosenLink: string | undefined
 /** The link of the last system that was taken over from a lab. */
 let takenLink: string | undefined
+/** The scenario in the lab when the user came back to their review. */
+let offeredScenario: Scenario | undefined
 
 /** The links of the scenarios that are not new: those that were reviewed, and the runs that a review has opened. */
 const knownLinks = new Set<string>()
 
 /**
- * Returns the user's new scenario, or else the last system, or else an example. It rejects if a script cannot be fetched.
- * `onLab` is told the name of the example's lab before that lab is loaded.
+ * Returns the review that the user has worked on, or else their new scenario, or else the last system or an example. It
+ * rejects if a script cannot be fetched. `onLab` is told the name of the example's lab before that lab is loaded.
  */
 export async function chooseSystem(onLab?: (lab: string) => void): Promise<Scenario> {
   await loadAll('review')
-  const system = takeNewSystem() ?? lastSystem
-  if (system) return system
+  const scenario = findNewScenario()
+  if (lastSystem && linkWithoutView(lastSystem) !== chosenLink) {
+    offeredScenario = scenario
+    return lastSystem
+  }
   // The example is that of the first lab that has a review. `readWithLab` loads that lab if it is not there yet.
-  return readWithLab(() => exampleOf(allOf('review')[0]), onLab)
+  const readExample = (): Promise<Scenario> => readWithLab(() => exampleOf(allOf('review')[0]), onLab)
+  const system = scenario ? takeOver(scenario) : (lastSystem ?? (await readExample()))
+  chosenLink = linkWithoutView(system)
+  return system
 }
 
 export function rememberSystem(system: Scenario): void {
@@ -46,27 +55,31 @@ export function rememberRun(scenario: Scenario): void {
   knownLinks.add(linkWithoutView(scenario))
 }
 
-/** Returns the scenario in the lab as a system, if the user has made it and it is new. From then on, it is not new. */
-function takeNewSystem(): Scenario | undefined {
+/** Returns the scenario of the lab that the user can review in place of their system. */
+export const findOfferedScenario = (): Scenario | undefined => offeredScenario
+
+/** Returns the scenario in the lab, if the user has made it and it is new. */
+function findNewScenario(): Scenario | undefined {
   // The draft holds the scenario that is being edited. There is none yet if the page starts at the address of the
   // review.
   const { draft }: Partial<AppState> = appState()
   if (!draft || isReview({ draft })) return undefined
   const { scenario } = draft
   const canBeReviewed = partOf(scenario.lab, 'review')
-  if (!canBeReviewed) return undefined
-
-  if (knownLinks.has(linkWithoutView(scenario))) return undefined
+  if (!canBeReviewed || knownLinks.has(linkWithoutView(scenario))) return undefined
   const preset = sourcePresetOf(scenario)
   const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
-  if (isUneditedPreset) return undefined
-
   // A look at Choose a timeout must not replace the system that the user is reviewing.
-  if (scenario.bothSides && lastSystem) return undefined
+  const isOnlyLook = scenario.bothSides && lastSystem
+  return isUneditedPreset || isOnlyLook ? undefined : scenario
+}
 
+/** Returns a scenario of a lab as a system. From then on, it is not new. */
+export function takeOver(scenario: Scenario): Scenario {
   const isOwnComparison = scenario.variants.length === 2 && isProposal(scenario.variants[1])
   const system = isOwnComparison ? systemOfComparison(scenario, [0, 1]) : toSystem(scenario)
   takenLink = linkWithoutView(system)
+  offeredScenario = undefined
   return system
 }
 
