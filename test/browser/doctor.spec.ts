@@ -40,7 +40,7 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   await button(page, TITLE).click()
   await textBox(page).fill(PRODUCER)
   await expect(answer(page)).toContainText('producer')
-  expect(await copied(page, 'Copy the fix')).toMatch(/^- ?retries=3/)
+  await expect(page.locator('.finding-fix pre').first()).toHaveText(/^- ?retries=3/)
   const markdown = await copied(page, 'Copy as Markdown')
   expect(markdown).toContain('#c1.')
   const report = await page.locator('.doctor-result').innerHTML()
@@ -154,4 +154,15 @@ test('a guessed section becomes known with one click', async ({ page }) => {
   await expect(answer(page)).toContainText('If these settings reach Kafka')
   await button(page, 'check them as a producer').click()
   await expect(answer(page)).toHaveText(/^Kafka.[\d.]+ rejects/)
+})
+
+test('what “Copy the fix” copies takes the place of the line in a Spring file', async ({ page }) => {
+  const withLine = (line) =>
+    `spring:\n  kafka:\n    consumer:\n      properties:\n        session.timeout.ms: 9000\n${line}`
+  await openLab(page, 'check')
+  await textBox(page).fill(withLine('        heartbeat.interval.ms: 9000'))
+  const fix = await copied(page, 'Copy the fix')
+  expect(fix).toMatch(/^ {8}heartbeat\.interval\.ms: \d+$/)
+  await textBox(page).fill(withLine(fix))
+  await expect(page.locator('.doctor-result')).not.toContainText('Kafka rejects')
 })

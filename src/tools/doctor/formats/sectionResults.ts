@@ -103,12 +103,12 @@ function writeFullFinding(finding: ReportedFinding, isVerbose: boolean): Block[]
   return [...blocks, ...optionalList(listEvidence(finding, isVerbose))]
 }
 
-/** A diff with only a removed line is easy to misread, so the words say it too. */
+/** A diff with only a removed line is easy to misread, so the words say it too. The file's line can have other settings. */
 function introduceFix({ changes, action, verifiedBy }: Fix): string {
   const introduction = FIX_INTRODUCTIONS[verifiedBy]
   const onlyDeletes = !action && changes.length > 0 && changes.every(({ value }) => value === undefined)
   if (!onlyDeletes) return introduction
-  return changes.length === 1 ? `${introduction} delete this line.` : `${introduction} delete these lines.`
+  return changes.length === 1 ? `${introduction} delete this setting.` : `${introduction} delete these settings.`
 }
 
 /** Returns the link to the finding's run. A verbose report also has its rule and its source, and says why a run is missing. */

@@ -19,13 +19,14 @@ export function Diff({ text }: { readonly text: string }) {
   )
 }
 
-/** A fix as a diff. `says` is its cost, or what it does if no picture shows that. */
+/** A fix as a diff, whose new lines can be copied into the file. `says` is its cost, or what it does if no picture shows that. */
 export function FixBox({ diff, says }: { readonly diff: string; readonly says: string }) {
+  const newLines = diff.split('\n').flatMap((line) => (line.startsWith('+') ? line.slice(1) : []))
   return (
     <div className="finding-fix">
       <Diff text={diff} />
       {says && <p>{says}</p>}
-      <CopyButton label="Copy the fix" text={() => diff} />
+      {newLines.length > 0 && <CopyButton label="Copy the fix" text={() => newLines.join('\n')} />}
     </div>
   )
 }
