@@ -64,3 +64,19 @@ test('the link beside a review’s change takes the review’s limit along', asy
   await expect(numbers(page).last()).toHaveValue('20')
   expect(linkedScenario(page).bothSides.limit).toBe(20_000)
 })
+
+test('a timeout keeps its two numbers over a look at another screen', async ({ page }) => {
+  async function chooseSessionTimeout() {
+    await chooseButton(page).click()
+    await page.getByRole('button', { name: /^Session timeout\b.* session\.timeout\.ms$/ }).click()
+  }
+  await openLab(page)
+  await chooseSessionTimeout()
+  await typeNumber(page, 0, '8')
+  await typeNumber(page, 1, '30')
+  await page.evaluate(() => location.assign('#kip-19'))
+  await expect(numbers(page)).toHaveCount(0)
+  await chooseSessionTimeout()
+  await expect(numbers(page).nth(0)).toHaveValue('8')
+  await expect(numbers(page).nth(1)).toHaveValue('30')
+})

@@ -7,13 +7,22 @@ import { loadAll, loadPart } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { navigateToScenario, withLab } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
+import { appState } from '../state/state.ts'
 import type { WayBack } from '../state/wayBack.ts'
 
 type Options = {
   readonly client?: Client | undefined
-  /** They replace the example numbers. */
+  /** They replace the user's last numbers, or else those of the example. */
   readonly numbers?: Pick<SidesKey, 'limit' | 'delay'> | undefined
   readonly wayBack?: WayBack | undefined
+}
+
+/** Returns the numbers that the user has last entered for a timeout. The steps of Undo still have them. */
+function findLastNumbers({ key }: TimeoutChoice): Options['numbers'] {
+  const { past, draft } = appState()
+  const choices = [...past.map((step) => step.draft), draft].map(({ scenario }) => scenario.bothSides)
+  const { limit, delay } = choices.findLast((sides) => sides?.timeout === key) ?? {}
+  return { ...(limit !== undefined && { limit }), ...(delay !== undefined && { delay }) }
 }
 
 /** Opens a timeout in the system that the list has for it. Both Back and undo return to the current scenario. */
@@ -21,7 +30,10 @@ export function openChoice(choice: TimeoutChoice, { client, numbers, wayBack }: 
   return withLab(choice.lab, async () => {
     const tradeOffs = await loadPart(choice.lab, 'tradeOffs').catch(reportLoadError)
     if (!tradeOffs) return
-    const scenario = withBothSides(scenarioOfChoice(choice, client), { ...numbers, timeout: choice.key })
+    const scenario = withBothSides(scenarioOfChoice(choice, client), {
+      ...(numbers ?? findLastNumbers(choice)),
+      timeout: choice.key,
+    })
     await navigateToScenario(scenario, { wayBack })
   })
 }
