@@ -100,7 +100,7 @@ test('a broker’s file without unclean elections turns them off, and a topic’
   const key = 'unclean.leader.election.enable'
   const linked = { system: paste(example(), `# broker\nnum.partitions=4\n${key}=true`).system, inUse: undefined }
   const texts = ['# broker\nnum.partitions=4', '# topic\nmin.insync.replicas=2']
-  expect(texts.map((text) => valueIn(paste(linked, text), key))).toEqual([false, true])
+  expect(texts.map((text) => valueIn(paste(linked, text), key))).toEqual(['false', 'true'])
 })
 
 test('a file drops the proposed value of a key that it changes, and says so', () => {
