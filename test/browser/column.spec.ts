@@ -93,6 +93,7 @@ test.describe('on a laptop', () => {
       const places = await enter('4000')
       await expect(page.locator('.verdicts.of-edit')).toBeVisible()
       expect(await enter(value), link).toEqual(places)
+      await expect(page).toHaveURL(new RegExp(`=${value}&`))
       await reopen(page)
       await expect.poll(() => placesOf(page, FIXED), link).toEqual(places)
     }

@@ -164,5 +164,5 @@ test('what “Copy the fix” copies takes the place of the line in a Spring fil
   const fix = await copied(page, 'Copy the fix')
   expect(fix).toMatch(/^ {8}heartbeat\.interval\.ms: \d+$/)
   await textBox(page).fill(withLine(fix))
-  await expect(page.locator('.doctor-result')).not.toContainText('Kafka rejects')
+  await expect(page.locator('.doctor-result')).toContainText(/heartbeat\.interval\.ms=\d+accepted/)
 })

@@ -43,5 +43,5 @@ test('a double click on the bar of a healthy node adds a fault of that node', as
   const { y } = await boxOf(lane(page, 'controller 3'))
   await page.mouse.dblclick(700, y + 8)
   await page.getByRole('button', { name: /^Take it offline/ }).click()
-  await expect(faults(page, /controller 3.* cut/).first()).toBeVisible()
+  await expect(faults(page, /Controller 3.* cut/).first()).toBeVisible()
 })
