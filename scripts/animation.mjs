@@ -1,11 +1,12 @@
-// Records the README's animation, in which a fault and a timer of the first screen are dragged.
+// Records the README's animation, in which a timer of the first screen is dragged.
 
 import UPNG from 'upng-js'
 
+const DRAG_PX = 60
 const STEPS = 10
 const STEP_MS = 120
 const PAUSE_MS = 1800
-const COLORS = 48
+const COLORS = 64
 
 /** Returns a still PNG with as few colors as the animation. The package contains the pictures, so their size counts. */
 export function reduceColors(png) {
@@ -35,21 +36,16 @@ export async function recordDrags(page) {
   }
   await record(PAUSE_MS)
   await page.evaluate(showPointer)
-  const drags = [
-    [page.locator('.fault-grip.end').first(), -500],
-    [page.getByRole('slider', { name: 'socket.connection.setup.timeout.ms timer' }), 60],
-  ]
-  for (const [grip, distance] of drags) {
-    const { x, y, width, height } = await grip.boundingBox()
-    await grip.hover()
-    await page.mouse.down()
-    for (let step = 1; step <= STEPS; step++) {
-      await page.mouse.move(x + width / 2 + (distance * step) / STEPS, y + height / 2)
-      await record(STEP_MS)
-    }
-    await page.mouse.up()
-    await record(PAUSE_MS)
+  const grip = page.getByRole('slider', { name: 'socket.connection.setup.timeout.ms timer' })
+  const box = await grip.boundingBox()
+  await grip.hover()
+  await page.mouse.down()
+  for (let step = 1; step <= STEPS; step++) {
+    await page.mouse.move(box.x + box.width / 2 + (DRAG_PX * step) / STEPS, box.y + box.height / 2)
+    await record(STEP_MS)
   }
+  await page.mouse.up()
+  await record(PAUSE_MS)
   const { width, height } = page.viewportSize()
   return Buffer.from(UPNG.encode(frames, width, height, COLORS, delays))
 }
