@@ -127,3 +127,13 @@ test('the header returns to the user’s review, and only its button reviews an 
   await expect(assumed(page)).toHaveText(/you had open in the Broker failover lab/)
   await expect(sentences(page)).not.toContainText('linger.ms=20')
 })
+
+test('an edited lab takes the place of an example that the user has only looked at', async ({ page }) => {
+  await openLab(page, 'review')
+  await expect(assumed(page)).toContainText('Example')
+  await page.evaluate(() => location.assign('#c1.broker-dies.1'))
+  await page.getByRole('textbox', { name: 'Broker session', exact: true }).fill('6000')
+  await page.keyboard.press('Enter')
+  await button(page, 'Review a system').click()
+  await expect(assumed(page)).toHaveText(/you had open in the Broker failover lab/)
+})

@@ -16,6 +16,7 @@ import { initialRange } from '../../../analysis/results/view.ts'
 import { lengthOf, type Range, sameRange } from '../../../base/core/range.ts'
 import { enabledFaultsOf, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { differsInValues } from '../../../base/scenario/link/was.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type AppState, isDrag, type StoredRun } from '../state.ts'
 import type { ViewAction } from './changeView.ts'
@@ -90,8 +91,7 @@ function chooseRange(run: StoredRun, compared: Compared, preferred: PreferredAxi
 
   const faultEnds = mayRefit ? listEndsOfOwnFaults(run, compared) : []
   const instants = [...listResultInstants(run, compared), ...faultEnds, ...listMovedFaultInstants(run, openedRun)]
-  const isAsOpened = run.traces.every(({ digest }, variant) => digest === openedRun.traces[variant]?.digest)
-  return isAsOpened ? start : widenRange(start, instants, run.until)
+  return differsInValues(openedRun.scenario, run.scenario) ? widenRange(start, instants, run.until) : start
 }
 
 /** A user who builds a system wants to see all of a new fault, such as each step of a rolling restart. The lab knows its extent. */

@@ -12,6 +12,7 @@ import { firstPresetOf } from '../../../../src/base/scenario/findPreset.ts'
 import { exampleOf, withoutExample } from '../../../../src/tools/review/example.ts'
 import { labReviewOf, withFailureLength } from '../../../../src/tools/review/failures.ts'
 import { openRun } from '../../../../src/tools/review/screen/openRun.ts'
+import { findOfferedScenario, takeOver } from '../../../../src/tools/review/screen/state/chooseSystem.ts'
 import { followSystem, useReview } from '../../../../src/tools/review/screen/state/review.ts'
 import { currentScenario, openLab } from '../../../support/page.ts'
 import { SMALL_BUDGET } from '../../../support/smallBudget.ts'
@@ -30,12 +31,16 @@ test('a review sends no run to the lab’s worker, and undo returns to the lab',
   expect([isReview(appState()), appState().run.scenario.lab]).toEqual([false, 'client'])
 })
 
-test('an edited scenario becomes the system once, and a run of the review never does', async () => {
+test('an edited scenario is offered as the system once, and a run of the review never is', async () => {
   holdTrials()
-  openLab(firstPresetOf('failover').scenario)
+  openLab()
+  await navigateToScenario(setTitle(smallReview, 'Payments'))
+  const stop = followSystem(SMALL_BUDGET)
+  await navigateToScenario(firstPresetOf('failover').scenario)
   edit((scenario) => setNodeCount(scenario, 4))
   await goToReview()
-  const stop = followSystem(SMALL_BUDGET)
+  expect(currentScenario().title).toBe('Payments')
+  await navigateToScenario(takeOver(findOfferedScenario()))
   expect(currentScenario().world.nodes).toHaveLength(4)
   edit((system) => setTitle(system, 'Orders'))
   await goToLab('failover')
@@ -44,7 +49,7 @@ test('an edited scenario becomes the system once, and a run of the review never 
   const system = currentScenario()
   openRun(useReview.getState().review.variants[0].failures[1].scenario)
   await goToReview()
-  expect(currentScenario()).toEqual(system)
+  expect([currentScenario(), findOfferedScenario()]).toEqual([system, undefined])
   stop()
 })
 
