@@ -15,6 +15,7 @@ import { compilePlan, type Plan, planToTime } from '../../base/runs/plan.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
+import { differsInValues } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthAfterEdit } from './longerRun.ts'
@@ -119,7 +120,10 @@ function startFromOpened(): void {
   const next = withViewChanged(state, { openedRun, preferredAxis: preferredAxisIn(state, run) })
   const keepsLength = view.fitted.hasOwnLength || isDrag(gesture) || isLiveRun(run) || !isSameExample(openedRun, draft)
   const { until } = openedRun.scenario
-  if (keepsLength || until === draft.scenario.until) setAppState({ view: next.view })
+  // A new title or step changes no result. The end of a drag runs the same scenario again.
+  const lastScenario = ownRunOf(run).scenario
+  const hasSameValues = lastScenario !== draft.scenario && !differsInValues(lastScenario, draft.scenario)
+  if (keepsLength || hasSameValues || until === draft.scenario.until) setAppState({ view: next.view })
   else setAppState({ view: next.view, draft: { ...draft, scenario: setUntil(draft.scenario, until) } })
 }
 
