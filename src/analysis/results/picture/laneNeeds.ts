@@ -7,6 +7,7 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Timer } from '../../../base/core/timers.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { findComparedColumns } from '../comparison/ownComparison.ts'
 import { writtenExplanationOf } from '../explanations/written.ts'
 import type { Run } from '../run.ts'
@@ -29,11 +30,17 @@ type RunWithLanes = { readonly run: Run; readonly groups: readonly LaneGroup[] }
 
 /**
  * Returns the keys of the lanes to leave out. After edits of values, the picture has all lanes that it had `before` them.
- * Other faults have other causes, so they get their own lanes.
+ * Other faults have other causes, so a variant with those gets its own lanes.
  */
 export function listUnneededLanes({ run, groups }: RunWithLanes, before?: RunWithLanes): string[] {
-  if (!before || changesFaults(before.run.scenario, run.scenario)) return [...chooseLeftOutLanes(run, groups).keys()]
-  return [...keepUnneeded(chooseLeftOutLanes(before.run, before.groups), run, groups).keys()]
+  const ownKeys = (): string[] => [...chooseLeftOutLanes(run, groups).keys()]
+  if (!before) return ownKeys()
+  const keptKeys = [...keepUnneeded(chooseLeftOutLanes(before.run, before.groups), run, groups).keys()]
+  return groups.flatMap((_, variant) => {
+    const [earlier, now] = [before.run, run].map(({ scenario }) => withOnlyVariant(scenario, variant))
+    const keys = changesFaults(earlier, now) ? ownKeys() : keptKeys
+    return keys.filter((key) => key.startsWith(`${variant} `))
+  })
 }
 
 /** Returns the lanes to leave out, each with its need. A variant keeps its most needed timer, except in a comparison. */
