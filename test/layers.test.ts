@@ -11,7 +11,7 @@ const order = [
   'simulation',
   ...inLayer(
     'analysis',
-    'results trials causes answer export sweep choose configFiles learn present documents workers',
+    'results trials causes answer advice export sweep choose configFiles learn present documents workers',
   ),
   ...inLayer('drawing', 'timeline svg machine cluster messages steps image chart htmlFile'),
   ...['app', 'labs/shared', 'labs', 'tools', 'entry'],

@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { expect } from 'vitest'
-import { COMPARED_CASES } from '../../src/analysis/causes/advice/confirm.ts'
+import { COMPARED_CASES } from '../../src/analysis/advice/problems/confirm.ts'
 import { keyInForce } from '../../src/analysis/causes/changes.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { Baseline } from '../../src/analysis/trials/compare.ts'

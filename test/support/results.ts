@@ -1,11 +1,11 @@
 // Result helpers that work for any lab.
 
 import { expect } from 'vitest'
+import { withAdvice } from '../../src/analysis/advice/whatToSet.ts'
 import { drawChoice } from '../../src/analysis/answer/drawChoice.ts'
 import { chooseDrawnRun } from '../../src/analysis/answer/drawnRun.ts'
 import { headlineText } from '../../src/analysis/answer/headline.ts'
 import { headlineOf } from '../../src/analysis/answer/lead.ts'
-import { withAdvice } from '../../src/analysis/causes/advice.ts'
 import { sampleRun } from '../../src/analysis/causes/sampleRun.ts'
 import { testSampledRun, testTable } from '../../src/analysis/causes/testTable.ts'
 import { reasonOf } from '../../src/analysis/export/reason.ts'

@@ -160,7 +160,7 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
     await answerOnce(sampled.tableRuns)
     signal.throwIfAborted()
     if (wantsAdvice()) {
-      const { withAdvice } = await import('../../analysis/causes/advice.ts')
+      const { withAdvice } = await import('../../analysis/advice/whatToSet.ts')
       signal.throwIfAborted()
       show(await performWith(withAdvice(ofOwnFaults, tested), runTrials))
     } else awaitingAdvice.set(tested.table, tested)

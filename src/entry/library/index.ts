@@ -1,6 +1,6 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
-import { analyzeRun } from '../../analysis/answer/analyze.ts'
+import { analyzeRun } from '../../analysis/advice/analyze.ts'
 import { drawChoice } from '../../analysis/answer/drawChoice.ts'
 import { hasOnlyGenericKeys, readInput } from '../../analysis/configFiles/read.ts'
 import { reportOf } from '../../analysis/export/report.ts'

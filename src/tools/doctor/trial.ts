@@ -12,7 +12,7 @@
 // "Trial" has two meanings here. `runTrial` is the whole test of a configuration. `runOnce` and `trialOf` are
 // about single simulations, of which usually only the readings are kept.
 
-import { createPresentValueReader } from '../../analysis/causes/causeRemedies.ts'
+import { createPresentValueReader } from '../../analysis/advice/remedies/causeRemedies.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { Requirement } from '../../analysis/results/requirementTypes.ts'
 import { passes } from '../../analysis/trials/check.ts'

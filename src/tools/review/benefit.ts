@@ -4,8 +4,8 @@
 // Some changes gain nothing over today, and only limit the harm of the others. For example, writes go on today if
 // a follower stalls. They stop for 66 s with acks=all, and for 15 s with a shorter lag time too. That change gets a reason instead.
 
+import type { FailureRequirement, Probed } from '../../analysis/advice/requirements/probes.ts'
 import { describeMove, writeBenefit } from '../../analysis/causes/effects.ts'
-import type { FailureRequirement, Probed } from '../../analysis/causes/probes.ts'
 import type { Cost } from '../../analysis/results/analysis.ts'
 import { stateReading } from '../../analysis/results/headline/readingWords.ts'
 import { formatMeasureAmount } from '../../analysis/results/measures.ts'

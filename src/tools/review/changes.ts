@@ -6,10 +6,10 @@
 //
 // The system has one variant, with index 0.
 
-import { describeTriedChange } from '../../analysis/causes/advice/changeWords.ts'
-import type { FailureRequirement, Probes } from '../../analysis/causes/probes.ts'
-import { adviceOfSearch, type SearchedAdvice } from '../../analysis/causes/searchedAdvice.ts'
-import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
+import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
+import type { FailureRequirement, Probes } from '../../analysis/advice/requirements/probes.ts'
+import { adviceOfSearch, type SearchedAdvice } from '../../analysis/advice/requirements/searchedAdvice.ts'
+import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/advice/requirements/valueSearch.ts'
 import type { Advice, Cost } from '../../analysis/results/analysis.ts'
 import { applyValueChanges } from '../../analysis/results/applied.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'

@@ -11,19 +11,15 @@
 // In the end, it adds the fixes of the configuration check that break no requirement. So the user gets one list of
 // changes, which has been tested as a whole.
 
-import { findCauseCandidates } from '../../analysis/causes/candidates.ts'
-import { remediesFor } from '../../analysis/causes/causeRemedies.ts'
-import { isRaised, toTriedChange } from '../../analysis/causes/change.ts'
-import { readingGain } from '../../analysis/causes/gain.ts'
+import { remediesFor } from '../../analysis/advice/remedies/causeRemedies.ts'
+import { isRaised, toTriedChange } from '../../analysis/advice/remedies/triedChange.ts'
 import {
   type FailureRequirement,
   keysToChangeIn,
   type Probed,
   type ProbedFailure,
   Probes,
-} from '../../analysis/causes/probes.ts'
-import { LARGE_GAIN } from '../../analysis/causes/search.ts'
-import { traceFailureCase } from '../../analysis/causes/tracedCase.ts'
+} from '../../analysis/advice/requirements/probes.ts'
 import {
   type Candidate,
   type Chosen,
@@ -32,7 +28,11 @@ import {
   type Target,
   targetOfNeed,
   ValueSearch,
-} from '../../analysis/causes/valueSearch.ts'
+} from '../../analysis/advice/requirements/valueSearch.ts'
+import { findCauseCandidates } from '../../analysis/causes/candidates.ts'
+import { readingGain } from '../../analysis/causes/gain.ts'
+import { LARGE_GAIN } from '../../analysis/causes/search.ts'
+import { traceFailureCase } from '../../analysis/causes/tracedCase.ts'
 import type { ValueChange } from '../../analysis/results/applied.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { CaseCheck } from '../../analysis/trials/check.ts'

@@ -1,7 +1,7 @@
 // Finds changes from a single run of the first failures that miss a requirement, so that the user has something to work with in seconds.
 // They can be incomplete, or harm another failure. The real search (search.ts) takes nothing from here.
 
-import { stepsOf } from '../../analysis/causes/valueSearch.ts'
+import { stepsOf } from '../../analysis/advice/requirements/valueSearch.ts'
 import type { ValueChange } from '../../analysis/results/applied.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'

@@ -6,7 +6,7 @@
 //
 // In each function, `tests` has the tests with the changes by the index of their failure, and can lack some.
 
-import type { FailureRequirement } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement } from '../../analysis/advice/requirements/probes.ts'
 import {
   AIMED_SHARE,
   type Candidate,
@@ -16,7 +16,7 @@ import {
   stepsOf,
   type ValueSearch,
   withoutMargin,
-} from '../../analysis/causes/valueSearch.ts'
+} from '../../analysis/advice/requirements/valueSearch.ts'
 import { MARGIN } from '../../analysis/results/remedy.ts'
 import type { Case } from '../../analysis/trials/cases.ts'
 import { isSameCase } from '../../analysis/trials/compare.ts'

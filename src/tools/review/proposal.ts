@@ -6,8 +6,8 @@
 //
 // An entry means what it means in `--set`. A mistake in one keeps only the proposal from being tested.
 
+import { canBeWritten } from '../../analysis/advice/remedies/targets.ts'
 import { keyInForce } from '../../analysis/causes/changes.ts'
-import { canBeWritten } from '../../analysis/causes/targets.ts'
 import { addsRacks, applyValueChanges, isChangeRuledOut, type ValueChange } from '../../analysis/results/applied.ts'
 import { describeRejectedClient, rejectedClientOf } from '../../analysis/results/notes/rejectedClient.ts'
 import type { Problem } from '../../base/core/problem.ts'

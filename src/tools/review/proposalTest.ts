@@ -4,7 +4,7 @@
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
 // do with that value, the advice says "Benefit: the system now meets the requirements if a follower stalls".
 
-import { describeTriedChange } from '../../analysis/causes/advice/changeWords.ts'
+import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
 import { writeBenefit } from '../../analysis/causes/effects.ts'
 import type { Advice, Cost } from '../../analysis/results/analysis.ts'
 import { applyValueChanges } from '../../analysis/results/applied.ts'

@@ -9,8 +9,8 @@
 //
 // It reads only copies of the tests from the end of a stage. So its result is the same whichever failure the page tests first.
 
-import type { FailureRequirement } from '../../analysis/causes/probes.ts'
-import { stepsOf } from '../../analysis/causes/valueSearch.ts'
+import type { FailureRequirement } from '../../analysis/advice/requirements/probes.ts'
+import { stepsOf } from '../../analysis/advice/requirements/valueSearch.ts'
 import { applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

@@ -4,8 +4,7 @@
 // deadline of 90 s none fails, but writes stop for 61 s. With a request timeout of 10 s, the producer finds the new leader
 // sooner, and the deadline can stay. If another failure needs the same long deadline anyway, the smaller set of changes stays.
 
-import { pauseHarms } from '../../analysis/causes/pauseHarm.ts'
-import type { FailureRequirement, Probes } from '../../analysis/causes/probes.ts'
+import type { FailureRequirement, Probes } from '../../analysis/advice/requirements/probes.ts'
 import {
   type Candidate,
   type Chosen,
@@ -16,7 +15,8 @@ import {
   type Target,
   type ValueSearch,
   withoutMargin,
-} from '../../analysis/causes/valueSearch.ts'
+} from '../../analysis/advice/requirements/valueSearch.ts'
+import { pauseHarms } from '../../analysis/causes/pauseHarm.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'

@@ -4,11 +4,11 @@
 // the review could reach is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
 // configuration file has it.
 
-import { describeTriedChange } from '../../analysis/causes/advice/changeWords.ts'
-import type { TriedChange } from '../../analysis/causes/change.ts'
-import type { FailureRequirement, Probed } from '../../analysis/causes/probes.ts'
+import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
+import type { TriedChange } from '../../analysis/advice/remedies/triedChange.ts'
+import type { FailureRequirement, Probed } from '../../analysis/advice/requirements/probes.ts'
+import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/advice/requirements/valueSearch.ts'
 import { describeWaitParts, traceFailureCase } from '../../analysis/causes/tracedCase.ts'
-import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/causes/valueSearch.ts'
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { appliedOf, applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'

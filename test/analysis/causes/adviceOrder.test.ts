@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { orderByGain, type RatedChange, SIMILAR_GAIN } from '../../../src/analysis/causes/adviceOrder.ts'
+import { orderByGain, type RatedChange, SIMILAR_GAIN } from '../../../src/analysis/advice/problems/order.ts'
 
 const change = fc
   .record({

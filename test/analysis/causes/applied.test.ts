@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { remediesFor } from '../../../src/analysis/causes/causeRemedies.ts'
-import { toTriedChange } from '../../../src/analysis/causes/change.ts'
+import { remediesFor } from '../../../src/analysis/advice/remedies/causeRemedies.ts'
+import { toTriedChange } from '../../../src/analysis/advice/remedies/triedChange.ts'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { appliedOf, ownerOf, realKeyOf } from '../../../src/analysis/results/applied.ts'
 import { releaseById } from '../../../src/base/kafka/releases.ts'

@@ -1,10 +1,10 @@
 // What to set is safe to follow: Apply changes nothing that its card leaves out, and an upgrade is offered if it helps.
 
 import { expect, test } from 'vitest'
-import { remediesFor } from '../../../src/analysis/causes/causeRemedies.ts'
-import { toTriedChange } from '../../../src/analysis/causes/change.ts'
-import { newSettingRemedies } from '../../../src/analysis/causes/resultRemedies.ts'
-import { describeSideEffects } from '../../../src/analysis/causes/sideEffects.ts'
+import { remediesFor } from '../../../src/analysis/advice/remedies/causeRemedies.ts'
+import { newSettingRemedies } from '../../../src/analysis/advice/remedies/resultRemedies.ts'
+import { toTriedChange } from '../../../src/analysis/advice/remedies/triedChange.ts'
+import { describeSideEffects } from '../../../src/analysis/advice/sideEffects.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { setKafkaRelease, updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'

@@ -1,7 +1,7 @@
 // What to set for a librdkafka producer in Connections and Requests, and the cause of a gap between the clients.
 
 import { expect, test } from 'vitest'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf } from '../../../src/analysis/results/applied.ts'
 import { verdictOf } from '../../../src/base/kafka/librdkafka/verdict.ts'
 import { librdkafkaVersions } from '../../../src/base/kafka/librdkafka/versions.ts'

@@ -1,7 +1,7 @@
 // The pool, with workers that run in the thread of the test.
 
 import { expect, test, vi } from 'vitest'
-import { analyzeRun } from '../../../src/analysis/answer/analyze.ts'
+import { analyzeRun } from '../../../src/analysis/advice/analyze.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { runScenario, runTrialsHere } from '../../../src/analysis/results/runScenario.ts'
 import { trialOf } from '../../../src/analysis/trials/tester.ts'

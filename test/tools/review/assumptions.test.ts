@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf } from '../../../src/analysis/results/applied.ts'
 import { scenarioCaveatsOf } from '../../../src/analysis/results/notes/assumptions.ts'
 import { parse } from '../../../src/entry/library/index.ts'

@@ -1,7 +1,7 @@
 // Law: a change is written where the framework of the files takes it, so the reader finds the new value in the changed file.
 
 import { expect, test } from 'vitest'
-import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { frameworkIds } from '../../../src/analysis/configFiles/context.ts'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { appliedOf, applyValueChanges, ownerOf } from '../../../src/analysis/results/applied.ts'

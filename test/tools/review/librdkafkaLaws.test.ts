@@ -1,7 +1,7 @@
 // Laws of a review of librdkafka's files, over generated files in 4 languages.
 
 import { expect, test } from 'vitest'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import { verdictOf } from '../../../src/base/kafka/librdkafka/verdict.ts'

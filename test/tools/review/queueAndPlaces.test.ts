@@ -1,7 +1,7 @@
 // The queue of librdkafka, and what a review says about its changes. What the tests expect is model-labelled.
 
 import { expect, test } from 'vitest'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf } from '../../../src/analysis/results/applied.ts'
 import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { parse } from '../../../src/entry/library/index.ts'

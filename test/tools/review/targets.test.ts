@@ -1,7 +1,7 @@
 // A review for librdkafka, Strimzi and Amazon MSK. What the tests expect is model-labelled.
 
 import { expect, test } from 'vitest'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { statedDrawbacksOf } from '../../../src/analysis/results/stated/move.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'

@@ -1,8 +1,8 @@
 // What we write for the promise API of Confluent's JavaScript client must give librdkafka the values that we tested.
 
 import { expect, test } from 'vitest'
-import { canBeWritten } from '../../../src/analysis/causes/targets.ts'
-import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
+import { canBeWritten } from '../../../src/analysis/advice/remedies/targets.ts'
+import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'

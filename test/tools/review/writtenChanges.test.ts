@@ -1,7 +1,7 @@
 // Law: the changes of a review, written into its files, give the system that it tested with the changes.
 
 import { expect, test } from 'vitest'
-import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/causes/valueSearch.ts'
+import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { type Applied, appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'

@@ -1,4 +1,4 @@
-import { analyzeRun } from '../../../analysis/answer/analyze.ts'
+import { analyzeRun } from '../../../analysis/advice/analyze.ts'
 import type { AnsweredRun } from '../../../analysis/answer/answer.ts'
 import type { DrawnChoice } from '../../../analysis/answer/drawnRun.ts'
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'

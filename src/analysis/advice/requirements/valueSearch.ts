@@ -9,22 +9,22 @@
 // For example, reads may stop for 30 s, and do for 48 s if a consumer crashes. With all timers at their least, it is 11 s.
 // Only the session timeout is needed. At 30 s it misses the limit, so the result is 20 s.
 
-import { groupBy } from '../../base/core/groupBy.ts'
-import { isTimeoutKey } from '../../base/core/timers.ts'
-import { type Experiment, together } from '../../base/runs/trial.ts'
-import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
-import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import { applyValueChanges, ownerOf, type ValueChange } from '../results/applied.ts'
-import type { LabModel } from '../results/labModel.ts'
-import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
-import { MARGIN, type Remedy } from '../results/remedy.ts'
-import { faultsOf } from '../trials/faults.ts'
-import { allRemediesOf, createPresentValueReader } from './causeRemedies.ts'
-import { isRaised, type TriedChange, toTriedChange } from './change.ts'
-import { pauseHarms } from './pauseHarm.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { isTimeoutKey } from '../../../base/core/timers.ts'
+import { type Experiment, together } from '../../../base/runs/trial.ts'
+import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
+import { variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { pauseHarms } from '../../causes/pauseHarm.ts'
+import { applyValueChanges, ownerOf, type ValueChange } from '../../results/applied.ts'
+import type { LabModel } from '../../results/labModel.ts'
+import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
+import { MARGIN, type Remedy } from '../../results/remedy.ts'
+import { faultsOf } from '../../trials/faults.ts'
+import { allRemediesOf, createPresentValueReader } from '../remedies/causeRemedies.ts'
+import { canBeWritten } from '../remedies/targets.ts'
+import { isRaised, type TriedChange, toTriedChange } from '../remedies/triedChange.ts'
 import type { FailureRequirement, Probed, Probes } from './probes.ts'
-import { canBeWritten } from './targets.ts'
 
 /** A remedy with the changes that Kafka accepts, the smallest first. */
 export type Candidate = { readonly remedy: Remedy; readonly changes: readonly TriedChange[] }

@@ -8,6 +8,9 @@ import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
+import { listOtherDefault } from '../causes/changes.ts'
+import type { TestedTable } from '../causes/testTable.ts'
+import type { VariantTest } from '../causes/variantTest.ts'
 import type { Advice, Analysis, VariantAnswer } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
 import { compareReadings, rankEnding, thresholds } from '../results/compare.ts'
@@ -17,25 +20,22 @@ import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
 import { Baseline } from '../trials/compare.ts'
 import { faultsOf } from '../trials/faults.ts'
-import { findAvoidingOption } from './advice/avoid.ts'
+import { findAvoidingOption } from './problems/avoid.ts'
 import {
   COMPARED_CASES,
   type ConfirmedChange,
   confirmRemedies,
   isDrastic,
   type RemedySearch,
-} from './advice/confirm.ts'
-import { buildEntries } from './advice/entries.ts'
-import { findReducingOption } from './advice/reduce.ts'
-import { orderByGain } from './adviceOrder.ts'
-import { remediesFor } from './causeRemedies.ts'
-import { listOtherDefault } from './changes.ts'
-import { deadlineRemedies, newSettingRemedies, upgradeRemedies } from './resultRemedies.ts'
-import { adviceForRequirements } from './searchedAdvice.ts'
+} from './problems/confirm.ts'
+import { buildEntries } from './problems/entries.ts'
+import { orderByGain } from './problems/order.ts'
+import { findReducingOption } from './problems/reduce.ts'
+import { findSoonerError } from './problems/soonerError.ts'
+import { remediesFor } from './remedies/causeRemedies.ts'
+import { deadlineRemedies, newSettingRemedies, upgradeRemedies } from './remedies/resultRemedies.ts'
+import { adviceForRequirements } from './requirements/searchedAdvice.ts'
 import { describeSideEffects } from './sideEffects.ts'
-import { findSoonerError } from './soonerError.ts'
-import type { TestedTable } from './testTable.ts'
-import type { VariantTest } from './variantTest.ts'
 
 /** The variant that gets advice. */
 type AdviceRequest = {

@@ -3,13 +3,13 @@
 // For example, the only broker is gone. Kafka 0.8.2 reports that after 927 s, or never if the broker is frozen. Kafka 0.9
 // cannot deliver the record either, but says so after 30 s.
 
-import type { Reading } from '../../base/core/measure.ts'
-import type { Experiment } from '../../base/runs/trial.ts'
-import { labOf } from '../../base/scenario/labs.ts'
-import type { Remedy } from '../results/remedy.ts'
-import type { Baseline, Move } from '../trials/compare.ts'
-import { type ConfirmedFix, type FixGoal, findFirstFix } from '../trials/fix.ts'
-import type { TriedChange } from './change.ts'
+import type { Reading } from '../../../base/core/measure.ts'
+import type { Experiment } from '../../../base/runs/trial.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Remedy } from '../../results/remedy.ts'
+import type { Baseline, Move } from '../../trials/compare.ts'
+import { type ConfirmedFix, type FixGoal, findFirstFix } from '../../trials/fix.ts'
+import type { TriedChange } from '../remedies/triedChange.ts'
 
 /** A change with its costs. `move` has the wait without the change (`was`) and with it (`is`). */
 type SoonerError = ConfirmedFix<TriedChange> & { readonly move: Move }

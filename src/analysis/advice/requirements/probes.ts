@@ -1,18 +1,18 @@
 // A quick test of a changed system. A full test takes hundreds of runs, so this one runs only the cases that were the worst
 // so far: 1 to 3 for each failure.
 
-import { groupBy } from '../../base/core/groupBy.ts'
-import type { Reading, Readings } from '../../base/core/measure.ts'
-import { type Experiment, together } from '../../base/runs/trial.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { LabModel } from '../results/labModel.ts'
-import type { Doubt, Requirement } from '../results/requirementTypes.ts'
-import type { Case, Cases } from '../trials/cases.ts'
-import type { CaseCheck } from '../trials/check.ts'
-import { isSameCase } from '../trials/compare.ts'
-import { doubtsIn } from '../trials/doubt.ts'
-import { asksForEnd, excessOf, holds } from '../trials/requirement.ts'
-import { statusOfTally } from '../trials/tally.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import type { Reading, Readings } from '../../../base/core/measure.ts'
+import { type Experiment, together } from '../../../base/runs/trial.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { LabModel } from '../../results/labModel.ts'
+import type { Doubt, Requirement } from '../../results/requirementTypes.ts'
+import type { Case, Cases } from '../../trials/cases.ts'
+import type { CaseCheck } from '../../trials/check.ts'
+import { isSameCase } from '../../trials/compare.ts'
+import { doubtsIn } from '../../trials/doubt.ts'
+import { asksForEnd, excessOf, holds } from '../../trials/requirement.ts'
+import { statusOfTally } from '../../trials/tally.ts'
 
 /** One failure of a system, and what is required in it. */
 export type ProbedFailure = {

@@ -3,17 +3,17 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { withAdvice } from '../causes/advice.ts'
+import type { AnsweredRun } from '../answer/answer.ts'
+import { answerComparison, answerEdit } from '../answer/compare.ts'
+import { chooseDrawnRun, type DrawnChoice } from '../answer/drawnRun.ts'
+import { findEditComparison } from '../answer/editComparison.ts'
 import { sampleRun } from '../causes/sampleRun.ts'
 import { testSampledRun } from '../causes/testTable.ts'
 import { withOnlyTable } from '../results/analysis.ts'
 import { findComparedColumns } from '../results/comparison/ownComparison.ts'
 import { comparedOf } from '../results/mainMeasure.ts'
 import type { Run } from '../results/run.ts'
-import type { AnsweredRun } from './answer.ts'
-import { answerComparison, answerEdit } from './compare.ts'
-import { chooseDrawnRun, type DrawnChoice } from './drawnRun.ts'
-import { findEditComparison } from './editComparison.ts'
+import { withAdvice } from './whatToSet.ts'
 
 type AnalysisOptions = {
   /** The scenario before the user's edits. */

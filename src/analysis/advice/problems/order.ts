@@ -5,7 +5,7 @@
 // the wait. It is third, and without the other 2 it would not be offered. A change that avoids a removal, an election or a
 // rebalance is offered even alone, and the longer wait is its cost.
 
-import type { ValueChange } from '../results/applied.ts'
+import type { ValueChange } from '../../results/applied.ts'
 
 /** What the order needs to know about a change. A gain is the fraction by which a measure improves, from -1 to 1. */
 export type RatedChange = {

@@ -7,20 +7,20 @@
 // shorter value. A direction that the lab has a remedy for is left to that remedy. So is a shorter limit, such as
 // a session timeout, because the lab knows which pause it must still survive.
 
-import { groupBy } from '../../base/core/groupBy.ts'
-import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
-import { settingOf, successorKeys } from '../../base/kafka/settings/settings.ts'
-import type { Value } from '../../base/kafka/settings/types.ts'
-import type { Input } from '../../base/scenario/inputs/input.ts'
-import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
-import { componentOf, labOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { VariantAnswer } from '../results/analysis.ts'
-import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
-import type { LabModel } from '../results/labModel.ts'
-import type { Present, Remedy, RemedyValues } from '../results/remedy.ts'
-import { limitKeys } from '../trials/nearMiss.ts'
-import { idInForce, keyInForce, listOtherDefault } from './changes.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { declaredSetting, settingKeys } from '../../../base/kafka/settings/form.ts'
+import { settingOf, successorKeys } from '../../../base/kafka/settings/settings.ts'
+import type { Value } from '../../../base/kafka/settings/types.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { componentOf, labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { idInForce, keyInForce, listOtherDefault } from '../../causes/changes.ts'
+import type { VariantAnswer } from '../../results/analysis.ts'
+import { librdkafkaClientOf, ownerOf, realKeyOf } from '../../results/applied.ts'
+import type { LabModel } from '../../results/labModel.ts'
+import type { Present, Remedy, RemedyValues } from '../../results/remedy.ts'
+import { limitKeys } from '../../trials/nearMiss.ts'
 
 /** The tested cause of one measure. */
 type TestedCause = {

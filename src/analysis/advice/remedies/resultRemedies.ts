@@ -4,21 +4,21 @@
 // timeout of 3 s, is too long for that call, so 1 s is tried. Or Kafka 2.8 waits 540 s, and a variant with 3.6 waits 10
 // s. That variant can differ in its settings too, so the upgrade is tried alone.
 
-import { settingKeys } from '../../base/kafka/settings/form.ts'
-import { compareVersions, patchesOf } from '../../base/kafka/versions.ts'
-import { setKafkaRelease } from '../../base/scenario/edit/edit.ts'
-import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
-import { labOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { VariantAnswer } from '../results/analysis.ts'
-import { compareReadings, thresholds } from '../results/compare.ts'
-import type { LabModel } from '../results/labModel.ts'
-import { isProblem } from '../results/measures.ts'
-import type { Remedy } from '../results/remedy.ts'
-import type { Run } from '../results/run.ts'
-import type { Baseline } from '../trials/compare.ts'
+import { settingKeys } from '../../../base/kafka/settings/form.ts'
+import { compareVersions, patchesOf } from '../../../base/kafka/versions.ts'
+import { setKafkaRelease } from '../../../base/scenario/edit/edit.ts'
+import { inputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { hasSameClients } from '../../causes/releases.ts'
+import type { VariantAnswer } from '../../results/analysis.ts'
+import { compareReadings, thresholds } from '../../results/compare.ts'
+import type { LabModel } from '../../results/labModel.ts'
+import { isProblem } from '../../results/measures.ts'
+import type { Remedy } from '../../results/remedy.ts'
+import type { Run } from '../../results/run.ts'
+import type { Baseline } from '../../trials/compare.ts'
 import { createPresentValueReader } from './causeRemedies.ts'
-import { hasSameClients } from './releases.ts'
 
 /** Remedies with timeouts that expire before the shortest deadline at which a wait or a record fails. */
 export function deadlineRemedies(

@@ -17,7 +17,7 @@ import type { Baseline } from '../../trials/compare.ts'
 import { faultsOf } from '../../trials/faults.ts'
 import { findFirstFix } from '../../trials/fix.ts'
 import { holds, requireAbsence } from '../../trials/requirement.ts'
-import { isRaised, type TriedChange, toFixGoal } from '../change.ts'
+import { isRaised, type TriedChange, toFixGoal } from '../remedies/triedChange.ts'
 import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { describeVerification, withMargin } from './margin.ts'
 

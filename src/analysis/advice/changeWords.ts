@@ -1,8 +1,9 @@
 // Puts a change that has been tried into the words of an advice: what to set, and what that costs.
 
-import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
-import type { Advice } from '../../results/analysis.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { costOf } from '../causes/effects.ts'
+import type { Advice } from '../results/analysis.ts'
 import {
   addsRacks,
   appliedOf,
@@ -11,12 +12,11 @@ import {
   RACKS_CHANGE,
   settingsOf,
   type ValueChange,
-} from '../../results/applied.ts'
-import { describeValue } from '../../results/headline/variantNames.ts'
-import { statedDrawbacksOf } from '../../results/stated/move.ts'
-import type { MeasuredCost } from '../../trials/fix.ts'
-import type { TriedChange } from '../change.ts'
-import { costOf } from '../effects.ts'
+} from '../results/applied.ts'
+import { describeValue } from '../results/headline/variantNames.ts'
+import { statedDrawbacksOf } from '../results/stated/move.ts'
+import type { MeasuredCost } from '../trials/fix.ts'
+import type { TriedChange } from './remedies/triedChange.ts'
 
 type MeasuredChange = TriedChange & { readonly costs: readonly MeasuredCost[] }
 type ChangeDescription = Pick<Advice, 'settings' | 'applied' | 'apply' | 'label' | 'costs'>

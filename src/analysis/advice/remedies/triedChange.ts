@@ -3,18 +3,18 @@
 // Not each option of a remedy fits each scenario: the release can lack the setting, the user can want to keep it, or
 // Kafka can refuse to start with the new value. All scenarios in this file have one variant.
 
-import { compareVersions } from '../../base/kafka/versions.ts'
-import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
-import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
-import { releaseInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Advice } from '../results/analysis.ts'
-import { applyValueChanges, isChangeRuledOut, type ValueChange } from '../results/applied.ts'
-import type { LabModel } from '../results/labModel.ts'
-import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
-import type { Remedy, RemedyValues } from '../results/remedy.ts'
-import type { FixGoal } from '../trials/fix.ts'
-import { keyInForce } from './changes.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
+import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
+import { type Input, parseInput } from '../../../base/scenario/inputs/input.ts'
+import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { keyInForce } from '../../causes/changes.ts'
+import type { Advice } from '../../results/analysis.ts'
+import { applyValueChanges, isChangeRuledOut, type ValueChange } from '../../results/applied.ts'
+import type { LabModel } from '../../results/labModel.ts'
+import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
+import type { Remedy, RemedyValues } from '../../results/remedy.ts'
+import type { FixGoal } from '../../trials/fix.ts'
 import { canBeWritten, valuesForTarget } from './targets.ts'
 
 /** A change that can be run: the changed scenario, each setting with its old and new value, and how to apply it elsewhere. */

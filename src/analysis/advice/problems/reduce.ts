@@ -10,7 +10,7 @@ import { isBad } from '../../results/measures.ts'
 import type { Remedy } from '../../results/remedy.ts'
 import { Baseline, type Move } from '../../trials/compare.ts'
 import { findFirstFix } from '../../trials/fix.ts'
-import { type TriedChange, toFixGoal } from '../change.ts'
+import { type TriedChange, toFixGoal } from '../remedies/triedChange.ts'
 import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { withMargin } from './margin.ts'
 

@@ -8,7 +8,7 @@ import { ownerOf, type ValueChange } from '../../results/applied.ts'
 import type { Remedy } from '../../results/remedy.ts'
 import type { Baseline, Move } from '../../trials/compare.ts'
 import type { ConfirmedFix } from '../../trials/fix.ts'
-import { isRaised, type TriedChange, toTriedChange } from '../change.ts'
+import { isRaised, type TriedChange, toTriedChange } from '../remedies/triedChange.ts'
 
 /** An option that runs confirm, with the measures that it moves and its costs. */
 export type ConfirmedChange = ConfirmedFix<TriedChange> & {

@@ -9,8 +9,8 @@ import { releaseInput, variableInputsOf } from '../../base/scenario/inputs/input
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchNamed } from '../../base/scenario/switches.ts'
+import { keyInForce } from '../causes/changes.ts'
 import type { Advice } from '../results/analysis.ts'
-import { keyInForce } from './changes.ts'
 
 /** Returns sentences about the side effects of an advice, or undefined if there are none. `before` has one variant. */
 export function describeSideEffects(

@@ -7,19 +7,19 @@
 // The owner of a setting is where an operator writes it, such as the consumers, a topic or the brokers. A scenario's `targets`
 // say where those run, for example in Kafka Streams or on a managed platform, which does not allow each setting.
 
-import { groupBy } from '../../base/core/groupBy.ts'
-import { isInAllVersions, type LibrdkafkaClient, mainNameOf } from '../../base/kafka/librdkafka/definitions.ts'
-import { verdictOf } from '../../base/kafka/librdkafka/verdict.ts'
-import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
-import { expressTakes, expressValues, platformTakes, streamsValues } from '../../base/kafka/platforms.ts'
-import { keyUnderProtocol } from '../../base/kafka/settings/groupProtocol.ts'
-import { toLibrdkafkaValue } from '../../base/kafka/settings/librdkafkaKeys.ts'
-import { ASSIGNOR_KEY } from '../../base/kafka/settings/settings.ts'
-import type { Settings } from '../../base/kafka/verdicts/types.ts'
-import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
-import { openLimitOf, openOf } from '../../base/scenario/edit/openSettings.ts'
-import { componentOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { isInAllVersions, type LibrdkafkaClient, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
+import { newestLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
+import { expressTakes, expressValues, platformTakes, streamsValues } from '../../../base/kafka/platforms.ts'
+import { keyUnderProtocol } from '../../../base/kafka/settings/groupProtocol.ts'
+import { toLibrdkafkaValue } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import { ASSIGNOR_KEY } from '../../../base/kafka/settings/settings.ts'
+import type { Settings } from '../../../base/kafka/verdicts/types.ts'
+import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
+import { openLimitOf, openOf } from '../../../base/scenario/edit/openSettings.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import {
   librdkafkaClientOf,
   type Owner,
@@ -28,8 +28,8 @@ import {
   testedSettingsOf,
   type ValueChange,
   wrapperIn,
-} from '../results/applied.ts'
-import { atMost, type Present, type RemedyValues, roundTimeUpTo } from '../results/remedy.ts'
+} from '../../results/applied.ts'
+import { atMost, type Present, type RemedyValues, roundTimeUpTo } from '../../results/remedy.ts'
 
 const SESSION_TIMEOUT = 'session.timeout.ms'
 const TRANSACTION_TIMEOUT = 'transaction.timeout.ms'
